@@ -1,6 +1,7 @@
 import module java.base;
 import bench.hunt.Comparison.Judgement;
 import bench.record.Edn;
+import bench.record.Fields;
 import bench.record.Keyword;
 import bench.run.Judge;
 
@@ -19,7 +20,6 @@ record CheckerComparison(String workload, int histories, long invalid, long unkn
             | workload | histories | invalid | unknown | given up | judged differently |
             | --- | --- | --- | --- | --- | --- |""";
 
-    private static final Keyword WORKLOAD = Keyword.of("workload");
     private static final Keyword IS_VALID = Keyword.of("valid?");
     private static final Keyword UNKNOWN = Keyword.of("unknown");
     private static final Keyword GAVE_UP = Keyword.of("gave-up");
@@ -55,13 +55,13 @@ record CheckerComparison(String workload, int histories, long invalid, long unkn
 
     private static Map<?, ?> results(RandomHistory random) {
         return (Map<?, ?>) Edn.read(Edn.write(
-                Judge.results(random.verdicts(), Map.of()).get(WORKLOAD)));
+                Judge.results(random.verdicts(), Map.of()).get("workload")));
     }
 
     /** The verdict, the anomalies and the figures of a checker. */
     private static String said(Map<?, ?> result) {
-        StringBuilder text = new StringBuilder(Judgement.of(Map.of(Keyword.of("stats"), VALID,
-                Keyword.of("availability"), VALID, WORKLOAD, result)).toString());
+        StringBuilder text = new StringBuilder(Judgement.of(new Fields(
+                Keyword.map("stats", VALID, "availability", VALID, "workload", result))).toString());
         if (result.get(IS_VALID).equals(UNKNOWN)) {
             return text.toString(); // a checker that breaks has no figures
         }

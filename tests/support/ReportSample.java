@@ -3,6 +3,7 @@ import bench.record.Cut;
 import bench.record.Event;
 import bench.record.Event.Cause;
 import bench.record.Event.State;
+import bench.record.Fields;
 import bench.record.JournalFile;
 import bench.record.Keyword;
 import bench.record.Op;
@@ -92,10 +93,9 @@ final class ReportSample {
                 List.of("Send it again."), List.of(1, 5))));
     }
 
-    static Map<Keyword, Object> results() {
-        return Map.of(Keyword.of("valid?"), false,
-                Keyword.of("stats"), Map.of(Keyword.of("count"), 4, Keyword.of("ok-count"), 4),
-                Keyword.of("net"), Map.of(Keyword.of("servers"), Map.of(Keyword.of("msgs-per-op"), 0.8728606356968215)),
-                Keyword.of("workload"), Map.of(Keyword.of("stable-latencies"), Map.of(0.5, 12, 1, 400)));
+    static Fields results() {
+        return new Fields(Keyword.map("valid?", false, "stats", Keyword.map("count", 4, "ok-count", 4),
+                "net", Keyword.map("servers", Keyword.map("msgs-per-op", 0.8728606356968215)),
+                "workload", Keyword.map("stable-latencies", Map.of(0.5, 12, 1, 400))));
     }
 }

@@ -2,6 +2,7 @@ import module java.base;
 import bench.check.Anomaly;
 import bench.check.Verdict;
 import bench.record.Event;
+import bench.record.Fields;
 import bench.record.Journal;
 import bench.run.TestOptions;
 import bench.scripts.Cache;
@@ -111,7 +112,7 @@ record Specimen(Path file, List<String> options, String crime) {
     /** The names of everything that a test's checkers found wrong. */
     static Set<String> crimes(Map<String, Verdict> verdicts) {
         Set<String> crimes = new TreeSet<>();
-        verdicts.forEach((checker, verdict) -> crimes.addAll(Anomaly.namesIn(checker, verdict.toMap())));
+        verdicts.forEach((checker, verdict) -> crimes.addAll(Anomaly.namesIn(checker, new Fields(verdict.toMap()))));
         return crimes;
     }
 }

@@ -2,6 +2,7 @@ package bench.check;
 
 import module java.base;
 import bench.base.Resource;
+import bench.record.Fields;
 import bench.record.Keyword;
 
 /**
@@ -80,10 +81,10 @@ public record Anomaly(String name, String noun, String meaning, List<String> hin
      * The names of an invalid checker's anomalies, from its entry in a {@code results.edn} of Jepsen's or of the bench:
      * Jepsen's if it has them, or what it counts or lists, or else its own name. None if it is valid.
      */
-    public static Set<String> namesIn(String checker, Map<?, ?> entry) {
+    public static Set<String> namesIn(String checker, Fields entry) {
         Set<String> names = new TreeSet<>();
-        if (Boolean.FALSE.equals(entry.get(Keyword.of("valid?")))) {
-            entry.forEach((field, value) -> names.addAll(names(((Keyword) field).name(), value)));
+        if (Ending.of(entry) == Ending.INVALID) {
+            entry.names().forEach(field -> names.addAll(names(field, entry.get(field))));
             if (names.isEmpty()) {
                 names.add(checker);
             }

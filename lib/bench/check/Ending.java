@@ -1,6 +1,7 @@
 package bench.check;
 
 import module java.base;
+import bench.record.Fields;
 import bench.record.Keyword;
 
 /**
@@ -27,8 +28,8 @@ public enum Ending {
     }
 
     /** What a whole {@code results.edn} says, or a checker's entry in it: see {@link #edn}. */
-    public static Ending of(Map<?, ?> results) {
-        return results.get(Keyword.of("valid?")) instanceof Boolean answer ? answer ? VALID : INVALID : UNKNOWN;
+    public static Ending of(Fields results) {
+        return results.get("valid?", Boolean.class).map(isValid -> isValid ? VALID : INVALID).orElse(UNKNOWN);
     }
 
     /** The ending with this name in small letters. */

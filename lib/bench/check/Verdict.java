@@ -1,6 +1,7 @@
 package bench.check;
 
 import module java.base;
+import bench.record.Fields;
 import bench.record.Keyword;
 
 /**
@@ -19,8 +20,9 @@ public record Verdict(Ending valid, Map<Keyword, Object> details, List<Violation
         return new Verdict(Ending.UNKNOWN, details, List.of(Violation.of("unknown", reason)));
     }
 
-    public Object detail(String name) {
-        return details.get(Keyword.of(name));
+    /** The details, to be read by name. */
+    public Fields fields() {
+        return new Fields(details);
     }
 
     public Verdict with(List<Violation> more) {

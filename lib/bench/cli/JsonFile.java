@@ -16,7 +16,7 @@ record JsonFile(Path file) {
     void write(TestResult result) {
         Map<Keyword, Object> all = result.toMap();
         try {
-            result.results().forEach((name, value) -> all.putIfAbsent((Keyword) name, value));
+            result.results().names().forEach(name -> all.putIfAbsent(Keyword.of(name), result.results().get(name)));
             WholeFile.write(file, Json.print(all) + "\n");
         } catch (IOException | RuntimeException e) {
             System.err.println("--json: the file could not be written: "

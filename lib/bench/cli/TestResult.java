@@ -2,6 +2,7 @@ package bench.cli;
 
 import module java.base;
 import bench.check.Ending;
+import bench.record.Fields;
 import bench.record.Keyword;
 import bench.run.Figures;
 import bench.run.Store;
@@ -21,11 +22,11 @@ import bench.story.FinishedRun;
  * @param figures those of the official run
  */
 public record TestResult(String test, String program, String engine, Ending ending, List<String> story, Duration time,
-                         Optional<Path> store, Map<?, ?> results, Figures figures) {
+                         Optional<Path> store, Fields results, Figures figures) {
 
     /** That of a test without a run. */
     public TestResult(String test, String program, String engine, Ending ending, List<String> story, Duration time) {
-        this(test, program, engine, ending, story, time, Optional.empty(), Map.of(), Figures.NONE);
+        this(test, program, engine, ending, story, time, Optional.empty(), Fields.NONE, Figures.NONE);
     }
 
     /** Takes the stories of the run, or else the complaint: that of a valid run is its warning. */
@@ -45,7 +46,7 @@ public record TestResult(String test, String program, String engine, Ending endi
             story.add("The test ended as " + ending + ".");
         }
         return new TestResult(test, program, engine, ending, story, time, store,
-                run.<Map<?, ?>>map(FinishedRun::results).orElse(Map.of()),
+                run.map(FinishedRun::results).orElse(Fields.NONE),
                 run.map(FinishedRun::figures).orElse(Figures.NONE));
     }
 

@@ -6,8 +6,8 @@ import bench.base.StatusLine;
 import bench.check.Ending;
 import bench.check.Verdict;
 import bench.engine.Engine.Request;
+import bench.record.Fields;
 import bench.record.Journal;
-import bench.record.Keyword;
 import bench.record.Recording;
 import bench.run.Judge;
 import bench.run.Logs.LogLimit;
@@ -91,7 +91,7 @@ final class EmbeddedRun {
         Stories stories = new Stories(options.workload(), outcome.history(), recording::replay);
         if (outcome.broken() != null) {
             String log = LastWords.end(Store.nodeLog(store.folder(), outcome.broken().node()));
-            FinishedRun run = new FinishedRun(options.workload(), test, Map.of(),
+            FinishedRun run = new FinishedRun(options.workload(), test, Fields.NONE,
                     List.of(stories.tell(outcome.broken(), LastWords.of(log))));
             report(run, stories);
             console.broken(outcome, log, stories.faults(), store.folder(), request.file());
@@ -100,10 +100,10 @@ final class EmbeddedRun {
                     outcome.broken().isSimulators(), "", Optional.empty());
         }
         Map<String, Verdict> verdicts = Judge.judge(options, outcome);
-        Map<Keyword, Object> results = Judge.results(verdicts, outcome.advice());
+        Fields results = Judge.results(verdicts, outcome.advice());
         String warning = Judge.overall(verdicts) == Ending.VALID ? outcome.warning() : "";
         if (!warning.isEmpty()) {
-            results.put(Keyword.of(FinishedRun.WARNING), warning);
+            results = results.with(FinishedRun.WARNING, warning);
         }
         store.writeResults(results, Summary.lastWord(Judge.overall(verdicts)));
         console.endLine();

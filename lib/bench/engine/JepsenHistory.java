@@ -2,6 +2,7 @@ package bench.engine;
 
 import module java.base;
 import bench.record.Edn;
+import bench.record.Fields;
 import bench.record.History;
 import bench.record.Keyword;
 import bench.record.Op;
@@ -42,20 +43,16 @@ public final class JepsenHistory {
     }
 
     private static Op op(String line) {
-        Map<?, ?> op = (Map<?, ?>) Edn.read(line);
-        List<String> flags = FLAGS.stream().filter(flag -> Boolean.TRUE.equals(get(op, flag))).toList();
-        int process = get(op, "process") instanceof Long number ? Math.toIntExact(number) : Op.NEMESIS;
-        return new Op(Math.toIntExact((Long) get(op, "index")), (Long) get(op, "time"),
-                Op.Type.valueOf(name(op, "type").toUpperCase(Locale.ROOT)), process, name(op, "f"),
-                get(op, "value"), error(get(op, "error")), flags);
+        Fields op = Fields.of(Edn.read(line));
+        List<String> flags = FLAGS.stream().filter(flag -> op.get(flag, Boolean.class).orElse(false)).toList();
+        int process = op.get("process", Long.class).map(Math::toIntExact).orElse(Op.NEMESIS);
+        return new Op(Math.toIntExact(required(op, "index", Long.class)), required(op, "time", Long.class),
+                Op.Type.valueOf(required(op, "type", Keyword.class).name().toUpperCase(Locale.ROOT)), process,
+                required(op, "f", Keyword.class).name(), op.get("value"), error(op.get("error")), flags);
     }
 
-    private static Object get(Map<?, ?> op, String field) {
-        return op.get(Keyword.of(field));
-    }
-
-    private static String name(Map<?, ?> op, String field) {
-        return ((Keyword) get(op, field)).name();
+    private static <T> T required(Fields op, String name, Class<T> type) {
+        return op.get(name, type).orElseThrow(() -> new IllegalArgumentException("an operation has no :" + name));
     }
 
     private static OpError error(Object error) {

@@ -2,7 +2,7 @@ package bench.engine;
 
 import module java.base;
 import bench.base.Printable;
-import bench.check.Answers;
+import bench.check.Question;
 import bench.record.Json;
 import bench.workload.Workload.Invocation;
 import tools.jackson.core.JacksonException;
@@ -40,10 +40,11 @@ final class RequestStep {
     }
 
     static String write(Object value) {
-        List<?> expected = Answers.expectedBy(value);
-        return Json.write(Answers.requestOf(value)) + (expected.isEmpty() ? "" : expected.stream()
-                .map(each -> each.equals(Answers.SAME) ? Answers.SAME : Json.write(each))
-                .collect(Collectors.joining(" or ", " -> ", Answers.isInAnyOrder(value) ? " in any order" : "")));
+        Question question = Question.of(value);
+        List<?> expected = question.expected();
+        return Json.write(question.body()) + (expected.isEmpty() ? "" : expected.stream()
+                .map(each -> each.equals(Question.SAME) ? Question.SAME : Json.write(each))
+                .collect(Collectors.joining(" or ", " -> ", question.isInAnyOrder() ? " in any order" : "")));
     }
 
     private Invocation step() {
@@ -51,7 +52,7 @@ final class RequestStep {
         List<Object> expected = new ArrayList<>();
         boolean hasArrow = follows(ARROW);
         if (hasArrow && follows(SAME)) {
-            expected.add(Answers.SAME);
+            expected.add(Question.SAME);
         } else if (hasArrow) {
             do {
                 expected.add(body("answer"));
@@ -63,7 +64,7 @@ final class RequestStep {
             throw new IllegalArgumentException("behind a request may stand \" -> \" and the answer to expect, but not "
                     + Printable.brief(text.substring(at).strip()));
         }
-        return new Invocation(Answers.REQUEST, Answers.value(request, expected, isInAnyOrder), flags);
+        return new Invocation(Question.REQUEST, new Question(request, expected, isInAnyOrder).value(), flags);
     }
 
     private boolean follows(Pattern word) {

@@ -1,7 +1,7 @@
 package bench.engine;
 
 import module java.base;
-import bench.check.Answers;
+import bench.check.Question;
 import bench.net.Fates.Mishap;
 import bench.record.Cut;
 import bench.record.Edn;
@@ -100,7 +100,7 @@ public record Scenario(String title, List<String> command, Plan plan, String exp
         Invocation invocation = call.invocation();
         String flags = invocation.flags().stream().map(flag -> " :" + flag).collect(Collectors.joining());
         return call.node() + (call.worker() == 0 ? "" : "/" + call.worker()) + " "
-                + (invocation.f().equals(Answers.REQUEST) ? RequestStep.write(invocation.value())
+                + (invocation.f().equals(Question.REQUEST) ? RequestStep.write(invocation.value())
                         : invocation.f() + " " + Edn.write(invocation.value())) + flags;
     }
 

@@ -1,7 +1,7 @@
 package bench.engine;
 
 import module java.base;
-import bench.check.Answers;
+import bench.check.Question;
 import bench.net.Fates.Mishap;
 import bench.net.Service;
 import bench.record.Edn;
@@ -45,7 +45,7 @@ final class ScenarioCheck {
                     clients));
         }
         String f = call.invocation().f();
-        if (f.equals(Answers.REQUEST)) {
+        if (f.equals(Question.REQUEST)) {
             return;
         }
         if (!examples.containsKey(f)) {

@@ -8,6 +8,7 @@ import bench.base.Style;
 import bench.check.Ending;
 import bench.check.Verdict;
 import bench.net.Cluster;
+import bench.record.Fields;
 import bench.record.Nouns;
 import bench.run.Conduct;
 import bench.run.Figures;
@@ -106,7 +107,7 @@ public record Summary(PrintStream out) {
     /** Fly.io's limits and what was reached. */
     void limits(Verdict limits) {
         limits.details().forEach((name, pair) -> figure("Limit", List.of("%s %s%s".formatted(name.name(),
-                Figures.digits((Map<?, ?>) pair, "reached"), limit(limits, name.name(), "")))));
+                Figures.digits(Fields.of(pair), "reached"), limit(limits, name.name(), "")))));
         limits.complaints().forEach(complaint -> out.println(Style.bad("✗ " + complaint)));
     }
 
@@ -155,7 +156,7 @@ public record Summary(PrintStream out) {
     }
 
     private void figures(TestRun.Outcome outcome, Map<String, Verdict> verdicts, Findings found) {
-        figure("Operations", List.of(Figures.OperationCounts.of(verdicts.get("stats").details()).describe()));
+        figure("Operations", List.of(Figures.OperationCounts.of(verdicts.get("stats").fields()).describe()));
         long operations = outcome.history().invocations().count();
         Verdict limits = verdicts.get(Judge.LIMITS);
         if (operations > 0) {
@@ -191,8 +192,8 @@ public record Summary(PrintStream out) {
 
     /** Such as {@code  (limit 30)}; empty if there is none. */
     private static String limit(Verdict limits, String name, String unit) {
-        return Optional.ofNullable((Map<?, ?>) limits.detail(name))
-                .map(pair -> " (limit " + Figures.digits(pair, "limit") + unit + ")").orElse("");
+        Fields pair = limits.fields().child(name);
+        return pair.isEmpty() ? "" : " (limit " + Figures.digits(pair, "limit") + unit + ")";
     }
 
     /** Prints a fact that the reader should know before trusting the verdict. */

@@ -3,7 +3,7 @@ package bench.hunt;
 import module java.base;
 import bench.check.Anomaly;
 import bench.check.Ending;
-import bench.record.Keyword;
+import bench.record.Fields;
 import bench.run.Figures;
 
 /**
@@ -144,9 +144,9 @@ public record Comparison(String node, String options, Judgement judge, Judgement
         private static final List<String> BEYOND = List.of("replicas", "causality");
 
         /** The judgement of a run whose {@code results.edn} has these entries. */
-        public static Judgement of(Map<?, ?> results) {
+        public static Judgement of(Fields results) {
             Ending verdict = CHECKERS.stream()
-                    .map(checker -> Ending.of(Keyword.child(results, checker)))
+                    .map(checker -> Ending.of(results.child(checker)))
                     .reduce(Ending.VALID, Ending::and);
             return new Judgement(verdict, anomalies(CHECKERS, results), anomalies(BEYOND, results),
                     Figures.of(results));
@@ -157,9 +157,9 @@ public record Comparison(String node, String options, Judgement judge, Judgement
             return new Judgement(verdict, new TreeSet<>(), new TreeSet<>(), Figures.NONE);
         }
 
-        private static SortedSet<String> anomalies(List<String> checkers, Map<?, ?> results) {
+        private static SortedSet<String> anomalies(List<String> checkers, Fields results) {
             SortedSet<String> anomalies = new TreeSet<>();
-            checkers.forEach(checker -> anomalies.addAll(Anomaly.namesIn(checker, Keyword.child(results, checker))));
+            checkers.forEach(checker -> anomalies.addAll(Anomaly.namesIn(checker, results.child(checker))));
             return anomalies;
         }
 

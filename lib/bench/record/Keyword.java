@@ -22,11 +22,6 @@ public record Keyword(String name) {
         return map;
     }
 
-    /** The map that another one has under this keyword, such as in a {@code results.edn}; empty if there is none. */
-    public static Map<?, ?> child(Map<?, ?> map, String name) {
-        return map.get(of(name)) instanceof Map<?, ?> child ? child : Map.of();
-    }
-
     @Override
     public String toString() {
         return ":" + name;

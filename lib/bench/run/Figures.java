@@ -1,7 +1,7 @@
 package bench.run;
 
 import module java.base;
-import bench.record.Keyword;
+import bench.record.Fields;
 import bench.record.Nouns;
 
 /**
@@ -21,16 +21,15 @@ public record Figures(Double msgsPerOp, Double medianMillis, Double maxMillis, D
     }
 
     /** The figures among the entries of a {@code results.edn}. */
-    public static Figures of(Map<?, ?> results) {
-        Map<?, ?> latencies = Keyword.child(Keyword.child(results, "workload"), "stable-latencies");
-        Map<?, ?> messages = Keyword.child(Keyword.child(results, "net"), "servers");
-        return new Figures(number(messages, Judge.MSGS_PER_OP), quantile(latencies, 0.5), quantile(latencies, 1),
-                number(Keyword.child(results, "availability"), "ok-fraction"));
+    public static Figures of(Fields results) {
+        Map<?, ?> latencies = results.child("workload").child("stable-latencies").map();
+        return new Figures(number(results.child("net").child("servers"), Judge.MSGS_PER_OP), quantile(latencies, 0.5),
+                quantile(latencies, 1), number(results.child("availability"), "ok-fraction"));
     }
 
     /** As it is printed: a float of 32 bits has other digits as a double. */
-    private static Double number(Map<?, ?> map, String name) {
-        return map.get(Keyword.of(name)) instanceof Number number ? Double.valueOf(number.toString()) : null;
+    private static Double number(Fields figures, String name) {
+        return figures.get(name, Number.class).map(number -> Double.valueOf(number.toString())).orElse(null);
     }
 
     /** Quantiles are written as {@code 0.5}, but the largest as {@code 1}. */
@@ -51,7 +50,7 @@ public record Figures(Double msgsPerOp, Double medianMillis, Double maxMillis, D
     }
 
     /** The one of this name, such as that of a limit; {@code unknown} if it is missing. */
-    public static String digits(Map<?, ?> figures, String name) {
+    public static String digits(Fields figures, String name) {
         Double figure = number(figures, name);
         return figure == null ? "unknown" : digits(figure);
     }
@@ -65,14 +64,14 @@ public record Figures(Double msgsPerOp, Double medianMillis, Double maxMillis, D
     public record OperationCounts(long succeeded, long failed, long unknown, long crashes) {
 
         /** Takes the entry {@code stats} of a {@code results.edn}, written by Maelstrom or by the bench. */
-        public static OperationCounts of(Map<?, ?> stats) {
-            long crashes = number(Keyword.child(Keyword.child(stats, "by-f"), "crash"), "count");
+        public static OperationCounts of(Fields stats) {
+            long crashes = number(stats.child("by-f").child("crash"), "count");
             return new OperationCounts(number(stats, "ok-count"), number(stats, "fail-count"),
                     number(stats, "info-count") - crashes, crashes);
         }
 
-        private static long number(Map<?, ?> map, String name) {
-            return map.get(Keyword.of(name)) instanceof Number number ? number.longValue() : 0;
+        private static long number(Fields counts, String name) {
+            return counts.get(name, Number.class).orElse(0).longValue();
         }
 
         /** Such as {@code 206: 200 succeeded, 4 failed, 2 with an unknown outcome; 1 client crashed on purpose}. */

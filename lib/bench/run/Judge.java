@@ -9,6 +9,7 @@ import bench.check.Stats;
 import bench.check.Unanswered;
 import bench.check.Verdict;
 import bench.check.Violation;
+import bench.record.Fields;
 import bench.record.History;
 import bench.record.Keyword;
 import bench.workload.Workload;
@@ -92,13 +93,13 @@ public final class Judge {
     }
 
     /** The content of {@code results.edn}: each verdict, the overall one, and advice that does not count. */
-    public static Map<Keyword, Object> results(Map<String, Verdict> verdicts, Map<String, Verdict> advice) {
+    public static Fields results(Map<String, Verdict> verdicts, Map<String, Verdict> advice) {
         Map<Keyword, Object> results = byKeyword(verdicts);
         if (!advice.isEmpty()) {
             results.put(Keyword.of("advice"), byKeyword(advice));
         }
         results.put(Keyword.of("valid?"), overall(verdicts).edn());
-        return results;
+        return new Fields(results);
     }
 
     private static Map<Keyword, Object> byKeyword(Map<String, Verdict> verdicts) {
@@ -109,7 +110,7 @@ public final class Judge {
 
     /** The quantiles (0 to 1) of a set's stable latencies in milliseconds; empty if the workload has none. */
     public static Map<?, ?> stableLatencies(Verdict workload) {
-        return workload.detail("stable-latencies") instanceof Map<?, ?> quantiles ? quantiles : Map.of();
+        return workload.fields().child("stable-latencies").map();
     }
 
     /** Compares figures with fly.io's limits, which a run must stay below. A missing figure (null) exceeds one. */

@@ -1,7 +1,7 @@
 package bench.run;
 
 import module java.base;
-import bench.check.Answers;
+import bench.check.Question;
 import bench.net.Fates.Mishap;
 import bench.record.Target;
 import bench.workload.Workload.Invocation;
@@ -42,7 +42,7 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
 
     /** Whether clients also ask what no workload does. */
     public boolean hasOwnRequests() {
-        return calls.stream().anyMatch(call -> call.invocation().f().equals(Answers.REQUEST));
+        return calls.stream().anyMatch(call -> call.invocation().f().equals(Question.REQUEST));
     }
 
     /** The same, but the final phase begins later. */

@@ -6,6 +6,7 @@ import bench.base.TextFile;
 import bench.base.Version;
 import bench.base.WholeFile;
 import bench.record.Edn;
+import bench.record.Fields;
 import bench.record.History;
 import bench.record.Json;
 import bench.record.Keyword;
@@ -134,8 +135,8 @@ public final class Store {
     }
 
     /** Writes {@code results.edn}, the same as JSON, and as much of {@code jepsen.log} as people's scripts read. */
-    public void writeResults(Map<Keyword, Object> results, String verdict) {
-        String printed = Edn.print(results);
+    public void writeResults(Fields results, String verdict) {
+        String printed = Edn.print(results.map());
         write(RESULTS, Stream.of(printed, "\n"));
         writeJson(results);
         String begin = LocalDateTime.now().format(LOGGED) + "{GMT}\tINFO\t[jepsen test runner] jepsen.";
@@ -144,8 +145,8 @@ public final class Store {
     }
 
     /** Writes {@code results.json}, which has the same for programs that do not know EDN. */
-    private void writeJson(Map<?, ?> results) {
-        write("results.json", Stream.of(Json.print(results), "\n"));
+    private void writeJson(Fields results) {
+        write("results.json", Stream.of(Json.print(results.map()), "\n"));
     }
 
     /** Does so for the {@code results.edn} of the real Maelstrom, if there is one. */
@@ -175,11 +176,11 @@ public final class Store {
     }
 
     /** What a file such as {@code results.edn} says, unless it was not written whole, or changed. */
-    public static Map<?, ?> read(Path file) throws IOException {
+    public static Fields read(Path file) throws IOException {
         String text = TextFile.read(file);
         try {
             if (Edn.read(text) instanceof Map<?, ?> map) {
-                return map;
+                return new Fields(map);
             }
             throw new IllegalArgumentException("it is no EDN map");
         } catch (IllegalArgumentException e) {
@@ -221,14 +222,14 @@ public final class Store {
             if (!Files.exists(file)) {
                 return Optional.empty();
             }
-            Map<?, ?> test = Store.read(file);
-            Object version = test.get(Keyword.of(Version.FIELD));
-            Version.check(file, version instanceof Number number ? number.longValue() : 0);
-            if (!(test.get(Keyword.of("engine")) instanceof String engine)
-                    || !(test.get(Keyword.of("command")) instanceof List<?> command)) {
+            Fields test = Store.read(file);
+            Version.check(file, test.get(Version.FIELD, Number.class).orElse(0).longValue());
+            List<String> command = test.list("command", Object.class).stream().map(String::valueOf).toList();
+            Optional<String> engine = test.get("engine", String.class);
+            if (engine.isEmpty() || command.isEmpty()) {
                 throw new TextFile.Unreadable(ShownPath.of(file), 0, "it does not say what was run");
             }
-            return Optional.of(new StoredCommand(engine, command.stream().map(String::valueOf).toList()));
+            return Optional.of(new StoredCommand(engine.get(), command));
         }
     }
 }

@@ -7,9 +7,9 @@ import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.linear.Linearizable;
 import bench.check.linear.RegisterCall;
+import bench.record.Fields;
 import bench.record.History;
 import bench.record.Json;
-import bench.record.Keyword;
 import bench.record.Op;
 import bench.record.OpError;
 import bench.record.Times;
@@ -39,10 +39,8 @@ final class BrokenPromise {
         List<Op> all = run.history.clientOps()
                 .filter(op -> RegisterCall.of(run.history.invocationOf(op)).key().equals(key)).toList();
         Verdict verdict = new Linearizable().check(numbered(all));
-        this.events = verdict.valid() != Ending.INVALID ? List.of()
-                : all.subList(0, ((Map<?, ?>) verdict.detail("results")).values().stream()
-                        .mapToInt(result -> ((Op) ((Map<?, ?>) result).get(Keyword.of("op"))).index() + 1)
-                        .findFirst().orElse(0));
+        Optional<Op> unexplained = Fields.of(verdict.fields().child("results").map().get(key)).get("op", Op.class);
+        this.events = all.subList(0, unexplained.map(op -> op.index() + 1).orElse(0));
     }
 
     private static History numbered(List<Op> ops) {

@@ -2,7 +2,7 @@ package bench.story;
 
 import module java.base;
 import bench.check.Ending;
-import bench.record.Keyword;
+import bench.record.Fields;
 import bench.run.Figures;
 import bench.run.Judge;
 import bench.run.Store.StoredCommand;
@@ -15,7 +15,7 @@ import bench.run.Store.StoredCommand;
  * @param results the entries of its {@code results.edn}; none if the test broke
  * @param stories what went wrong
  */
-public record FinishedRun(String workload, Optional<StoredCommand> command, Map<?, ?> results, List<Story> stories) {
+public record FinishedRun(String workload, Optional<StoredCommand> command, Fields results, List<Story> stories) {
 
     /** The field of {@code results.edn} that says what a valid run leaves open. */
     public static final String WARNING = "warning";
@@ -26,7 +26,7 @@ public record FinishedRun(String workload, Optional<StoredCommand> command, Map<
     public record Fact(String name, String value) {
     }
 
-    public FinishedRun(String workload, Map<?, ?> results, List<Story> stories) {
+    public FinishedRun(String workload, Fields results, List<Story> stories) {
         this(workload, Optional.empty(), results, stories);
     }
 
@@ -40,7 +40,7 @@ public record FinishedRun(String workload, Optional<StoredCommand> command, Map<
 
     /** What a valid run leaves open, in a few words; mostly empty. */
     public String warning() {
-        return results.get(Keyword.of(WARNING)) instanceof String warning ? warning : "";
+        return results.get(WARNING, String.class).orElse("");
     }
 
     public Figures figures() {
@@ -49,21 +49,20 @@ public record FinishedRun(String workload, Optional<StoredCommand> command, Map<
 
     /** Whether the clients got right answers. */
     boolean isRight() {
-        return Ending.of(Keyword.child(results, "workload")) == Ending.VALID;
+        return Ending.of(results.child("workload")) == Ending.VALID;
     }
 
     /** Whether all is right, but a limit is exceeded. Advice is no verdict. */
     public boolean onlyLimits() {
-        return results.entrySet().stream().filter(entry -> entry.getValue() instanceof Map<?, ?> part
-                        && Boolean.FALSE.equals(part.get(Keyword.of("valid?"))))
-                .map(entry -> ((Keyword) entry.getKey()).name()).toList().equals(List.of(Judge.LIMITS));
+        return results.names().stream().filter(checker -> Ending.of(results.child(checker)) == Ending.INVALID).toList()
+                .equals(List.of(Judge.LIMITS));
     }
 
     /** The figures, in reading order. */
     public List<Fact> facts() {
         List<Fact> facts = new ArrayList<>();
-        if (results.get(Keyword.of("stats")) instanceof Map<?, ?> stats) {
-            facts.add(new Fact("operations", Figures.OperationCounts.of(stats).describe()));
+        if (!results.child("stats").isEmpty()) {
+            facts.add(new Fact("operations", Figures.OperationCounts.of(results.child("stats")).describe()));
         }
         if (!warning().isEmpty()) {
             facts.add(new Fact(WARNING, warning()));
@@ -77,12 +76,14 @@ public record FinishedRun(String workload, Optional<StoredCommand> command, Map<
             facts.add(new Fact("reads could be stale for", "median " + span(figures.medianMillis()) + ", at most "
                     + span(figures.maxMillis())));
         }
-        Keyword.child(results, Judge.LIMITS).forEach((name, pair) -> {
-            if (pair instanceof Map<?, ?> limit) {
-                facts.add(new Fact("limit of " + ((Keyword) name).name(), Figures.digits(limit, "limit")
-                        + ", reached " + Figures.digits(limit, "reached")));
+        Fields limits = results.child(Judge.LIMITS);
+        for (String name : limits.names()) {
+            Fields limit = limits.child(name);
+            if (!limit.isEmpty()) {
+                facts.add(new Fact("limit of " + name, Figures.digits(limit, "limit") + ", reached "
+                        + Figures.digits(limit, "reached")));
             }
-        });
+        }
         return facts;
     }
 

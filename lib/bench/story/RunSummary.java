@@ -2,6 +2,7 @@ package bench.story;
 
 import module java.base;
 import bench.check.Ending;
+import bench.record.Fields;
 import bench.record.Keyword;
 import bench.run.Figures;
 import bench.run.Store;
@@ -118,8 +119,8 @@ public final class RunSummary {
                 .findFirst().map(run -> run.figures().msgsPerOp());
     }
 
-    private Map<?, ?> results() {
-        return run.has("results.edn") ? read("results.edn", run::results, Map.of()) : Map.of();
+    private Fields results() {
+        return run.has("results.edn") ? read("results.edn", run::results, Fields.NONE) : Fields.NONE;
     }
 
     private <T> T read(String file, Callable<T> reader, T otherwise) {
@@ -134,7 +135,7 @@ public final class RunSummary {
 
     /** The summary as JSON has it. Scripts are named from the folder that the store is in. */
     Map<Keyword, Object> toMap(Path store, List<Level> levels) {
-        Map<?, ?> results = results();
+        Fields results = results();
         Figures figures = read("results.edn", () -> Figures.of(results), Figures.NONE);
         String verdict = verdict();
         return Keyword.map(
@@ -171,9 +172,9 @@ public final class RunSummary {
     }
 
     /** The first story in a line, or what a valid run leaves open. */
-    private static String story(List<Story> stories, Map<?, ?> results) {
+    private static String story(List<Story> stories, Fields results) {
         return !stories.isEmpty() ? stories.getFirst().brief()
-                : results.get(Keyword.of(FinishedRun.WARNING)) instanceof String warning ? "Warning: " + warning : null;
+                : results.get(FinishedRun.WARNING, String.class).map("Warning: "::concat).orElse(null);
     }
 
     /** A run gets its report last. Without one and without results, it is going on, or somebody has stopped it. */

@@ -2,7 +2,7 @@ package bench.story;
 
 import module java.base;
 import bench.check.Ending;
-import bench.record.Keyword;
+import bench.record.Fields;
 import bench.record.Recording;
 import bench.run.Store.StoredCommand;
 import bench.run.Store;
@@ -91,16 +91,16 @@ public record StoredRun(Path folder) {
     public FinishedRun read() throws IOException {
         List<Story> stories = Story.read(folder);
         if (has("results.edn") && ending().filter(Ending.BROKEN::equals).isEmpty()) {
-            Map<?, ?> results = results();
+            Fields results = results();
             return new FinishedRun(workload(), results, has(Story.FILE) ? stories : Story.among(results));
         }
-        return new FinishedRun(workload(), Map.of(), !stories.isEmpty() ? stories
+        return new FinishedRun(workload(), Fields.NONE, !stories.isEmpty() ? stories
                 : List.of(Story.broken(has("results.edn") ? "Its results.edn is damaged." : "It has no results.edn.")));
     }
 
     /** The same without a word on what is missing. A full disk leaves half a file, and the verdict may be known. */
     public FinishedRun asFarAsItIsReadable() {
-        return new FinishedRun(workload(), orElse(Map.of(), this::results),
+        return new FinishedRun(workload(), orElse(Fields.NONE, this::results),
                 orElse(List.of(), () -> Story.read(folder)));
     }
 
@@ -120,11 +120,9 @@ public record StoredRun(Path folder) {
     }
 
     /** What {@code results.edn} says, and the warning, wherever it stands. */
-    Map<?, ?> results() throws IOException {
-        Map<Object, Object> results = new LinkedHashMap<>(Store.read(folder.resolve("results.edn")));
-        if (has(WARNING)) {
-            results.put(Keyword.of(FinishedRun.WARNING), Files.readString(folder.resolve(WARNING)).strip());
-        }
-        return results;
+    Fields results() throws IOException {
+        Fields results = Store.read(folder.resolve("results.edn"));
+        return has(WARNING) ? results.with(FinishedRun.WARNING, Files.readString(folder.resolve(WARNING)).strip())
+                : results;
     }
 }

@@ -2,6 +2,7 @@ package bench.story;
 
 import module java.base;
 import bench.record.Edn;
+import bench.record.Fields;
 import bench.record.Keyword;
 import bench.record.Op;
 
@@ -36,9 +37,9 @@ public record Story(List<String> text, List<String> hint, List<Integer> operatio
             return map;
         }
 
-        private static Clues of(Map<?, ?> map) {
-            return new Clues(map.get(Keyword.of("value")) instanceof String value ? value : "",
-                    list(map, "messages", id -> ((Number) id).longValue()), list(map, "log", String.class::cast));
+        private static Clues of(Fields story) {
+            return new Clues(story.get("value", String.class).orElse(""), story.list("messages", Long.class),
+                    story.list("log", String.class));
         }
     }
 
@@ -62,25 +63,21 @@ public record Story(List<String> text, List<String> hint, List<Integer> operatio
     }
 
     /** The stories of an old run, which are among its results. */
-    static List<Story> among(Map<?, ?> results) {
-        return all(results.get(Keyword.of("stories")));
+    static List<Story> among(Fields results) {
+        return all(results.get("stories"));
     }
 
     private static List<Story> all(Object list) {
-        return list instanceof List<?> stories ? stories.stream().map(story -> of((Map<?, ?>) story)).toList()
-                : List.of();
+        return list instanceof List<?> stories ? stories.stream().map(Fields::of).map(Story::of).toList() : List.of();
     }
 
     /** Takes what {@link #toMap} has made. */
-    private static Story of(Map<?, ?> map) {
-        return new Story(List.of((String) map.get(Keyword.of("title"))), list(map, "hint", String.class::cast),
-                list(map, "operations", index -> ((Number) index).intValue()), Clues.of(map))
-                .and(list(map, "lines", String.class::cast));
-    }
-
-    /** Empty if there is no such list. */
-    private static <T> List<T> list(Map<?, ?> map, String name, Function<Object, T> item) {
-        return map.get(Keyword.of(name)) instanceof List<?> list ? list.stream().map(item).toList() : List.of();
+    private static Story of(Fields story) {
+        String title = story.get("title", String.class)
+                .orElseThrow(() -> new IllegalArgumentException("a story has no title"));
+        return new Story(List.of(title), story.list("hint", String.class),
+                story.list("operations", Long.class).stream().map(Long::intValue).toList(), Clues.of(story))
+                .and(story.list("lines", String.class));
     }
 
     /** The story as plain values, which can be written as EDN or JSON. */

@@ -5,6 +5,7 @@ import bench.check.Checker;
 import bench.check.Phrases;
 import bench.check.Verdict;
 import bench.check.Violation;
+import bench.record.Fields;
 import bench.record.History;
 import bench.record.Json;
 import bench.record.Keyword;
@@ -70,6 +71,6 @@ public record Echo(Settings settings) implements Workload {
     }
 
     private static Object echoed(Op completion) {
-        return completion.value() instanceof Map<?, ?> body ? body.get(Keyword.of("echo")) : null;
+        return Fields.of(completion.value()).get("echo");
     }
 }

@@ -3,6 +3,7 @@ package bench.workload;
 import module java.base;
 import bench.check.Answers;
 import bench.check.Checker;
+import bench.check.Question;
 import bench.record.Json;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -27,10 +28,10 @@ public record OwnRequests(Optional<Workload> named) implements Workload {
     public Client client() {
         Optional<Client> others = named.map(Workload::client);
         return invocation -> {
-            if (!invocation.f().equals(Answers.REQUEST)) {
+            if (!invocation.f().equals(Question.REQUEST)) {
                 return others.orElseThrow().invoke(invocation);
             }
-            ObjectNode request = JsonMapper.shared().valueToTree(Answers.requestOf(invocation.value()));
+            ObjectNode request = JsonMapper.shared().valueToTree(Question.of(invocation.value()).body());
             return Action.Ask.freely(request, body -> {
                 body.remove(List.of("msg_id", "in_reply_to"));
                 return new Action.Done(Json.read(body));
@@ -51,6 +52,6 @@ public record OwnRequests(Optional<Workload> named) implements Workload {
     /** An error may be what the scenario expects. */
     @Override
     public Set<String> mayAlwaysFail() {
-        return Set.of(Answers.REQUEST);
+        return Set.of(Question.REQUEST);
     }
 }

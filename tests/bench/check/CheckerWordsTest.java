@@ -9,6 +9,7 @@ import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.Violation.Others;
 import bench.record.Edn;
+import bench.record.Fields;
 import bench.record.Keyword;
 import bench.record.Op;
 import bench.record.OpError;
@@ -64,7 +65,7 @@ class CheckerWordsTest {
             """)
     void anomaliesHaveJepsensNamesOrThoseOfTheFieldOrTheCheckers(String entry, String names) {
         assertEquals(names == null ? Set.of() : Set.of(names.split(" ")),
-                Anomaly.namesIn("checker", (Map<?, ?>) Edn.read(entry)));
+                Anomaly.namesIn("checker", Fields.of(Edn.read(entry))));
     }
 
     private static String because(Object error) {

@@ -28,9 +28,10 @@ class DefinitionsTest {
             history.invocations().filter(op -> op.f().equals("add")).forEach(add ->
                     outcomes.put(add.value(), outcome(history, add)));
             for (String outcome : List.of("lost", "never-read")) {
-                assertEquals(elementsWith(outcome, outcomes), verdict.detail(outcome), () -> history.ops().toString());
+                assertEquals(elementsWith(outcome, outcomes), verdict.fields().get(outcome),
+                        () -> history.ops().toString());
             }
-            assertEquals(elementsWith("stable", outcomes).size(), verdict.detail("stable-count"));
+            assertEquals(elementsWith("stable", outcomes).size(), verdict.fields().get("stable-count"));
         });
     }
 
@@ -67,10 +68,11 @@ class DefinitionsTest {
             });
             Verdict verdict = Counter.check(history);
             Set<Long> acceptable = new TreeSet<>();
-            ((List<?>) verdict.detail("acceptable")).stream().map(range -> (List<?>) range).forEach(range ->
+            verdict.fields().list("acceptable", List.class).forEach(range ->
                     LongStream.rangeClosed((long) range.getFirst(), (long) range.getLast()).forEach(acceptable::add));
             assertEquals(sums, acceptable);
-            assertEquals(sums.containsAll((List<?>) verdict.detail("final-reads")), verdict.valid() == Ending.VALID);
+            assertEquals(sums.containsAll(verdict.fields().list("final-reads", Object.class)),
+                    verdict.valid() == Ending.VALID);
         });
     }
 
@@ -79,7 +81,7 @@ class DefinitionsTest {
     void registersAreLinearizableIfAnOrderExplainsThem() {
         List<Ending> endings = histories("lin-kv").map(history -> {
             Verdict verdict = new Linearizable().check(history);
-            ((Map<?, ?>) verdict.detail("results")).forEach((key, result) -> assertEquals(
+            verdict.fields().child("results").map().forEach((key, result) -> assertEquals(
                     ((Map<?, ?>) result).get(Keyword.of("valid?")), hasOrder(history, history.invocations()
                             .filter(op -> ((List<?>) op.value()).getFirst().equals(key)).toList())));
             if (verdict.valid() == Ending.INVALID) {
@@ -92,7 +94,7 @@ class DefinitionsTest {
 
     private static void assertIsProof(History history, Verdict verdict) {
         Object key = verdict.violations().getFirst().values().getFirst();
-        Map<?, ?> result = (Map<?, ?>) ((Map<?, ?>) verdict.detail("results")).get(key);
+        Map<?, ?> result = (Map<?, ?>) verdict.fields().child("results").map().get(key);
         Op stuck = (Op) result.get(Keyword.of("op"));
         History before = new History(history.ops().subList(0, stuck.index() + 1));
         List<Op> proof = verdict.violations().getFirst().operations().stream().map(history::invocationOf).toList();

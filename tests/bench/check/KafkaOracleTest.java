@@ -17,7 +17,7 @@ class KafkaOracleTest {
         for (int seed = 0; seed < 2_000; seed++) {
             History history = history(seed);
             TreeSet<String> expected = new Oracle(history).errorTypes();
-            Object found = new KafkaChecker().check(history).detail("error-types");
+            Object found = new KafkaChecker().check(history).fields().get("error-types");
             TreeSet<String> actual = ((List<?>) found).stream().map(type -> ((Keyword) type).name())
                     .filter(type -> !Oracle.isAmbiguous(expected) || !Oracle.isAboutOrder(type))
                     .collect(Collectors.toCollection(TreeSet::new));

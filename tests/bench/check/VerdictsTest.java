@@ -74,7 +74,7 @@ class VerdictsTest {
             answer.append(": ").append(String.join(", ", anomalies));
         }
         Stream.of(question.group(4).split(" :")).skip(1).forEach(detail ->
-                answer.append("; ").append(brief(verdict.detail(detail), history)));
+                answer.append("; ").append(brief(verdict.fields().get(detail), history)));
         if (question.group(1) != null) {
             verdict.complaints().forEach(complaint -> answer.append("\n  ").append(complaint.replace("\n", "\n  ")));
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.base.TextFile;
 import bench.check.Answers;
+import bench.check.Question;
 import bench.check.Verdict;
 import bench.engine.Scenario;
 import org.junit.jupiter.api.Tag;
@@ -64,9 +65,9 @@ class OwnRequestsTest {
             {"type":"no"} or {"type":"r_ok"}          | {"type":"r_ok"}                    | valid
             """)
     void anAnswerHasAllThatIsExpected(String expected, String answer, String verdict) {
-        Object reply = Answers.requestOf(value(answer));
+        Object reply = Question.of(value(answer)).body();
         Verdict judged = new Answers().check(new HistoryBuilder()
-                .invoke(0, Answers.REQUEST, value("{\"type\":\"r\"} -> " + expected)).ok(0, reply).history());
+                .invoke(0, Question.REQUEST, value("{\"type\":\"r\"} -> " + expected)).ok(0, reply).history());
         assertEquals(verdict, judged.valid().toString());
     }
 
@@ -90,17 +91,17 @@ class OwnRequestsTest {
     void allNodesGiveTheSameAnswer(String expected, String one, String other, String verdict) {
         Object request = value("{\"type\":\"r\"} -> " + expected);
         assertEquals(verdict, new Answers().check(new HistoryBuilder()
-                .invoke(0, Answers.REQUEST, request).ok(0, Answers.requestOf(value(one)))
-                .invoke(1, Answers.REQUEST, request).ok(1, Answers.requestOf(value(other))).history())
+                .invoke(0, Question.REQUEST, request).ok(0, Question.of(value(one)).body())
+                .invoke(1, Question.REQUEST, request).ok(1, Question.of(value(other)).body()).history())
                 .valid().toString());
     }
 
     @Test
     void noAnswerIsNotTheExpectedOneAndNoExpectationIsNoVerdict() {
         assertEquals("invalid", new Answers().check(new HistoryBuilder()
-                .invoke(0, Answers.REQUEST, value("{\"type\":\"r\"} -> {\"type\":\"r_ok\"}")).info(0).history())
+                .invoke(0, Question.REQUEST, value("{\"type\":\"r\"} -> {\"type\":\"r_ok\"}")).info(0).history())
                 .valid().toString());
         assertEquals("unknown", new Answers().check(new HistoryBuilder()
-                .done(0, Answers.REQUEST, value("{\"type\":\"r\"}")).history()).valid().toString());
+                .done(0, Question.REQUEST, value("{\"type\":\"r\"}")).history()).valid().toString());
     }
 }

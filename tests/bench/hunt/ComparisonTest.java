@@ -9,6 +9,7 @@ import bench.hunt.Comparison.Judgement;
 import bench.hunt.Comparison;
 import bench.hunt.Comparisons;
 import bench.record.Edn;
+import bench.record.Fields;
 import bench.run.Figures;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,11 +105,11 @@ class ComparisonTest {
 
     @Test
     void aJudgementNamesWhatOnlyTheBenchLooksForByItself() {
-        Judgement judgement = Judgement.of((Map<?, ?>) Edn.read("""
+        Judgement judgement = Judgement.of(Fields.of(Edn.read("""
                 {:stats {:valid? true}, :availability {:valid? true, :ok-fraction 0.5},
                  :net {:servers {:send-count 2, :msgs-per-op 1.5}},
                  :workload {:valid? true, :stable-latencies {0 0, 0.5 7, 1 9}},
-                 :replicas {:valid? false}, :valid? false}"""));
+                 :replicas {:valid? false}, :valid? false}""")));
         assertEquals("valid", judgement.toString());
         assertEquals(List.of("replicas"), List.copyOf(judgement.beyond()));
         assertEquals(new Figures(1.5, 7.0, 9.0, 0.5), judgement.figures());
@@ -124,8 +125,8 @@ class ComparisonTest {
             {:valid? false}                                          | invalid: workload
             """)
     void anEntryOfAWorkloadBecomesAJudgement(String workload, String judgement) {
-        assertEquals(judgement, Judgement.of((Map<?, ?>) Edn.read(
-                "{:stats {:valid? true}, :availability {:valid? true}, :workload " + workload + "}")).toString());
+        assertEquals(judgement, Judgement.of(Fields.of(Edn.read(
+                "{:stats {:valid? true}, :availability {:valid? true}, :workload " + workload + "}"))).toString());
     }
 
     @Test

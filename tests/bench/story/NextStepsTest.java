@@ -1,6 +1,7 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
+import bench.record.Fields;
 import bench.record.Keyword;
 import bench.run.Store.StoredCommand;
 import bench.story.FinishedRun;
@@ -81,12 +82,11 @@ class NextStepsTest {
         String again = "maelstrom test --engine sim --seed 3 --bin node.py";
         assertEquals(List.of("maelstrom hint", "maelstrom why --seed 3 --bin node.py", again),
                 commands("sim", test, ReportSample.run("lost")));
-        Map<Keyword, Object> tooMany = Map.of(Keyword.of("valid?"), false,
-                Keyword.of("limits"), Map.of(Keyword.of("valid?"), false));
+        Fields tooMany = new Fields(Keyword.map("valid?", false, "limits", Keyword.map("valid?", false)));
         assertEquals(List.of("maelstrom hint", again),
                 commands("sim", test, new FinishedRun("broadcast", tooMany, List.of())));
         assertEquals(List.of(again),
-                commands("sim", test, new FinishedRun("broadcast", Map.of(Keyword.of("valid?"), true), List.of())));
+                commands("sim", test, new FinishedRun("broadcast", Fields.NONE.with("valid?", true), List.of())));
         Files.copy(Shell.home().resolve("tests/released/cb090b7/stored/broadcast/20261218T182506.049/why.json"),
                 folder.resolve("why.json"));
         assertEquals(List.of("maelstrom hint", again), commands("sim", test, ReportSample.run("lost")),

@@ -7,6 +7,7 @@ import bench.check.Ending;
 import bench.record.Cut;
 import bench.record.Edn;
 import bench.record.Event;
+import bench.record.Fields;
 import bench.record.JournalFile;
 import bench.record.Op;
 import bench.record.Skew;
@@ -168,10 +169,10 @@ class ReportTest {
 
     @Test
     void whatACrashOnPurposeLeavesOpenIsNoOperationOfUnknownOutcome() {
-        FinishedRun run = new FinishedRun("kafka", (Map<?, ?>) Edn.read("""
+        FinishedRun run = new FinishedRun("kafka", Fields.of(Edn.read("""
                 {:stats {:valid? true, :count 12, :ok-count 8, :fail-count 1, :info-count 3,
                          :by-f {:crash {:valid? false, :count 2, :ok-count 0, :fail-count 0, :info-count 2},
-                                :send {:valid? true, :count 10, :ok-count 8, :fail-count 1, :info-count 1}}}}"""),
+                                :send {:valid? true, :count 10, :ok-count 8, :fail-count 1, :info-count 1}}}}""")),
                 List.of());
         assertEquals(List.of(new FinishedRun.Fact("operations",
                 "10: 8 succeeded, 1 failed, 1 with an unknown outcome; 2 clients crashed on purpose")),

@@ -77,7 +77,7 @@ class ReplicaAuditTest {
         Verdict verdict = replicas("n0", reply(1, 2), "n1", reply(1, null));
         assertEquals(List.of("Key \"y\" is not the same everywhere: after 10 quiet seconds, n0 has 2, n1 has null."),
                 verdict.complaints());
-        assertEquals(1, verdict.detail("divergent-keys"));
+        assertEquals(1, verdict.fields().get("divergent-keys"));
     }
 
     @Test
