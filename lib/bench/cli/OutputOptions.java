@@ -60,7 +60,7 @@ final class OutputOptions {
         result.report().filter(_ -> open).ifPresent(report -> Browser.open(report.toUri().toString()));
         if (storeTo != null && (result.store().isPresent() || !result.warning().isEmpty())) {
             Files.write(storeTo, List.of(engine.name(), result.warning(),
-                    result.official().orElse(result).store().map(Path::toString).orElse(""),
+                    result.ofOfficial().store().map(Path::toString).orElse(""),
                     result.store().map(Path::toString).orElse("")));
         }
         handOn(forFiles);

@@ -32,13 +32,17 @@ public interface Engine {
      * @param store    its folder
      * @param gaveUp   whether the simulator could not go on, and another engine may
      * @param warning  what a valid run leaves open, in a few words, or why a valid run does not count; mostly empty
-     * @param official the official run, if another one decided the verdict: its figures count
+     * @param official what is left of the official run, if other runs decided the verdict
      */
     record Result(Ending ending, Optional<FinishedRun> run, Optional<Path> store, Map<String, Integer> cases,
-                  boolean gaveUp, String warning, Optional<Result> official) {
+                  boolean gaveUp, String warning, Optional<Official> official) {
 
-        /** That of a run that was called off. */
-        public static final Result NONE = new Result(Ending.UNKNOWN);
+        /** The official run of a test: only its figures count, because other runs are shorter and harsher. */
+        public record Official(Figures figures, Optional<Path> store) {
+
+            /** Another run failed before this one had ended. */
+            public static final Official STOPPED = new Official(Figures.NONE, Optional.empty());
+        }
 
         public Result(Ending ending, Optional<FinishedRun> run, Optional<Path> store, String warning) {
             this(ending, run, store, Map.of(), false, ending == Ending.VALID ? warning : "", Optional.empty());
@@ -50,8 +54,18 @@ public interface Engine {
         }
 
         /** The same verdict for a test whose official run was another one. */
-        public Result after(Result other) {
+        public Result after(Official other) {
             return new Result(ending, run, store, cases, gaveUp, warning, Optional.of(other));
+        }
+
+        /** The official run: this one, unless it came after it. */
+        public Official ofOfficial() {
+            return official.orElseGet(() -> new Official(run.map(FinishedRun::figures).orElse(Figures.NONE), store));
+        }
+
+        /** The same run, whose verdict does not count, because the simulator cannot run this node. */
+        Result givenUp() {
+            return new Result(Ending.BROKEN, run, store, Map.of(), true, "", official);
         }
 
         /** The same verdict, which leaves this open. */
@@ -70,7 +84,7 @@ public interface Engine {
         }
 
         public Figures figures() {
-            return official.orElse(this).run().map(FinishedRun::figures).orElse(Figures.NONE);
+            return ofOfficial().figures();
         }
 
         /** The page that shows the run, if there is one. */

@@ -1,6 +1,7 @@
 package bench.engine;
 
 import module java.base;
+import bench.check.Ending;
 import bench.engine.Engine.Request;
 import bench.record.Journal;
 import bench.run.DebuggedRun;
@@ -136,6 +137,11 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
                     && (Simulator.isDebugged() || obstacles(request).isEmpty() || !programs.suit(request));
         }
 
+        /** Whether the nodes have goroutines that can stall under stress. */
+        public boolean canStall(Request request) {
+            return !sharesJvm(request) && programs.hasClockInside(request);
+        }
+
         private static List<String> obstacles(Request request) {
             Build build = request.build().orElseThrow();
             return OwnProcess.reasons(build.classpath(), new JavaOptions(build.options()));
@@ -189,9 +195,10 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
                             Journal.all(List.of(journal, check.journal())), console);
                     return canWait && outcome.broken() == null ? outcome : check.confirm(outcome);
                 });
-                return Optional.of(canWait && result.ending().isJudged() ? check.confirm(result, out) : result);
+                return Optional.of(canWait && result.ending().isJudged() && check.objects(out) ? result.givenUp()
+                        : result);
             } catch (TestRun.CalledOff e) {
-                return Optional.of(check.confirm(Result.NONE, out)).filter(Result::gaveUp);
+                return check.objects(out) ? Optional.of(new Result(Ending.BROKEN).givenUp()) : Optional.empty();
             } finally {
                 check.close();
             }

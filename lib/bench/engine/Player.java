@@ -5,9 +5,7 @@ import bench.check.Verdict;
 import bench.net.Fates.Dice;
 import bench.record.Journal;
 import bench.run.Judge;
-import bench.run.SimulatedNode;
 import bench.run.Simulator.NodeFactory;
-import bench.run.Simulator.Surroundings;
 import bench.run.Simulator;
 import bench.run.TestOptions;
 import bench.run.TestRun.Observer;
@@ -32,18 +30,12 @@ public record Player(NodeFactory nodes) {
 
     /** The same, but all nodes draw the same random numbers. This shows what depends on chance alone. */
     public Player withTwins() {
-        return new Player(new NodeFactory() {
-            @Override
-            public SimulatedNode create(Surroundings around) {
-                return nodes.create(new Surroundings(around.loop(), around.id(), around.output(), around.log(),
-                        Dice.of(0, "twin"), around.disk()));
-            }
+        return new Player(nodes.madeBy(around -> nodes.create(around.with(Dice.of(0, "twin")))));
+    }
 
-            @Override
-            public Thread.Builder thread() {
-                return nodes.thread();
-            }
-        });
+    /** The same, but no goroutine stalls. This shows whether a failure is a race. */
+    public Player withoutStalls() {
+        return new Player(nodes.madeBy(around -> nodes.create(around.withoutStalls())));
     }
 
     public Judged play(TestOptions options, Journal journal) {

@@ -2,7 +2,6 @@ package bench.engine;
 
 import module java.base;
 import bench.base.Style;
-import bench.check.Ending;
 import bench.engine.Engine.Request;
 import bench.net.EventLoop;
 import bench.net.Node;
@@ -115,14 +114,12 @@ final class ProcessCheck implements AutoCloseable {
                 : outcome.brokenBy(new Breakdown(stuck.node(), stuck.reason())));
     }
 
-    /** The same for a result that has been printed already, so that its first line did not wait for the process. */
-    Engine.Result confirm(Engine.Result result, PrintStream out) {
+    /** Whether the process behaves differently, and prints how: for a verdict that has not waited for the process. */
+    boolean objects(PrintStream out) {
         Optional<Breakdown> difference = difference();
         difference.ifPresent(found -> out.println("\n" + Style.bad("The test broke: ") + "node " + found.node() + " "
                 + found.reason()));
-        return difference.isEmpty() ? result
-                : new Engine.Result(Ending.BROKEN, result.run(), result.store(), Map.of(), true, "",
-                        Optional.empty());
+        return difference.isPresent();
     }
 
     private Optional<Breakdown> difference() {

@@ -86,6 +86,11 @@ final class SimulatedPrograms {
         return ProgramNode.factory(fit.launch, fit.library);
     }
 
+    /** Whether it is a program in Go with the simulator's clock inside. */
+    boolean hasClockInside(Request request) {
+        return fit(request).library == null;
+    }
+
     /** Whether a program can live in virtual time on this machine. */
     boolean suit(Request request) {
         try {
@@ -235,7 +240,7 @@ final class SimulatedPrograms {
     }
 
     /** A run without any operation. One node is quicker than all, but some programs end if they have no neighbours. */
-    private static final class Trial implements NodeFactory {
+    private static final class Trial {
 
         private final NodeFactory factory;
         private final Duration patience;
@@ -249,23 +254,18 @@ final class SimulatedPrograms {
         private TestRun.Outcome run(TestOptions options, int nodes) {
             TestOptions idle = options.withNodes(options.settings().nodes().subList(0, nodes)).withPlan(NOTHING);
             try (Disks disks = Disks.temporary()) {
-                return Simulator.run(idle, this, disks::of, Journal.NOBODY, TestRun.Observer.NOBODY, patience);
+                return Simulator.run(idle, factory.madeBy(this::overheard), disks::of, Journal.NOBODY,
+                        TestRun.Observer.NOBODY, patience);
             }
         }
 
-        @Override
-        public SimulatedNode create(Surroundings around) {
+        private SimulatedNode overheard(Surroundings around) {
             ProgramNode[] node = new ProgramNode[1];
-            node[0] = (ProgramNode) factory.create(new Surroundings(around.loop(), around.id(), line -> {
+            node[0] = (ProgramNode) factory.create(around.with(line -> {
                 answering = node[0].answering();
                 around.output().hear(line);
-            }, around.log(), around.random(), around.disk()));
+            }));
             return node[0];
-        }
-
-        @Override
-        public Thread.Builder thread() {
-            return factory.thread();
         }
     }
 }

@@ -14,11 +14,6 @@ final class Budget {
         this.time = time;
     }
 
-    /** Whether the time itself is over, however few runs have ended. */
-    boolean isOver() {
-        return isOver(FEWEST_RUNS);
-    }
-
     /** @param runs how many have ended */
     boolean isOver(int runs) {
         int times = runs >= FEWEST_RUNS ? 1 : runs > 0 ? 2 : 4;

@@ -102,7 +102,10 @@ public final class Investigation {
             out.printf("%n" + NOT_REPEATED, "invalid", run.reason());
             return;
         }
-        keep(tell(smallest(run), run.reason()), folder, SHRUNK);
+        TestOptions small = smallest(run);
+        Scenario scenario = tell(small, run.reason());
+        tellOfRace(small);
+        keep(scenario, folder, SHRUNK);
     }
 
     /** Prints the scenario of a failing run, and stores it in its folder. */
@@ -117,7 +120,7 @@ public final class Investigation {
         List<Player> players = Stream.generate(() -> engine.player(request)).limit(cores).toList();
         long startNanos = System.nanoTime();
         Exhaustive search = new Exhaustive(players, request.options(),
-                () -> System.nanoTime() - startNanos > bounds.time().toNanos(),
+                Deadline.in(bounds.time())::isOver,
                 level -> line.show(() -> "%d lost or late: %s".formatted(level.messages(),
                         Nouns.count(level.runs(), "run"))));
         Coverage result = search.explore(bounds.messages());
@@ -158,6 +161,16 @@ public final class Investigation {
         }
         Budget time = new Budget(budget);
         return smallest(run, () -> time.isOver(runs));
+    }
+
+    /** Says so if this failing test needs a goroutine that stalls. Its messages alone do not show that. */
+    void tellOfRace(TestOptions failing) {
+        if (failing.stress() && engine.canStall(request)
+                && player.withoutStalls().play(failing, Journal.NOBODY).without("stats").reason().isValid()) {
+            out.println("A race?     This run fails only because a goroutine stalls before it takes a lock, as it may "
+                    + "on a real machine.\n            Look for data that one critical section reads and the next "
+                    + "one relies on.");
+        }
     }
 
     /** Says when the run went wrong, and stores it as small as it can be. */
@@ -207,8 +220,7 @@ public final class Investigation {
 
     /** The smallest scenario that fails as this one does. */
     private TestOptions smallest(Played large) {
-        long deadline = System.nanoTime() + budget.toNanos();
-        return smallest(large, () -> System.nanoTime() > deadline);
+        return smallest(large, Deadline.in(budget)::isOver);
     }
 
     private TestOptions smallest(Played large, BooleanSupplier isTimeOver) {

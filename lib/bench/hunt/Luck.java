@@ -6,10 +6,12 @@ import bench.base.Style;
 import bench.check.Ending;
 import bench.engine.CommandWriter;
 import bench.engine.Engine.Request;
+import bench.engine.Engine.Result.Official;
 import bench.engine.Engine;
 import bench.engine.Engines.SimEngine;
 import bench.engine.Summary;
 import bench.record.Nouns;
+import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.scripts.ShellWords;
 
@@ -65,8 +67,9 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
         if (failure.isEmpty()) {
             out.println("\n" + Summary.lastWord(Ending.INVALID));
         }
-        return (failure.isPresent() ? show(failure.get(), others) : official.orElse(Engine.Result.NONE).refuted(why))
-                .after(official.orElse(Engine.Result.NONE));
+        Engine.Result verdict = failure.isPresent() ? show(failure.get(), others)
+                : official.orElseGet(() -> new Engine.Result(Ending.INVALID)).refuted(why);
+        return verdict.after(official.map(Engine.Result::ofOfficial).orElse(Official.STOPPED));
     }
 
     /** Plays the others after a valid run of the real Maelstrom, whose verdict stands. What fails is a warning. */
@@ -96,14 +99,14 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
     /** Watches the official run. */
     private TestRun.Observer beside(StressRuns runs) {
         return new TestRun.Observer() {
-            private Budget headStart;
+            private Deadline headStart;
 
             @Override
             public void progress(String phase, long seconds, int operations) {
                 if (runs.soFar().convicts()) {
                     throw new TestRun.CalledOff();
                 } else if (headStart == null) {
-                    headStart = operations == 0 ? null : new Budget(HEAD_START); // nodes may start slowly
+                    headStart = operations == 0 ? null : Deadline.in(HEAD_START); // nodes may start slowly
                 } else if (headStart.isOver() && 4 * seconds < request.options().timeLimitSeconds()) {
                     runs.begin();
                 }
@@ -115,15 +118,14 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
     private static StressRuns.Result finish(StressRuns runs, Duration took) throws InterruptedException {
         StatusLine line = new StatusLine(out);
         Budget time = new Budget(Collections.min(List.of(LONGEST, took.plus(SHORTEST))));
-        AtomicLong acquittedNanos = new AtomicLong(System.nanoTime());
+        AtomicReference<Deadline> forMore = new AtomicReference<>(Deadline.in(FOR_MORE_FAILURES));
         StressRuns.Result result = runs.playUntil(soFar -> {
             line.show(() -> "Trying other runs of this test");
             if (!soFar.convicts()) {
-                acquittedNanos.set(System.nanoTime());
+                forMore.set(Deadline.in(FOR_MORE_FAILURES));
                 return time.isOver(soFar.hasSuspect() ? 1 : soFar.ran()); // few runs get more time
             }
-            return soFar.failures().size() >= ENOUGH_FAILURES
-                    || System.nanoTime() - acquittedNanos.get() > FOR_MORE_FAILURES.toNanos();
+            return soFar.failures().size() >= ENOUGH_FAILURES || forMore.get().isOver();
         });
         line.clear();
         return result;
@@ -164,7 +166,9 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
 
     /** Shows a failing run as small as it can be, and how to repeat it as it was. */
     private Engine.Result show(Investigation failure, StressRuns.Result others) throws IOException {
-        Engine.Result shown = engine.show(request.withOptions(failure.smallest()));
+        TestOptions smallest = failure.smallest();
+        Engine.Result shown = engine.show(request.withOptions(smallest));
+        failure.tellOfRace(smallest);
         List<String> command = CommandWriter.write(others.smallest().orElseThrow().test(), true,
                 List.of("--bin", bin), args);
         out.println("Before it was shrunk:  maelstrom " + ShellWords.join(command));

@@ -10,7 +10,7 @@ import bench.base.Children;
  */
 final class GoProcess implements SimulatedProcess {
 
-    private static final int ANSWER_BYTES = 24;
+    private static final int ANSWER_BYTES = 32;
     /** Without the mark that stands before it. */
     private static final int QUESTION_BYTES = 20;
     private static final int MOST_BYTES = 1 << 16;
@@ -28,6 +28,7 @@ final class GoProcess implements SimulatedProcess {
             "starts another program in its place, and that lives in real time");
 
     private final String node;
+    private final boolean stalls;
     private final Process process;
     private final InputStream questions;
     private final Printed spoken = new Printed();
@@ -40,14 +41,15 @@ final class GoProcess implements SimulatedProcess {
     private final ByteBuffer heard = ByteBuffer.allocate(MOST_BYTES).order(ByteOrder.nativeOrder());
 
     /** Starts it at some moment of its clock. */
-    GoProcess(String node, Launch launch, long nanos, long seed, Path disk) throws IOException {
-        this.node = node;
-        ProcessBuilder builder = launch.builder(disk);
+    GoProcess(Simulator.Surroundings around, Launch launch, long nanos) throws IOException {
+        node = around.id();
+        stalls = around.stalls();
+        ProcessBuilder builder = launch.builder(around.disk().get());
         VirtualProcess.calmGo(builder.environment());
         process = Children.start(builder);
         questions = process.getInputStream();
         answer.position(ANSWER_BYTES);
-        answer(nanos, seed);
+        answer(nanos, around.random().seed());
     }
 
     @Override
@@ -78,7 +80,8 @@ final class GoProcess implements SimulatedProcess {
     @Override
     public void answer(long nanos, long seed) {
         int size = answer.position();
-        answer.putLong(0, nanos).putLong(Long.BYTES, seed).putLong(2 * Long.BYTES, size - ANSWER_BYTES);
+        answer.putLong(0, nanos).putLong(Long.BYTES, seed).putLong(2 * Long.BYTES, size - ANSWER_BYTES)
+                .putLong(3 * Long.BYTES, stalls ? 1 : 0);
         try {
             process.getOutputStream().write(answer.array(), 0, size);
             process.getOutputStream().flush();

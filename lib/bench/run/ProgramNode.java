@@ -61,17 +61,8 @@ public final class ProgramNode extends SimulatedNode {
      *                that inside
      */
     public static Simulator.NodeFactory factory(Launch launch, Path library) {
-        return new Simulator.NodeFactory() {
-            @Override
-            public SimulatedNode create(Surroundings around) {
-                return new ProgramNode(launch, library, around);
-            }
-
-            @Override
-            public Thread.Builder thread() {
-                return Thread.ofPlatform(); // a virtual thread would need another one to wait for a socket
-            }
-        };
+        // A virtual thread would need another one to wait for a socket.
+        return Simulator.NodeFactory.of(around -> new ProgramNode(launch, library, around), Thread::ofPlatform);
     }
 
     /** Only starts the process. It has its first turn when it gets its first message, so all nodes start together. */
@@ -82,9 +73,8 @@ public final class ProgramNode extends SimulatedNode {
         startNanos = clock.now();
         offspring = new Offspring();
         try {
-            long seed = around.random().seed();
-            process = library == null ? new GoProcess(around.id(), launch, startNanos, seed, around.disk().get())
-                    : new VirtualProcess(around.id(), launch, library, startNanos, seed, around.disk().get());
+            process = library == null ? new GoProcess(around, launch, startNanos) : new VirtualProcess(around.id(),
+                    launch, library, startNanos, around.random().seed(), around.disk().get());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

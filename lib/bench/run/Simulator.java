@@ -31,11 +31,24 @@ public final class Simulator {
     /**
      * What is around a node.
      *
-     * @param log  takes what the node logs or prints, one line at a time
-     * @param disk makes the node's folder, unless it is there since an earlier start of the node
+     * @param log    takes what the node logs or prints, one line at a time
+     * @param disk   makes the node's folder, unless it is there since an earlier start of the node
+     * @param stalls whether goroutines may stall before a lock, see {@link Stress}
      */
     public record Surroundings(EventLoop loop, String id, Node.Output output, Consumer<String> log, Dice random,
-                               Supplier<Path> disk) {
+                               Supplier<Path> disk, boolean stalls) {
+
+        public Surroundings with(Node.Output other) {
+            return new Surroundings(loop, id, other, log, random, disk, stalls);
+        }
+
+        public Surroundings with(Dice other) {
+            return new Surroundings(loop, id, output, log, other, disk, stalls);
+        }
+
+        public Surroundings withoutStalls() {
+            return new Surroundings(loop, id, output, log, random, disk, false);
+        }
     }
 
     /** Makes the nodes of a test. */
@@ -46,6 +59,25 @@ public final class Simulator {
         /** The simulator waits for its nodes on such a thread. Switching between virtual threads is cheap. */
         default Thread.Builder thread() {
             return Thread.ofVirtual();
+        }
+
+        /** Makes nodes of the same kind in another way. */
+        default NodeFactory madeBy(Function<Surroundings, SimulatedNode> maker) {
+            return of(maker, this::thread);
+        }
+
+        static NodeFactory of(Function<Surroundings, SimulatedNode> maker, Supplier<Thread.Builder> threads) {
+            return new NodeFactory() {
+                @Override
+                public SimulatedNode create(Surroundings around) {
+                    return maker.apply(around);
+                }
+
+                @Override
+                public Thread.Builder thread() {
+                    return threads.get();
+                }
+            };
         }
     }
 
@@ -115,7 +147,7 @@ public final class Simulator {
             dice.add(own);
             SimulatedNode node = nodes.create(new Surroundings(loop, id, output,
                     line -> journal.record(loop.now(), new Event.Log(id, line)), own,
-                    () -> disks.apply(id)));
+                    () -> disks.apply(id), Stress.stalls(options)));
             dog.nodes.put(id, node); // instead of an earlier one of the same name
             node.start();
             return node;

@@ -2,6 +2,7 @@ package bench.run;
 
 import module java.base;
 import bench.net.Fates.Delays;
+import bench.net.Fates.Dice;
 
 /**
  * What {@code --stress} changes in a run. It asks nothing of a node that Maelstrom does not ask, but leaves less to
@@ -12,6 +13,8 @@ import bench.net.Fates.Delays;
  * <li>Some messages are late, and those of other links overtake them, as if a node's process were slow for a moment.
  * <li>seq-kv often shows a client nothing newer than it has seen. Maelstrom's may do so, too, but rarely.
  * <li>The topology comes up to 300 ms after {@code init}, as when Maelstrom waits for a slow node.
+ * <li>In half of the runs, a goroutine sometimes stalls before it takes a lock, so that others run between two of its
+ * critical sections.
  * <li>Each partition cuts something. On two nodes, half of Maelstrom's do not.
  * <li>Where final reads decide, there are several rounds of work, quiet and final reads, because starting the nodes
  * takes longer than simulating a second of their work.
@@ -45,6 +48,11 @@ final class Stress {
         long steps = test.plan() == null ? new SplittableRandom(test.seed()).nextInt(MOST_SETUP_STEPS + 1)
                 : test.plan().beginNanos() / SETUP_STEP_NANOS;
         return Math.min(steps, MOST_SETUP_STEPS) * SETUP_STEP_NANOS;
+    }
+
+    /** Stalls cost time, and keep apart what would happen at the same moment. So not all runs have them. */
+    static boolean stalls(TestOptions test) {
+        return test.stress() && Dice.of(test.seed(), "stalls").nextBoolean();
     }
 
     static int rounds(long workSeconds) {

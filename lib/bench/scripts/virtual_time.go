@@ -24,15 +24,22 @@ const (
 	// A program that reads the clock more often than this without ever waiting is a busy loop.
 	virtualReads = 1000
 
+	virtualLongestStall = virtualSecond / 1000
+
+	// Stalls take at most a tenth of the time, and 10 ms in a row. More would make a node too slow for its messages.
+	virtualStallShare = 10
+	virtualStallBurst = virtualStallShare * virtualSecond / 100
+
 	// More than the simulator ever writes before the program has read some of it.
 	virtualRoom = 1 << 16
 )
 
 // What the simulator writes. The bytes for stdin follow.
 type virtualAnswer struct {
-	now  int64 // nanoseconds since the simulation began
-	seed uint64
-	size int64
+	now    int64 // nanoseconds since the simulation began
+	seed   uint64
+	size   int64
+	stalls int64 // 1 if goroutines may stall
 }
 
 // What the program writes when all its goroutines wait.
@@ -64,6 +71,10 @@ var virtual struct {
 	reads       int // of the clock, since all goroutines waited
 	isStarted   bool
 	isAsking    bool
+	hasRead     bool // on stdin
+	stalls      bool
+	stalled     uint64 // goroutines, since the last answer
+	stallsPaid  int64  // when enough time will have passed for the stalls so far
 	readers     gList // goroutines that wait for stdin
 	children    int
 	hasChildren bool
@@ -120,6 +131,8 @@ func virtualHear() {
 		virtualReseed(a.seed)
 	}
 	v.seed = a.seed
+	v.stalls = a.stalls != 0
+	v.stalled = 0
 }
 
 // virtualAsk lets the simulated world go on, at most until a moment.
@@ -237,6 +250,7 @@ func virtualRead(p []byte) int {
 	}
 	n := copy(p, v.input[v.begin:v.end])
 	v.begin += n
+	v.hasRead = true
 	return n
 }
 
@@ -268,6 +282,35 @@ func virtualTry() {
 	if virtual.reads++; virtual.reads > virtualReads {
 		virtualBusy(200)
 	}
+}
+
+// virtualStall is called before a lock is taken. A real scheduler may stop a goroutine anywhere, and let others run. If
+// locks guard all data, only these places matter.
+//
+// The seed chooses half of the places in the program, and a goroutine stalls there for up to 1 ms. What happened
+// earlier hardly matters, so a race survives the shrinking. The program's own random numbers stay as they are.
+//
+//go:linkname virtualStall sync.virtualStall
+func virtualStall() {
+	v := &virtual
+	if !v.stalls || !v.hasRead || v.isAsking || getg().m.locks != 0 || v.stallsPaid > v.now+virtualStallBurst {
+		return
+	}
+	var place [1]uintptr
+	callers(2, place[:])
+	chance := virtualMix(v.seed + uint64(place[0]-firstmoduledata.text))
+	if chance%2 == 0 {
+		v.stalled++
+		nanos := int64(virtualMix(chance+v.stalled) % virtualLongestStall)
+		v.stallsPaid = max(v.stallsPaid, v.now) + virtualStallShare*nanos
+		timeSleep(nanos)
+	}
+}
+
+// virtualMix makes unlike numbers of similar ones.
+func virtualMix(x uint64) uint64 {
+	x *= 0x9e3779b97f4a7c15
+	return (x ^ x>>32) * 0x9e3779b97f4a7c15 >> 32
 }
 
 //go:linkname virtualPid os.virtualPid

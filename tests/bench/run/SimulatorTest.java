@@ -456,7 +456,7 @@ class SimulatorTest {
         List<String> said = new ArrayList<>();
         Script script = new Script(List.of(folder), "pausing", List.of());
         SimulatedNode node = script.create(
-                new Surroundings(loop, "n0", _ -> { }, said::add, Dice.of(1, "n0"), () -> folder));
+                new Surroundings(loop, "n0", _ -> { }, said::add, Dice.of(1, "n0"), () -> folder, false));
         node.start();
         node.receive(message("""
                 {"type": "init", "msg_id": 1, "node_id": "n0", "node_ids": ["n0"]}"""));
