@@ -25,6 +25,15 @@ static final Pattern BUILD = Pattern.compile("    bench\\.build = (.+)");
 static final List<String> NEEDED =
         List.of("tests/support/TestLauncher.java", "lib/Replica.java", "lib/Rhythm.java");
 
+/** A command plays so many runs after a valid one, on a quiet machine as on a busy one. A test may ask for more. */
+static final String OTHER_RUNS = "5";
+
+/** Each test brings new classes, so C2 would compile the same code again and again. This leaves it the hottest. */
+static final List<String> THRIFTY_COMPILER = List.of("-XX:Tier4InvocationThreshold=100000",
+        "-XX:Tier4MinInvocationThreshold=10000", "-XX:Tier4CompileThreshold=200000",
+        "-XX:Tier4BackEdgeThreshold=400000", "-XX:MaxInlineLevel=5", "-XX:FreqInlineSize=100",
+        "-XX:InlineSmallCode=800");
+
 void main(String... names) throws Exception {
     Path home = home();
     Map<String, Path> all = testsIn(home.resolve("tests"));
@@ -116,12 +125,16 @@ boolean compile(Set<Path> sources, List<Path> folders, String libraries, Path ja
 /** Some classes end before Java's slower compiler (C2) has saved the time that it takes. All tests take long enough. */
 int run(String classpath, String... names) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java",
-            "-XX:TieredStopAtLevel=" + (names.length == 0 ? 4 : 1),
+            "-XX:TieredStopAtLevel=" + (names.length == 0 ? 4 : 1), "-Xmx2g",
             "-Djdk.virtualThreadScheduler.parallelism=2", "-Djdk.trackAllThreads=false",
             "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages", "-XX:+UseSerialGC",
-            "-Dslf4j.internal.verbosity=ERROR", "-cp", classpath, "TestLauncher"));
+            "-Dslf4j.internal.verbosity=ERROR"));
+    command.addAll(THRIFTY_COMPILER);
+    command.addAll(List.of("-cp", classpath, "TestLauncher"));
     command.addAll(List.of(names));
-    Process tests = new ProcessBuilder(command).inheritIO().start();
+    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+    builder.environment().put("MAELSTROM_OTHER_RUNS", OTHER_RUNS);
+    Process tests = builder.start();
     Runtime.getRuntime().addShutdownHook(new Thread(tests::destroy));
     return tests.waitFor();
 }

@@ -17,6 +17,8 @@ import picocli.CommandLine.Spec;
 /** The options that look for a failure among many runs, or investigate one. All of them need the simulator. */
 final class HuntOptions {
 
+    /** Also reaches the tests that a scorecard or a pipeline starts. */
+    private static final String OTHER_RUNS = "MAELSTROM_OTHER_RUNS";
     private static final int EXHAUSTIVE_SECONDS = 60;
     private static final List<String> SIM_ONLY =
             List.of("--check-determinism", "--seeds", "--exhaustive", "--scenario", "--shrink", "--debug");
@@ -27,6 +29,11 @@ final class HuntOptions {
     @Option(names = "--once", description = OURS + "one run. Otherwise, short runs on other seeds follow a valid one, "
             + "because one may be luck; not with --seed, --scenario or --engine live.")
     boolean once;
+
+    @Option(names = "--other-runs", paramLabel = "N", defaultValue = "${env:" + OTHER_RUNS + "}", description = OURS
+            + "N such runs, however long they take, so that the verdict does not depend on the machine. Default: the "
+            + "variable " + OTHER_RUNS + ", or as many as fit into a few seconds.")
+    private String otherRuns;
 
     @Option(names = "--check-determinism", description = OURS + "runs the seed twice, in two JVMs, and compares (sim).")
     boolean checkDeterminism;
@@ -80,6 +87,16 @@ final class HuntOptions {
                 + "debugger,\nas in: --bin 'python3 -m debugpy --listen 5678 --wait-for-client node.py'\n"
                 + (nodes == 1 ? "" : "Note: each of the " + nodes + " nodes is a process, and a port serves only one: "
                         + "--node-count 1 helps\n");
+    }
+
+    /** How many runs follow a valid one; empty if the time decides. */
+    OptionalInt otherRuns() {
+        if (otherRuns == null || otherRuns.isBlank()) {
+            return OptionalInt.empty();
+        }
+        require(otherRuns.strip().matches("[1-9]\\d{0,8}"), "--other-runs (or " + OTHER_RUNS + ")", otherRuns,
+                "Must be a number of runs, such as 200; --once plays none");
+        return OptionalInt.of(Integer.parseInt(otherRuns.strip()));
     }
 
     /** Empty if the runs of the scenario are not all to be played. */

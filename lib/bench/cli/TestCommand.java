@@ -342,7 +342,7 @@ public class TestCommand extends Subcommand {
         if (!isLast || !isFollowed()) {
             return chosen.run(request);
         }
-        Luck luck = new Luck(cli.engines.sim(), request, args, bin);
+        Luck luck = new Luck(cli.engines.sim(), request, args, bin, hunt.otherRuns());
         if (chosen == cli.engines.sim()) {
             return luck.test();
         }

@@ -19,10 +19,11 @@ import bench.scripts.ShellWords;
  * Finds out whether a valid run was luck: plays other runs of the same test for about as long again, and shows the
  * smallest that fails. If the official run takes long, they begin beside it, and end it as soon as one of them fails.
  *
- * @param args  those of the nodes, as they were typed
- * @param cores how many runs may go on at the same time
+ * @param args   those of the nodes, as they were typed
+ * @param wanted how many other runs; empty if the time decides
+ * @param cores  how many runs may go on at the same time
  */
-public record Luck(SimEngine engine, Request request, List<String> args, String bin, int cores) {
+public record Luck(SimEngine engine, Request request, List<String> args, String bin, OptionalInt wanted, int cores) {
 
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofSeconds(4);
@@ -39,8 +40,8 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
 
     private static final PrintStream out = System.out;
 
-    public Luck(SimEngine engine, Request request, List<String> args, String bin) {
-        this(engine, request, args, bin, Runtime.getRuntime().availableProcessors());
+    public Luck(SimEngine engine, Request request, List<String> args, String bin, OptionalInt wanted) {
+        this(engine, request, args, bin, wanted, Runtime.getRuntime().availableProcessors());
     }
 
     /** Plays the official run and the others. The test ends like the official run, or like the smallest that fails. */
@@ -115,7 +116,7 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
     }
 
     /** @param took how long the official run took */
-    private static StressRuns.Result finish(StressRuns runs, Duration took) throws InterruptedException {
+    private StressRuns.Result finish(StressRuns runs, Duration took) throws InterruptedException {
         StatusLine line = new StatusLine(out);
         Budget time = new Budget(Collections.min(List.of(LONGEST, took.plus(SHORTEST))));
         AtomicReference<Deadline> forMore = new AtomicReference<>(Deadline.in(FOR_MORE_FAILURES));
@@ -123,7 +124,8 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
             line.show(() -> "Trying other runs of this test");
             if (!soFar.convicts()) {
                 forMore.set(Deadline.in(FOR_MORE_FAILURES));
-                return time.isOver(soFar.hasSuspect() ? 1 : soFar.ran()); // few runs get more time
+                return wanted.isPresent() ? soFar.ended() >= wanted.getAsInt()
+                        : time.isOver(soFar.hasSuspect() ? 1 : soFar.ran()); // few runs get more time
             }
             return soFar.failures().size() >= ENOUGH_FAILURES || forMore.get().isOver();
         });
@@ -145,7 +147,7 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
     private Luck alone() {
         out.println("\nA run has failed only beside another one: do the nodes have a fixed file or port? "
                 + "The runs begin again, one at a time.\n");
-        return new Luck(engine, request, args, bin, 1);
+        return new Luck(engine, request, args, bin, wanted, 1);
     }
 
     private static Engine.Result acquit(Engine.Result valid, StressRuns.Result others) {

@@ -24,6 +24,7 @@ public final class StressRuns implements AutoCloseable {
     private final List<Future<?>> workers;
     private final Semaphore freeCores = new Semaphore(0);
     private final AtomicBoolean hasBegun = new AtomicBoolean();
+    private final AtomicInteger ended = new AtomicInteger();
     private final AtomicInteger ran = new AtomicInteger();
     private final List<Failure> failures = new CopyOnWriteArrayList<>();
     private volatile Predicate<Result> isOver = _ -> false;
@@ -38,10 +39,11 @@ public final class StressRuns implements AutoCloseable {
     /**
      * How many runs came to a verdict, and those of them that failed, unless so few count as chance.
      *
+     * @param ended      with those that have no verdict
      * @param hasSuspect whether any run has failed, maybe by chance
      * @param shortIds   what speaks against the node even if none has
      */
-    public record Result(int ran, List<Failure> failures, boolean hasSuspect, Optional<ShortIds> shortIds) {
+    public record Result(int ran, int ended, List<Failure> failures, boolean hasSuspect, Optional<ShortIds> shortIds) {
 
         /** Whether the node is wrong. */
         public boolean convicts() {
@@ -87,10 +89,10 @@ public final class StressRuns implements AutoCloseable {
     public Result soFar() {
         List<Failure> failed = List.copyOf(failures);
         if (mix == null) {
-            return new Result(0, List.of(), false, Optional.empty());
+            return new Result(0, 0, List.of(), false, Optional.empty());
         }
         boolean isChance = failed.size() < mix.fewestFailures();
-        return new Result(ran.get() - (isChance ? failed.size() : 0), isChance ? List.of() : failed,
+        return new Result(ran.get() - (isChance ? failed.size() : 0), ended.get(), isChance ? List.of() : failed,
                 !failed.isEmpty(), mix.shortIds());
     }
 
@@ -140,6 +142,7 @@ public final class StressRuns implements AutoCloseable {
             if (reason.ending() == Ending.INVALID || reason.ending() == Ending.BROKEN) {
                 failures.add(new Failure(test, reason, run.outcome().history().invocations().count()));
             }
+            ended.incrementAndGet();
         } catch (CancellationException e) {
             // A part of a run says nothing about the node.
         }

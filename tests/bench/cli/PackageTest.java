@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -45,20 +44,10 @@ class PackageTest {
         for (String command : List.of("mvn", "curl", "wget", "jbang")) {
             Shell.program(none.resolve(command), "echo called >>'" + this.folder + "/calls'; exit 1");
         }
+        // Where there is no room, no command goes on in the background to make an archive for the next start.
+        Shell.program(none.resolve("df"), "echo Filesystem; echo /dev/small 999999 9 90000 9% /");
         offline = here.with("HOME", this.folder).with("XDG_CACHE_HOME", this.folder.resolve("cache"))
                 .with("JAVA_HOME", JDK).with("PATH", none + ":" + System.getenv("PATH"));
-    }
-
-    /** In the background, the last command may still be making its start-up archive in a folder that goes now. */
-    @AfterAll
-    void endTheBackgroundWork() {
-        Shell.Result ended = Shell.in(folder).run("", "sh", "-c", """
-                for work in cache/gossip-glomers/bench-*/training; do
-                  holder=$(readlink "$work") || continue
-                  kill "${holder%-*}"
-                  while [ -L "$work" ]; do sleep 0.1; done
-                done""");
-        assertEquals("", ended.err());
     }
 
     /** One person unpacks it for many, who may read all of it and write nothing. */
@@ -123,11 +112,9 @@ class PackageTest {
 
     // ---- its own Java ----
 
-    private Shell withoutJava() throws IOException {
+    private Shell withoutJava() {
         assumeTrue(HAS_JLINK, JDK + " has no jlink");
-        // Where there is no room, no command goes on in the background to make an archive for the next start.
-        Path bin = Shell.program(folder.resolve("bin/df"), "echo Filesystem; echo /dev/small 999999 9 1000 9% /");
-        return offline.with("PATH", bin.getParent() + ":" + System.getenv("PATH")).with("JAVA_HOME", "");
+        return offline.with("JAVA_HOME", "");
     }
 
     @Test

@@ -45,7 +45,7 @@ class BesideTest {
     void runsThatDisturbEachOtherConvictNobody() throws IOException {
         Files.writeString(folder.resolve("locking.py"), LOCKING.formatted(folder.resolve("lock")));
         Shell.Result result = MaelstromCommand.run(folder, "test", "-w", "echo", "--node-count", "1", "--time-limit",
-                "1", "--bin", "python3 locking.py");
+                "1", "--bin", "python3 locking.py", "--other-runs", "20");
         assertEquals(0, result.status(), result.out() + result.err());
         assertTrue(result.out().contains("A run has failed only beside another one"), result.out());
     }

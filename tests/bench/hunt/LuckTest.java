@@ -26,7 +26,7 @@ class LuckTest {
 
     @Test
     void theSmallestRunThatFailsIsShown() {
-        Shell.Result result = test(LUCKY);
+        Shell.Result result = test(LUCKY, "--other-runs", "200");
         assertEquals(1, result.status(), result.out());
         assertTrue(result.out().contains("✓ Valid\n"), result.out());
         assertTrue(result.out().contains("✗ Valid by luck: "), result.out());
@@ -36,11 +36,21 @@ class LuckTest {
     }
 
     @Test
-    void aRightNodeIsValidInAllOfThem() {
-        Shell.Result result = test("broadcast.java");
+    void aRightNodeIsValidInAsManyAsTheTimeAllows() {
+        Shell.Result result = MaelstromCommand.run(Shell.in(WORKPLACE.folder()).with("MAELSTROM_OTHER_RUNS", ""),
+                "test", "--bin", Shell.home().resolve("echo.java").toString());
         assertEquals(0, result.status(), result.out());
-        assertTrue(result.out().matches("(?s).*✓ Valid, also in \\d+ other runs\n\nEverything looks good!.*"),
+        assertTrue(result.out().matches("(?s).*✓ Valid, also in \\d+ other runs?\n\nEverything looks good!.*"),
                 result.out());
+    }
+
+    @Test
+    void theirNumberCanBeChosen() {
+        Shell.Result result = test("broadcast.java", "--other-runs", "12");
+        assertTrue(result.out().contains("✓ Valid, also in 12 other runs\n"), result.out());
+        Shell.Result refused = test("broadcast.java", "--other-runs", "0");
+        assertEquals(254, refused.status());
+        assertTrue(refused.err().contains("Must be a number of runs"), refused.err());
     }
 
     @Test

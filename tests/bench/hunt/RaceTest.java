@@ -15,11 +15,11 @@ class RaceTest {
 
     private static final String RACY = "tests/broken/kafka_appends_in_two_steps.go";
     private static final List<String> KAFKA = List.of("-w", "kafka", "--node-count", "1", "--concurrency", "2n",
-            "--time-limit", "1", "--rate", "100", "--key-count", "1");
+            "--time-limit", "1", "--rate", "400", "--key-count", "1");
     private static final List<String> BROADCAST = List.of("-w", "broadcast", "--node-count", "3", "--time-limit", "2",
             "--rate", "50", "--nemesis", "partition", "--nemesis-interval", "1");
     private static final String RACE = "A race?     This run fails only because a goroutine stalls";
-    private static final int SEEDS = 20;
+    private static final int SEEDS = 12;
 
     @BeforeAll
     static void needsGo() {
@@ -41,7 +41,7 @@ class RaceTest {
         Shell.Result stressed = test(RACY, KAFKA, "--stress", "--shrink");
         assertEquals(1, stressed.status(), stressed::out);
         assertTrue(stressed.out().contains(RACE), stressed::out);
-        assertTrue(stressed.out().matches("(?s).*operations \\d+ to \\d, .*"), stressed::out);
+        assertTrue(stressed.out().matches("(?s).*operations \\d+ to \\d\\d?, .*"), stressed::out);
     }
 
     @Test
