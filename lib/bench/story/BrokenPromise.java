@@ -93,9 +93,8 @@ final class BrokenPromise {
     /** The message by which a node told another one of a request that it then refused. */
     static Optional<Carrier> passedOn(Op failed, Version version, Run run) {
         String node = run.nodeOf(failed);
-        Copies copies = new Copies(run, List.of(version));
         long begin = run.history.invocationOf(failed).time();
-        return run.nodes().stream().flatMap(dest -> copies.to(dest, version).stream())
+        return run.nodes().stream().flatMap(dest -> run.copies.to(dest, version).stream())
                 .filter(carrier -> carrier.src().equals(node) && carrier.arrived()
                         && carrier.sentNanos() >= begin && carrier.sentNanos() <= failed.time())
                 .findFirst();

@@ -34,6 +34,13 @@ final class BrokenTransactions {
                 && violation.operations().stream().allMatch(op -> op.f().equals("txn"));
     }
 
+    /** The writes whose copies the story of this violation may tell of. */
+    static Stream<Version> versionsIn(Violation violation) {
+        List<Op> txns = violation.operations();
+        return Stream.concat(MissedWrite.among(txns).stream().flatMap(MissedWrite::versions),
+                txns.stream().filter(Op::isFail).flatMap(BrokenTransactions::firstWrite));
+    }
+
     Story tell(Story usual) {
         Anomaly anomaly = Anomaly.named(violation.anomaly());
         String[] claims = usual.title().replace(anomaly.describe(), "").split(": ", 2);
@@ -67,12 +74,16 @@ final class BrokenTransactions {
 
     /** A node failed a transaction that another node had got, and so could not know whether it would happen. */
     private Optional<Cause> brokenPromise() {
-        return txns.stream().filter(Op::isFail).flatMap(op -> Mop.all(op.value()).stream()
-                        .filter(step -> !step.isRead()).limit(1).map(step -> Version.of(step.key(), step.value()))
+        return txns.stream().filter(Op::isFail).flatMap(op -> firstWrite(op)
                         .flatMap(version -> BrokenPromise.passedOn(op, version, run).stream()))
                 .findFirst().map(copy -> new Cause(List.of("%s had passed it on to %s, which got it at %s (%s)."
                         .formatted(copy.src(), copy.dest(), Times.seconds(copy.received()), copy.type())),
                         List.of(copy.id()), "passed-on"));
+    }
+
+    private static Stream<Version> firstWrite(Op txn) {
+        return Mop.all(txn.value()).stream().filter(step -> !step.isRead()).limit(1)
+                .map(step -> Version.of(step.key(), step.value()));
     }
 
     /** The same with the numbers of the transactions in the order of time. */

@@ -2,13 +2,15 @@ package bench.story;
 
 import module java.base;
 import bench.record.Event;
-import bench.record.Journal;
 import bench.record.Json;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Finds the messages by which nodes learned that a key has a value, and the fate of each. */
-final class Copies implements Journal {
+/**
+ * Finds the messages by which nodes learned that a key has a value, and the fate of each. One replay finds those of all
+ * versions that somebody has said to {@link #expect}.
+ */
+final class Copies {
 
     /** A field of a record; those of a map are keys, and mostly numbers. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z_].*");
@@ -20,7 +22,9 @@ final class Copies implements Journal {
     private static final int LONGEST_STEP = 5;
 
     private final Run run;
-    private final Map<Version, Map<Long, Carrier>> byVersion = new LinkedHashMap<>();
+    private final Map<Version, Map<Long, Carrier>> byVersion = new HashMap<>();
+    /** Those that the next replay looks for. */
+    private final Map<Version, Map<Long, Carrier>> expected = new HashMap<>();
 
     /** A key and a value of it, as JSON. */
     record Version(String key, String value) {
@@ -34,17 +38,31 @@ final class Copies implements Journal {
         }
     }
 
-    Copies(Run run, Collection<Version> versions) {
+    Copies(Run run) {
         this.run = run;
-        versions.forEach(version -> byVersion.put(version, new LinkedHashMap<>()));
-        run.replay(this);
     }
 
-    @Override
-    public void record(long nanos, Event event) {
+    /** Says that somebody may ask for this version later. */
+    void expect(Version version) {
+        if (!byVersion.containsKey(version)) {
+            expected.putIfAbsent(version, new LinkedHashMap<>());
+        }
+    }
+
+    private Collection<Carrier> of(Version version) {
+        if (!byVersion.containsKey(version)) {
+            expect(version);
+            run.replay(this::note);
+            byVersion.putAll(expected);
+            expected.clear();
+        }
+        return byVersion.get(version).values();
+    }
+
+    private void note(long nanos, Event event) {
         if (event instanceof Event.Send send) {
             JsonNode body = null;
-            for (var each : byVersion.entrySet()) {
+            for (var each : expected.entrySet()) {
                 Version version = each.getKey();
                 if (run.isToNode(send.src(), send.dest()) && send.body().contains(bare(version.key))
                         && send.body().contains(version.value)) { // a quick check: there may be many
@@ -55,13 +73,13 @@ final class Copies implements Journal {
                 }
             }
         } else {
-            byVersion.values().forEach(carriers -> Carrier.follow(carriers, nanos, event));
+            expected.values().forEach(carriers -> Carrier.follow(carriers, nanos, event));
         }
     }
 
     /** The messages to a node that told it this version, in the order in which they were sent. */
     List<Carrier> to(String node, Version version) {
-        return byVersion.get(version).values().stream().filter(carrier -> carrier.dest().equals(node)).toList();
+        return of(version).stream().filter(carrier -> carrier.dest().equals(node)).toList();
     }
 
     /** The message that was the first to tell a node this version; if none arrived, the first one that was sent. */

@@ -38,6 +38,13 @@ final class DivergedReplicas {
         run.replay(this::note);
     }
 
+    /** The writes whose copies the story of this violation may tell of. */
+    static Stream<Version> versionsIn(Violation violation) {
+        return violation.operations().stream().flatMap(op -> Mop.all(op.value()).stream())
+                .filter(step -> !step.isRead() && violation.values().contains(step.key()))
+                .map(step -> Version.of(step.key(), step.value()));
+    }
+
     /** The last answers come from the check of the replicas, which asks after the clients have ended. */
     private void note(long nanos, Event event) {
         if (event instanceof Event.Send(long _, String src, String dest, String text) && Message.isClient(dest)
@@ -100,21 +107,21 @@ final class DivergedReplicas {
             return run.sharesNothing() ? Optional.of(new Cause(List.of(), List.of(), "untold"))
                     : Optional.empty();
         }
-        Copies copies = new Copies(run, Stream.of(its, that).map(this::version).toList());
-        return neverGot(copies, another, its).or(() -> neverGot(copies, one, that))
+        Stream.of(its, that).map(this::version).forEach(run.copies::expect);
+        return neverGot(another, its).or(() -> neverGot(one, that))
                 .or(() -> Optional.of(that).filter(value -> writer(value) != null)
-                        .map(_ -> order(copies, one, its, another, that)));
+                        .map(_ -> order(one, its, another, that)));
     }
 
     private Version version(String value) {
         return new Version(Json.write(key), value);
     }
 
-    private Optional<Cause> neverGot(Copies copies, String node, String value) {
-        if (writer(value) == null || !arrivals(copies, node, value).isEmpty()) {
+    private Optional<Cause> neverGot(String node, String value) {
+        if (writer(value) == null || !arrivals(node, value).isEmpty()) {
             return Optional.empty();
         }
-        List<Carrier> lost = copies.to(node, version(value));
+        List<Carrier> lost = run.copies.to(node, version(value));
         if (lost.isEmpty()) {
             return Optional.of(new Cause(List.of("It seems that no message took %s to %s.".formatted(value, node)),
                     List.of(), "not-passed-on"));
@@ -127,19 +134,19 @@ final class DivergedReplicas {
     }
 
     /** When a write reached a node, the first and the last time. */
-    private List<Arrival> arrivals(Copies copies, String node, String value) {
+    private List<Arrival> arrivals(String node, String value) {
         Op writer = writer(value);
         return Stream.concat(
                 Stream.of(writer).filter(op -> node.equals(run.nodeOf(op)))
                         .map(op -> new Arrival(written.getOrDefault(value, op.time()), null)),
-                copies.to(node, version(value)).stream().filter(Carrier::arrived)
+                run.copies.to(node, version(value)).stream().filter(Carrier::arrived)
                         .map(carrier -> new Arrival(carrier.received(), carrier)))
                 .sorted(Comparator.comparing(Arrival::nanos)).toList();
     }
 
     /** What two nodes made of the same two writes. */
-    private Cause order(Copies copies, String one, String its, String another, String that) {
-        List<Choice> choices = Stream.of(choice(copies, one, its, that), choice(copies, another, that, its))
+    private Cause order(String one, String its, String another, String that) {
+        List<Choice> choices = Stream.of(choice(one, its, that), choice(another, that, its))
                 .sorted(Comparator.comparing(Choice::node)).toList();
         boolean isOddOne = choices.stream().filter(Choice::isOfLast).count() == 1;
         return new Cause(choices.stream().map(Choice::line).toList(), choices.stream()
@@ -148,9 +155,9 @@ final class DivergedReplicas {
     }
 
     /** Which of two writes a node has kept. */
-    private Choice choice(Copies copies, String node, String kept, String other) {
-        Arrival ofOther = arrivals(copies, node, other).getFirst();
-        Arrival ofKept = arrivals(copies, node, kept).getLast();
+    private Choice choice(String node, String kept, String other) {
+        Arrival ofOther = arrivals(node, other).getFirst();
+        Arrival ofKept = arrivals(node, kept).getLast();
         return new Choice(node, kept, other, ofOther.nanos < ofKept.nanos ? ofKept : ofOther,
                 ofOther.nanos < ofKept.nanos);
     }

@@ -70,6 +70,11 @@ record MissedWrite(Op writer, Op reader, Object key, Object seen) {
                 .reduce((_, last) -> last).map(step -> Version.of(ofKey, step.value())).orElseThrow();
     }
 
+    /** The writes that its cause is about. */
+    Stream<Version> versions() {
+        return (isInPart() ? Stream.of(key, seen) : Stream.of(key)).map(this::version);
+    }
+
     /** Why the reader missed it; empty if the journal does not tell. */
     Optional<Cause> cause(Run run) {
         String node = run.nodeOf(reader);
@@ -80,8 +85,7 @@ record MissedWrite(Op writer, Op reader, Object key, Object seen) {
                     "interleaved")).filter(_ -> overlap && isInPart());
         }
         Version missed = version(key);
-        Copies copies = new Copies(run, isInPart() ? List.of(version(seen), missed) : List.of(missed));
-        Optional<Carrier> late = copies.first(node, missed);
+        Optional<Carrier> late = run.copies.first(node, missed);
         if (!isInPart()) {
             return late.filter(copy -> !copy.arrived() || copy.received() > reader.time()).map(copy ->
                     new Cause(List.of(copy.arrived() ? "%s got %s from %s only at %s (%s).".formatted(node,
@@ -90,7 +94,8 @@ record MissedWrite(Op writer, Op reader, Object key, Object seen) {
                                     missed.describe(), copy.src(), Times.seconds(copy.sentNanos()), copy.type(),
                                     LostValue.fate(copy, node))), List.of(copy.id()), null));
         }
-        return copies.first(node, version(seen)).filter(copy -> copy.arrived() && copy.received() <= reader.time())
+        return run.copies.first(node, version(seen))
+                .filter(copy -> copy.arrived() && copy.received() <= reader.time())
                 .flatMap(early -> late.map(copy -> inPart(node, early, missed, copy)));
     }
 

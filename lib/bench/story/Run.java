@@ -27,6 +27,7 @@ final class Run {
     private final Set<String> services = new TreeSet<>();
     private final Map<String, Map<String, Integer>> refusals = new TreeMap<>();
     final Map<String, Deafness> deafness = new LinkedHashMap<>();
+    final Copies copies = new Copies(this);
     final LoggedMistakes log = new LoggedMistakes();
     /** By node: the first answer to its own request, if it did no more work. Usually its loop waits for it. */
     final Map<String, Answer> lastAnswers = new HashMap<>();

@@ -64,10 +64,17 @@ public final class Stories {
         Set<String> found = violations.stream().map(Violation::anomaly).collect(Collectors.toSet());
         Set<Op> neverSucceeded = violations.stream().filter(violation -> violation.anomaly().equals("never-succeeded"))
                 .flatMap(violation -> violation.operations().stream()).collect(Collectors.toSet());
+        violations.stream().filter(BrokenTransactions::areIn).flatMap(Stories::versionsIn).forEach(run.copies::expect);
         return violations.stream().filter(violation -> !isToldBy(neverSucceeded, violation))
                 .filter(violation -> found.size() == 1 || !violation.anomaly().equals(Violation.NOTHING_TO_JUDGE))
                 .filter(violation -> Collections.disjoint(Anomaly.named(violation.anomaly()).causes(), found))
                 .map(violation -> OtherOperations.in(tell(violation), violation, verdicts, run.history)).toList();
+    }
+
+    /** All stories of transactions share one search through the journal, which must know what they will ask. */
+    private static Stream<Copies.Version> versionsIn(Violation violation) {
+        return violation.anomaly().equals("diverged-replicas") ? DivergedReplicas.versionsIn(violation)
+                : BrokenTransactions.versionsIn(violation);
     }
 
     /** An operation that failed every time is told once, also where a checker misses its result. */
