@@ -17,7 +17,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 /**
  * Runs the tests that {@code tests/AllTests.java} has compiled: all, or those of the named classes and tags.
  *
- * <p>Three classes run at a time, because half of them mostly wait for processes; the tests of a class run one by one.
+ * <p>Four classes run at a time, because half of them mostly wait for processes; the tests of a class run one by one.
  * A class that takes more than half a minute has the annotation {@code @Order(1)}: it begins first, so that it does not
  * run alone at the end.
  */
@@ -31,7 +31,7 @@ final class TestLauncher {
             "junit.jupiter.execution.parallel.mode.classes.default", "concurrent",
             "junit.jupiter.execution.parallel.config.executor-service", "WORKER_THREAD_POOL",
             "junit.jupiter.execution.parallel.config.strategy", "fixed",
-            "junit.jupiter.execution.parallel.config.fixed.parallelism", "3",
+            "junit.jupiter.execution.parallel.config.fixed.parallelism", "4",
             "junit.jupiter.execution.timeout.default", "20 m",
             "junit.jupiter.execution.timeout.thread.mode.default", "SEPARATE_THREAD");
 

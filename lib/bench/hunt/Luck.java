@@ -124,7 +124,7 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
             line.show(() -> "Trying other runs of this test");
             if (!soFar.convicts()) {
                 forMore.set(Deadline.in(FOR_MORE_FAILURES));
-                return wanted.isPresent() ? soFar.ended() >= wanted.getAsInt()
+                return wanted.isPresent() ? Math.max(soFar.ran(), soFar.unjudged()) >= wanted.getAsInt()
                         : time.isOver(soFar.hasSuspect() ? 1 : soFar.ran()); // few runs get more time
             }
             return soFar.failures().size() >= ENOUGH_FAILURES || forMore.get().isOver();

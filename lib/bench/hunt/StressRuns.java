@@ -24,7 +24,7 @@ public final class StressRuns implements AutoCloseable {
     private final List<Future<?>> workers;
     private final Semaphore freeCores = new Semaphore(0);
     private final AtomicBoolean hasBegun = new AtomicBoolean();
-    private final AtomicInteger ended = new AtomicInteger();
+    private final AtomicInteger unjudged = new AtomicInteger();
     private final AtomicInteger ran = new AtomicInteger();
     private final List<Failure> failures = new CopyOnWriteArrayList<>();
     private volatile Predicate<Result> isOver = _ -> false;
@@ -39,11 +39,12 @@ public final class StressRuns implements AutoCloseable {
     /**
      * How many runs came to a verdict, and those of them that failed, unless so few count as chance.
      *
-     * @param ended      with those that have no verdict
+     * @param unjudged   how many came to none
      * @param hasSuspect whether any run has failed, maybe by chance
      * @param shortIds   what speaks against the node even if none has
      */
-    public record Result(int ran, int ended, List<Failure> failures, boolean hasSuspect, Optional<ShortIds> shortIds) {
+    public record Result(int ran, int unjudged, List<Failure> failures, boolean hasSuspect,
+                         Optional<ShortIds> shortIds) {
 
         /** Whether the node is wrong. */
         public boolean convicts() {
@@ -92,7 +93,7 @@ public final class StressRuns implements AutoCloseable {
             return new Result(0, 0, List.of(), false, Optional.empty());
         }
         boolean isChance = failed.size() < mix.fewestFailures();
-        return new Result(ran.get() - (isChance ? failed.size() : 0), ended.get(), isChance ? List.of() : failed,
+        return new Result(ran.get() - (isChance ? failed.size() : 0), unjudged.get(), isChance ? List.of() : failed,
                 !failed.isEmpty(), mix.shortIds());
     }
 
@@ -138,11 +139,10 @@ public final class StressRuns implements AutoCloseable {
                 }
             });
             Reason reason = reason(run);
-            ran.addAndGet(reason.ending() == Ending.UNKNOWN ? 0 : 1);
+            (reason.ending() == Ending.UNKNOWN ? unjudged : ran).incrementAndGet();
             if (reason.ending() == Ending.INVALID || reason.ending() == Ending.BROKEN) {
                 failures.add(new Failure(test, reason, run.outcome().history().invocations().count()));
             }
-            ended.incrementAndGet();
         } catch (CancellationException e) {
             // A part of a run says nothing about the node.
         }
