@@ -26,7 +26,7 @@ final class HuntOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    @Option(names = "--once", description = OURS + "one run. Otherwise, short runs on other seeds follow a valid one, "
+    @Option(names = "--once", description = OURS + "one run. Otherwise, runs on other seeds follow a valid one, "
             + "because one may be luck; not with --seed, --scenario or --engine live.")
     boolean once;
 

@@ -152,12 +152,14 @@ public final class Investigation {
         return reason.isSharedBy(record().reason());
     }
 
-    /** The smallest test that fails as this one does. If this one does not repeat itself, it stays as it is. */
+    /** The smallest test that fails as this one does. Only one that repeats itself can be made smaller. */
     TestOptions smallest() {
         Played run = record();
         if (run.reason().isValid()) {
             out.printf("%n" + NOT_REPEATED, "invalid", run.reason());
             return request.options();
+        } else if (run.reason().isOnlyLimits() && request.options().limits().haveAverages()) {
+            return request.options(); // a few operations exceed these, too, and explain nothing
         }
         Budget time = new Budget(budget);
         return smallest(run, () -> time.isOver(runs));

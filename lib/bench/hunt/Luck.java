@@ -31,6 +31,9 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
     /** If clients have not done a quarter of their work after so long, there is time for other runs beside them. */
     private static final Duration HEAD_START = Duration.ofMillis(400);
 
+    /** Whatever its mistake is, a node that passes half of the official runs passes five of them once in 32 tries. */
+    private static final int MORE_OFFICIAL_RUNS = 4;
+
     /** One failure could be smaller than the next, and a few of them show how often the node fails. */
     private static final int ENOUGH_FAILURES = 3;
     private static final Duration FOR_MORE_FAILURES = Duration.ofMillis(500);
@@ -119,6 +122,10 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
     private StressRuns.Result finish(StressRuns runs, Duration took) throws InterruptedException {
         StatusLine line = new StatusLine(out);
         Budget time = new Budget(Collections.min(List.of(LONGEST, took.plus(SHORTEST))));
+        if (took.plus(SHORTEST).compareTo(LONGEST) <= 0) { // otherwise none of them would come to its end
+            runs.prefer(IntStream.rangeClosed(1, MORE_OFFICIAL_RUNS)
+                    .mapToObj(i -> request.options().withSeed(request.options().seed() + i)).toList());
+        }
         AtomicReference<Deadline> forMore = new AtomicReference<>(Deadline.in(FOR_MORE_FAILURES));
         StressRuns.Result result = runs.playUntil(soFar -> {
             line.show(() -> "Trying other runs of this test");
@@ -173,7 +180,8 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
         failure.tellOfRace(smallest);
         List<String> command = CommandWriter.write(others.smallest().orElseThrow().test(), true,
                 List.of("--bin", bin), args);
-        out.println("Before it was shrunk:  maelstrom " + ShellWords.join(command));
+        out.println((smallest.plan() == null ? "Repeat      " : "Before it was shrunk:  ") + "maelstrom "
+                + ShellWords.join(command));
         return shown.ending() != Ending.VALID ? shown
                 : new Engine.Result(Ending.INVALID, shown.run(), shown.store(), "");
     }

@@ -27,6 +27,7 @@ public final class StressRuns implements AutoCloseable {
     private final AtomicInteger unjudged = new AtomicInteger();
     private final AtomicInteger ran = new AtomicInteger();
     private final List<Failure> failures = new CopyOnWriteArrayList<>();
+    private final Queue<TestOptions> urgent = new ConcurrentLinkedQueue<>();
     private volatile Predicate<Result> isOver = _ -> false;
     /** Null until the first player has chosen it. */
     private volatile StressMix mix;
@@ -65,12 +66,18 @@ public final class StressRuns implements AutoCloseable {
         this.cores = cores;
         this.choice = choice;
         pool = Executors.newFixedThreadPool(cores);
-        workers = IntStream.range(0, cores).<Future<?>>mapToObj(_ -> pool.submit(() -> work(players))).toList();
+        workers = IntStream.range(0, cores).<Future<?>>mapToObj(core -> pool.submit(() -> work(players, core == 1)))
+                .toList();
     }
 
     /** Begins on all cores but one, which another simulation is using, unless it has begun. */
     public void begin() {
         freeCores.release(hasBegun.getAndSet(true) ? 0 : cores - 1);
+    }
+
+    /** Gives these tests to the second core, if there is one, before it goes on with the mix. */
+    public void prefer(List<TestOptions> tests) {
+        urgent.addAll(tests);
     }
 
     /** Plays on all cores until the result is enough. Runs that go on then are canceled. */
@@ -108,12 +115,17 @@ public final class StressRuns implements AutoCloseable {
         }
     }
 
-    private Void work(Supplier<Player> players) throws InterruptedException {
+    private Void work(Supplier<Player> players, boolean takesUrgent) throws InterruptedException {
         freeCores.acquire();
         if (!isOver.test(soFar())) {
             Player player = players.get();
             do {
-                shares(player).play(test -> play(player, test));
+                Shares ofMix = shares(player);
+                if (takesUrgent && !urgent.isEmpty()) {
+                    play(player, urgent.remove());
+                } else {
+                    ofMix.play(test -> play(player, test));
+                }
             } while (!isOver.test(soFar()));
         }
         return null;

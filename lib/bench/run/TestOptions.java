@@ -111,5 +111,10 @@ public record TestOptions(String workload, Settings settings, long timeLimitSeco
         public boolean none() {
             return equals(NONE);
         }
+
+        /** Whether some are about all operations together, and not about each. */
+        public boolean haveAverages() {
+            return maxMsgsPerOp != null || maxMedianMillis != null;
+        }
     }
 }

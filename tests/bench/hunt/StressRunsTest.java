@@ -1,22 +1,23 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.engine.Catalogue;
 import bench.hunt.StressMix;
 import bench.hunt.StressRuns;
+import bench.run.Simulator;
 import bench.run.TestOptions;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * The short runs after an official one convict a wrong node of each level beyond fly.io's. {@code Convictions.java}
- * tries the others.
- */
+/** The runs after an official one convict wrong nodes. {@code Convictions.java} tries those of fly.io's levels. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class LevelsBeyondTest {
+class StressRunsTest {
 
     private static final List<String> WRONG = List.of("registers_without_comparison", "registers_read_from_copies",
             "registers_silence_means_no", "registers_in_memory", "broadcast_saved_for_clients_only",
@@ -31,9 +32,29 @@ class LevelsBeyondTest {
         scripts = Scripts.compile(WRONG.stream().map(name -> folder.resolve(name + ".java")).toList(), classes);
     }
 
+    /** Runs that end leave one carrier of virtual threads, and other test classes go on in this JVM. */
+    @AfterAll
+    void giveBackTheCores() {
+        Simulator.allowAtOnce(Runtime.getRuntime().availableProcessors());
+    }
+
+    /** The mix alone has no operation that shows the mistake. */
+    @Test
+    void aPreferredTestIsPlayedBesideTheMix() throws InterruptedException {
+        String wrong = WRONG.getFirst();
+        TestOptions official = Scripts.parse(wrong, Catalogue.named(Shell.home(), "7a").orElseThrow().options(), 1);
+        TestOptions harmless = Scripts.parse(wrong, List.of("-w", "lin-kv", "--node-count", "1", "--time-limit", "1",
+                "--concurrency", "2n", "--without", "cas"), 1);
+        try (StressRuns runs = new StressRuns(2, () -> scripts.player(wrong),
+                _ -> new StressMix(List.of(harmless), 1))) {
+            runs.prefer(List.of(official));
+            assertEquals(official, runs.playUntil(StressRuns.Result::convicts).smallest().orElseThrow().test());
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"0, 7a", "1, 7b", "2, 7c", "3, 7d", "4, 8", "5, 9"})
-    void aWrongNodeIsConvicted(int index, String level) throws InterruptedException {
+    void aWrongNodeOfEachLevelBeyondIsConvicted(int index, String level) throws InterruptedException {
         String wrong = WRONG.get(index);
         TestOptions official = Scripts.parse(wrong, Catalogue.named(Shell.home(), level).orElseThrow().options(), 1);
         try (StressRuns runs = new StressRuns(1, () -> scripts.player(wrong), own -> StressMix.of(official, own))) {
