@@ -95,6 +95,11 @@ class SimulatedProgramsTest {
         }
     }
 
+    /** At the usual rate, one such run in thirty has no broadcast, and so no verdict. */
+    private static List<String> brief(int nodes) {
+        return List.of("-w", "broadcast", "--node-count", Integer.toString(nodes), "--time-limit", "1", "--rate", "50");
+    }
+
     private Shell.Result test(String bin, List<String> options, String... more) {
         List<String> words = new ArrayList<>(List.of("test", "--once", "--bin", bin));
         words.addAll(options);
@@ -189,7 +194,7 @@ class SimulatedProgramsTest {
     void aStaticProgramRunsInRealTimeAndIsToldWhy() throws IOException {
         compile(List.of("cc", "-static", "-o", "static", "gossip.c", "-lpthread"));
         String bin = built.resolve("static").toString();
-        Shell.Result result = valid(bin, List.of("-w", "broadcast", "--node-count", "1", "--time-limit", "1"));
+        Shell.Result result = valid(bin, brief(1));
         assertTrue(result.out().contains("Engine: live (processes, in real time)\n"
                 + "Note: static is linked statically"), result::out);
         Shell.Result refused = test(bin, ECHO, "--engine", "sim");
@@ -223,7 +228,7 @@ class SimulatedProgramsTest {
         Shell.Result build = Shell.in(source).with("CGO_ENABLED", "0")
                 .run("", "go", "build", "-o", "../installed", ".");
         assertEquals(0, build.status(), build::err);
-        List<String> broadcast = List.of("-w", "broadcast", "--node-count", "1", "--time-limit", "1", "--rate", "20");
+        List<String> broadcast = brief(1);
         assertTrue(valid("./installed", broadcast).out().startsWith("Engine: sim "));
         Files.writeString(folder.resolve("run.sh"), "exec " + folder.resolve("installed") + " \"$@\"\n");
         assertTrue(valid("sh run.sh", broadcast).out().startsWith("Engine: sim "));
@@ -243,8 +248,7 @@ class SimulatedProgramsTest {
         String loop = "func main() {\n\tgo func() {\n\t\tfor isNew() {\n\t\t}\n\t}()\n";
         goModule("node", Files.readString(Path.of(source("gossip.go"))).replace("func main() {\n", loop)
                 + "\nfunc isNew() bool {\n\tlock.Lock()\n\tdefer lock.Unlock()\n\treturn self == \"\"\n}\n");
-        assertTrue(valid("./node", List.of("-w", "broadcast", "--node-count", "2", "--time-limit", "1")).out()
-                .startsWith("Engine: sim "));
+        assertTrue(valid("./node", brief(2)).out().startsWith("Engine: sim "));
     }
 
     @Test
@@ -266,8 +270,7 @@ class SimulatedProgramsTest {
         Shell.Result build = Shell.in(source).with("CGO_ENABLED", "0").run("", "go", "build", "-ldflags",
                 "-s -w -X 'main.level=3 a' -X main.mode=b\"", "-o", "../installed", "main.go");
         assertEquals(0, build.status(), build::err);
-        assertTrue(valid("./installed", List.of("-w", "broadcast", "--node-count", "1", "--time-limit", "1")).out()
-                .startsWith("Engine: sim "));
+        assertTrue(valid("./installed", brief(1)).out().startsWith("Engine: sim "));
     }
 
     /** Each second start of the node answers wrongly. So whatever a run shows, the next one does not. */
@@ -391,8 +394,7 @@ class SimulatedProgramsTest {
     void erlangIsKnownByItsFileAndLeftToRealTime() throws IOException {
         compile(List.of("cc", "-o", "beam.smp", "gossip.c", "-lpthread"));
         Files.writeString(folder.resolve("node.sh"), "exec -a my_node " + built.resolve("beam.smp") + "\n");
-        Shell.Result result = valid("bash node.sh", List.of("-w", "broadcast", "--node-count", "1", "--time-limit", "1",
-                "--rate", "20"));
+        Shell.Result result = valid("bash node.sh", brief(1));
         assertTrue(result.out().contains("Engine: live"), result::out);
         assertTrue(result.out().contains("runs on Erlang's virtual machine"), result::out);
     }
@@ -415,8 +417,7 @@ class SimulatedProgramsTest {
         Shell.Result build = Shell.in(folder).with("CGO_ENABLED", "1")
                 .run("", "go", "build", "-race", "-o", "racing", source("gossip.go"));
         assertEquals(0, build.status(), build::err);
-        Shell.Result result = valid("./racing", List.of("-w", "broadcast", "--node-count", "1", "--time-limit", "1",
-                "--rate", "20"));
+        Shell.Result result = valid("./racing", brief(1));
         assertTrue(result.out().contains("Note: racing looks for data races"), result::out);
     }
 
