@@ -57,7 +57,10 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
             if (official.isPresent() && official.get().ending() != Ending.VALID) {
                 return official.get();
             }
-            others = finish(runs, Duration.ofNanos(System.nanoTime() - begin));
+            Duration time = Duration.ofNanos(System.nanoTime() - begin).plus(SHORTEST);
+            boolean isLong = time.compareTo(LONGEST) > 0;
+            runs.prefer(isLong ? List.of() : moreOfficialRuns()); // a long one would not come to its end
+            others = finish(runs, new Budget(isLong ? LONGEST : time));
         }
         Optional<Investigation> failure = investigate(others);
         if (isDisturbed(others, failure)) {
@@ -80,7 +83,7 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
     public Engine.Result add(Engine.Result valid) throws IOException, InterruptedException {
         StressRuns.Result others;
         try (StressRuns runs = runs()) {
-            others = finish(runs, Duration.ZERO); // the real judge takes long enough
+            others = finish(runs, new Budget(SHORTEST)); // the real judge takes long enough
         }
         Optional<Investigation> failure = investigate(others);
         if (isDisturbed(others, failure)) {
@@ -98,6 +101,11 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
 
     private StressRuns runs() {
         return new StressRuns(cores, () -> engine.player(request), player -> StressMix.of(request.options(), player));
+    }
+
+    private List<TestOptions> moreOfficialRuns() {
+        TestOptions test = request.options();
+        return IntStream.rangeClosed(1, MORE_OFFICIAL_RUNS).mapToObj(i -> test.withSeed(test.seed() + i)).toList();
     }
 
     /** Watches the official run. */
@@ -118,14 +126,8 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
         };
     }
 
-    /** @param took how long the official run took */
-    private StressRuns.Result finish(StressRuns runs, Duration took) throws InterruptedException {
+    private StressRuns.Result finish(StressRuns runs, Budget time) throws InterruptedException {
         StatusLine line = new StatusLine(out);
-        Budget time = new Budget(Collections.min(List.of(LONGEST, took.plus(SHORTEST))));
-        if (took.plus(SHORTEST).compareTo(LONGEST) <= 0) { // otherwise none of them would come to its end
-            runs.prefer(IntStream.rangeClosed(1, MORE_OFFICIAL_RUNS)
-                    .mapToObj(i -> request.options().withSeed(request.options().seed() + i)).toList());
-        }
         AtomicReference<Deadline> forMore = new AtomicReference<>(Deadline.in(FOR_MORE_FAILURES));
         StressRuns.Result result = runs.playUntil(soFar -> {
             line.show(() -> "Trying other runs of this test");
