@@ -90,9 +90,9 @@ class InterruptTest {
             terminal.press("C-c");
             terminal.type("echo ended with $?");
             String screen = terminal.await("ended with 130");
-            String plain = screen.replaceAll("\\s+", " "); // a long line is wrapped
-            assertTrue(plain.matches(".* Seeds 1\\.\\.100000: \\d+ valid, [1-9]\\d* invalid .*"), screen);
-            assertTrue(plain.matches(".* Interrupted after [1-9]\\d* of 100,000 seeds\\. .*"), screen);
+            String plain = screen.replaceAll("\\s+", " "); // a long line is wrapped, and one may follow our keys
+            assertTrue(plain.matches(".*Seeds 1\\.\\.100000: \\d+ valid, [1-9]\\d* invalid .*"), screen);
+            assertTrue(plain.matches(".*Interrupted after [1-9]\\d* of 100,000 seeds\\. .*"), screen);
             assertFalse(screen.contains("a test that broke"), screen);
         }
     }
