@@ -4,6 +4,7 @@ import module java.base;
 import bench.check.kafka.Transfer;
 import bench.record.History;
 import bench.record.Op;
+import bench.record.OpError;
 
 /**
  * Tells slow polls from lost messages. At the end of a test, clients read every log from its beginning, for 10 s. A
@@ -21,9 +22,22 @@ final class SlowPolls {
         return Transfer.of(poll).messages().values().stream().anyMatch(messages -> !messages.isEmpty());
     }
 
-    /** A sentence if the last polls still found messages when their time was over. */
+    /** A sentence if the last polls did not come to the end of the logs in time. */
     static Optional<String> in(History history) {
         List<Op> last = history.clientOps().dropWhile(op -> !op.flags().contains(FROM_THE_BEGINNING)).toList();
+        return stillReading(history, last).or(() -> timedOut(history, last));
+    }
+
+    /** Only these polls ask for all messages at once. */
+    private static Optional<String> timedOut(History history, List<Op> last) {
+        List<Op> ends = last.stream().filter(op -> op.f().equals("poll") && !op.isInvoke()).toList();
+        boolean areLate = !ends.isEmpty() && ends.stream().allMatch(op -> op.error() instanceof OpError.Timeout)
+                && history.clientOps().anyMatch(op -> op.f().equals("poll") && hasMessages(op));
+        return Optional.of("It may only be slow: earlier polls worked, but the last ones ask for every log from its "
+                + "beginning, and none got an answer in time.").filter(_ -> areLate);
+    }
+
+    private static Optional<String> stillReading(History history, List<Op> last) {
         List<Op> polls = last.stream().filter(op -> op.f().equals("poll") && op.isOk()).toList();
         boolean isReading = polls.stream().collect(Collectors.toMap(Op::process,
                 SlowPolls::hasMessages, (_, later) -> later)).containsValue(true);
