@@ -68,10 +68,10 @@ class DefinitionsTest {
             });
             Verdict verdict = Counter.check(history);
             Set<Long> acceptable = new TreeSet<>();
-            verdict.fields().list("acceptable", List.class).forEach(range ->
+            ((List<?>) verdict.fields().get("acceptable")).stream().map(range -> (List<?>) range).forEach(range ->
                     LongStream.rangeClosed((long) range.getFirst(), (long) range.getLast()).forEach(acceptable::add));
             assertEquals(sums, acceptable);
-            assertEquals(sums.containsAll(verdict.fields().list("final-reads", Object.class)),
+            assertEquals(sums.containsAll((List<?>) verdict.fields().get("final-reads")),
                     verdict.valid() == Ending.VALID);
         });
     }
@@ -81,7 +81,7 @@ class DefinitionsTest {
     void registersAreLinearizableIfAnOrderExplainsThem() {
         List<Ending> endings = histories("lin-kv").map(history -> {
             Verdict verdict = new Linearizable().check(history);
-            verdict.fields().child("results").map().forEach((key, result) -> assertEquals(
+            ((Map<?, ?>) verdict.fields().get("results")).forEach((key, result) -> assertEquals(
                     ((Map<?, ?>) result).get(Keyword.of("valid?")), hasOrder(history, history.invocations()
                             .filter(op -> ((List<?>) op.value()).getFirst().equals(key)).toList())));
             if (verdict.valid() == Ending.INVALID) {

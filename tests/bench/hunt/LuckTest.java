@@ -40,13 +40,14 @@ class LuckTest {
         Shell.Result result = MaelstromCommand.run(Shell.in(WORKPLACE.folder()).with("MAELSTROM_OTHER_RUNS", ""),
                 "test", "--bin", Shell.home().resolve("echo.java").toString());
         assertEquals(0, result.status(), result.out());
-        assertTrue(result.out().matches("(?s).*✓ Valid, also in \\d+ other runs?\n\nEverything looks good!.*"),
+        assertTrue(result.out().matches("(?s).*✓ Valid, also in \\d+ other runs\n\nEverything looks good!.*"),
                 result.out());
     }
 
     @Test
     void theirNumberCanBeChosen() {
         Shell.Result result = test("broadcast.java", "--other-runs", "12");
+        assertEquals(0, result.status(), result.out());
         assertTrue(result.out().contains("✓ Valid, also in 12 other runs\n"), result.out());
         Shell.Result refused = test("broadcast.java", "--other-runs", "0");
         assertEquals(254, refused.status());
