@@ -14,8 +14,8 @@ import bench.hunt.StressMix;
 import bench.hunt.StressRuns;
 import bench.scripts.ShellWords;
 
-// Gives right nodes far more of the runs that follow a valid one than a command has time for. None may fail. For each
-// that does, this prints the command that repeats it, and ends with 1.
+// Gives right nodes an official run, and far more of the runs that follow it than a command has time for. None may fail.
+// For each that does, this prints the command that repeats it, and ends with 1.
 //
 //     lib/bin/jbang tests/benchmarks/Acquittals.java [runs, 1000 by default] [folders and files ...]
 
@@ -33,6 +33,7 @@ void main(String... args) throws Exception {
 
 boolean isAcquitted(NodeAtLevel node, int count) throws IOException, InterruptedException {
     try (StressRuns runs = node.runs(player -> StressMix.of(node.test(), player))) {
+        runs.prefer(List.of(node.test()));
         StressRuns.Result result = runs.playUntil(soFar -> soFar.ran() >= count);
         IO.println("| %s | %s | %d | %d |".formatted(node.file().normalize(), node.challenge().level(), result.ran(),
                 result.failures().size()));

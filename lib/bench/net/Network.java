@@ -21,7 +21,7 @@ public final class Network {
 
     private final EventLoop loop;
     private final Fates fates;
-    private final long hopNanos;
+    private final Hop hop;
     private final Journal journal;
     private final Map<String, Inbox> inboxes = new LinkedHashMap<>();
     private final Map<String, Set<String>> cuts = new LinkedHashMap<>();
@@ -33,14 +33,10 @@ public final class Network {
     private long waitingCharacters;
     private long lastId;
 
-    /**
-     * A hop is the time to hand over one message, besides its latency, so that nothing in a simulation takes zero time;
-     * 0 for real processes, which take their own time.
-     */
-    public Network(EventLoop loop, Fates fates, long hopNanos, Journal journal) {
+    public Network(EventLoop loop, Fates fates, Hop hop, Journal journal) {
         this.loop = loop;
         this.fates = fates;
-        this.hopNanos = hopNanos;
+        this.hop = hop;
         this.journal = journal;
     }
 
@@ -75,6 +71,7 @@ public final class Network {
         Message message = new Message(lastId++, src, dest, body);
         stats = stats.with(message, Count.SENT);
         journal.record(loop.now(), new Event.Send(message.id(), src, dest, message.text()));
+        hop.noteSent(message);
         Inbox inbox = inboxes.get(dest);
         if (message.involvesClient()) {
             inbox.put(message, loop.dueNanos());
@@ -85,7 +82,7 @@ public final class Network {
             lose(message, Event.Cause.LOSS);
             return;
         }
-        long untilNanos = fate.heldUntilNanos() > 0 ? fate.heldUntilNanos() : lateUntilNanos(src, dest, fate);
+        long untilNanos = fate.heldUntilNanos() > 0 ? fate.heldUntilNanos() : lateUntilNanos(message, fate);
         if (untilNanos > 0) {
             journal.record(loop.now(), new Event.Late(message.id(), src, dest, untilNanos));
             loop.at(untilNanos, () -> inboxes.get(dest).jumpIn(message));
@@ -101,13 +98,15 @@ public final class Network {
      * When a late message arrives; 0 if it is on time. It is overtaken by messages of other links only: at a constant
      * latency, Maelstrom keeps the order of each link, so a node may rely on that.
      */
-    private long lateUntilNanos(String src, String dest, Fates.Fate fate) {
-        long ownNanos = loop.dueNanos() + (fate.delayMillis() + fate.lateMillis()) * NANOS_PER_MILLI + hopNanos;
-        long nanos = Math.max(ownNanos, lastLate.getOrDefault(src + " " + dest, 0L) + 1);
+    private long lateUntilNanos(Message message, Fates.Fate fate) {
+        String link = message.src() + " " + message.dest();
+        long ownNanos = loop.dueNanos() + (fate.delayMillis() + fate.lateMillis()) * NANOS_PER_MILLI
+                + hop.nanos(message);
+        long nanos = Math.max(ownNanos, lastLate.getOrDefault(link, 0L) + 1);
         if (fate.lateMillis() == 0 && nanos == ownNanos) {
             return 0;
         }
-        lastLate.put(src + " " + dest, nanos);
+        lastLate.put(link, nanos);
         return nanos;
     }
 
@@ -172,7 +171,7 @@ public final class Network {
                 if (receiver != null) {
                     receiver.expect(due.message, due.nanos);
                 }
-                loop.at(Math.max(due.nanos, loop.now()) + hopNanos, this::deliver);
+                loop.at(Math.max(due.nanos, loop.now()) + hop.nanos(due.message), this::deliver);
             }
         }
 

@@ -6,6 +6,7 @@ import bench.net.Cluster;
 import bench.net.EventLoop;
 import bench.net.Fates;
 import bench.net.Faults;
+import bench.net.Hop;
 import bench.net.Network;
 import bench.net.Node;
 import bench.net.Service;
@@ -33,7 +34,7 @@ public final class TestRun {
     /** A slow program takes a tenth of a second for them. */
     private static final int OPERATIONS_A_REPORT = 500;
 
-    /** The time to hand over one message, so that nothing takes zero time; calibrated on the real Maelstrom. */
+    /** Calibrated on the real Maelstrom. */
     private static final long SIMULATED_HOP_NANOS = 300_000;
 
     private final TestOptions options;
@@ -43,6 +44,7 @@ public final class TestRun {
     private final boolean isSimulated;
     private final Journal journal;
     private final Fates fates;
+    private final Hop hop;
     private final Network network;
     private final Cluster cluster;
     private final RandomGenerator random;
@@ -129,7 +131,8 @@ public final class TestRun {
         this.random = seeds.split();
         this.journal = journal;
         this.fates = new Fates(options.latency(), seeds.nextLong());
-        this.network = new Network(loop, fates, isSimulated ? SIMULATED_HOP_NANOS : 0, journal);
+        this.hop = new Hop(isSimulated ? SIMULATED_HOP_NANOS : 0);
+        this.network = new Network(loop, fates, hop, journal);
         this.cluster = new Cluster(loop, network, conduct.overhear(launcher, loop), journal, warning -> {
             warnings.add(warning);
             observer.warning(warning);
@@ -289,6 +292,7 @@ public final class TestRun {
 
     private void work(Workload.Generator generator, Faults faults, int rounds) {
         phase = "working";
+        hop.endFinalOperations();
         if (options.stress()) {
             fates.delay(Stress.delays(random));
         }
@@ -323,6 +327,9 @@ public final class TestRun {
                 serviceDice.reseed(plan.fork().seed());
             });
         }
+        if (plan.finalNanos() < Long.MAX_VALUE) {
+            loop.at(plan.finalNanos(), hop::beginFinalOperations);
+        }
         interpreter.play(plan.calls(), this::end);
     }
 
@@ -345,6 +352,7 @@ public final class TestRun {
         } else {
             loop.after(recoveryNanos, () -> {
                 phase = "final reads";
+                hop.beginFinalOperations();
                 interpreter.run(generator, 0, FINAL_LIMIT_NANOS, then);
             });
         }
@@ -353,6 +361,7 @@ public final class TestRun {
     /** Ends the test after a short wait, which reveals a node that dies after its last reply. */
     private void end() {
         stats = network.stats();
+        hop.endFinalOperations();
         loop.after(WATCH_NANOS, () -> {
             cluster.crashes().forEach(this::crashed);
             if (options.nemesis().contains("partition") && options.plan() == null) {

@@ -7,6 +7,7 @@ import bench.net.EventLoop.Clock;
 import bench.net.Fates;
 import bench.net.Fates.Dice;
 import bench.net.Fates.Latency;
+import bench.net.Hop;
 import bench.net.Network;
 import bench.record.Journal;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ class FatesTest {
         EventLoop loop = new EventLoop(new Clock.Virtual());
         Fates fates = new Fates(new Latency(Latency.Distribution.EXPONENTIAL, 100), seed);
         faults.accept(fates);
-        Network network = new Network(loop, fates, 0, Journal.NOBODY);
+        Network network = new Network(loop, fates, new Hop(0), Journal.NOBODY);
         Map<String, List<Long>> arrivals = new TreeMap<>();
         network.add("n0", _ -> { });
         for (String dest : List.of("n1", "n2")) {

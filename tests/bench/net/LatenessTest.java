@@ -7,6 +7,7 @@ import bench.net.EventLoop.Clock;
 import bench.net.EventLoop.Lateness;
 import bench.net.Fates;
 import bench.net.Fates.Latency;
+import bench.net.Hop;
 import bench.net.Message;
 import bench.net.Network;
 import bench.net.Network.Receiver;
@@ -52,7 +53,7 @@ class LatenessTest {
         List<Long> due = new ArrayList<>();
         lateLoop(loop -> {
             Fates fates = new Fates(new Latency(Latency.Distribution.CONSTANT, 100), 1);
-            Network network = new Network(loop, fates, 0, Journal.NOBODY);
+            Network network = new Network(loop, fates, new Hop(0), Journal.NOBODY);
             network.add("n0", new Receiver() {
                 @Override
                 public void expect(Message message, long dueNanos) {

@@ -7,6 +7,7 @@ import bench.net.Fates;
 import bench.net.Fates.Latency;
 import bench.net.Fates.Latency.Distribution;
 import bench.net.Fates.Mishap;
+import bench.net.Hop;
 import bench.net.Message;
 import bench.net.Network;
 import bench.net.Network.Receiver;
@@ -30,7 +31,8 @@ class NetworkTest {
     private final List<String> sent = new ArrayList<>();
     private final List<String> arrivals = new ArrayList<>();
     private final List<String> losses = new ArrayList<>();
-    private final Network network = new Network(loop, fates, HOP_NANOS, (nanos, event) -> {
+    private final Hop hop = new Hop(HOP_NANOS);
+    private final Network network = new Network(loop, fates, hop, (nanos, event) -> {
         if (event instanceof Event.Lost(long id, _, _, Event.Cause why)) {
             losses.add("%s %s %.1f".formatted(sent.get((int) id), why, (double) nanos / MILLI));
         }
@@ -95,6 +97,18 @@ class NetworkTest {
         assertEquals(arrived, String.join(", ", arrivals));
         assertEquals(lost == null ? "" : lost, String.join(", ", losses));
         assertEquals(!steps.contains("leave n1"), network.knows("n1"));
+    }
+
+    /** The first of them was taken at full length. */
+    @ParameterizedTest
+    @CsvSource({"true, lin-kv, 7501, 212.8", "true, lin-kv, 7500, 2350.0", "false, lin-kv, 7501, 2350.3",
+        "true, n1, 7501, 2350.3"})
+    void aServiceIsQuickerOnceFinalOperationsHaveAskedItVeryOften(boolean isFinal, String to, int count, String last) {
+        if (isFinal) {
+            hop.beginFinalOperations();
+        }
+        play(String.join(", ", Collections.nCopies(count, "0 send n0 " + to + " a")));
+        assertEquals("a " + last, arrivals.getLast());
     }
 
     /** So that a process can get its messages in time from another thread than the event loop. */

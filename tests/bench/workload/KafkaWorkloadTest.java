@@ -41,6 +41,16 @@ class KafkaWorkloadTest {
         return invocations(false).stream().filter(op -> op.f().equals(f)).toList();
     }
 
+    /** Its final polls make 30,000 requests to lin-kv. The real Maelstrom answers them in time. */
+    @Test
+    void aNodeThatReadsEachMessageFromTheStorePassesTheLevel(@TempDir Path classes) throws IOException {
+        String script = "kafka_stops_at_a_gap";
+        Path tests = Shell.home().resolve("tests");
+        Scripts.compile(List.of(tests.resolve("good/" + script + ".java"), tests.resolve("broken/StoredLogs.java")),
+                classes).assertValid(script, List.of("-w", "kafka", "--node-count", "2", "--concurrency", "2n",
+                        "--rate", "1000", "--time-limit", "20"), 1);
+    }
+
     @Test
     void operationsAreMixedAsInMaelstrom() {
         double all = invocations(false).size();
