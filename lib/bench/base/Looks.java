@@ -20,7 +20,10 @@ public final class Looks {
         this.threads = process -> processes.resolve(process.pid() + "/task");
     }
 
-    /** Whether a thread of the process runs or wants to. At a first look without Linux, that is taken for granted. */
+    /**
+     * Whether a thread of the process runs, or waits only for a processor or a disk. At a first look without Linux,
+     * that is taken for granted.
+     */
     public boolean computes(ProcessHandle process) {
         Path folder = threads.apply(process);
         if (!Files.exists(folder)) {
@@ -28,13 +31,13 @@ public final class Looks {
             return process.isAlive() && !now.equals(used.put(process, now));
         }
         try (Stream<Path> all = Files.list(folder)) {
-            return all.anyMatch(thread -> hasState(thread, 'R'));
+            return all.anyMatch(thread -> hasState(thread, 'R') || hasState(thread, 'D'));
         } catch (IOException e) {
             return false; // it has ended
         }
     }
 
-    /** Whether a process or thread waits (S), or runs or wants to (R), as its folder says. */
+    /** Whether a process or thread waits (S), waits for a disk (D), or runs or wants to (R), as its folder says. */
     public static boolean hasState(Path processOrThread, char state) {
         try {
             String status = Files.readString(processOrThread.resolve("stat"));

@@ -22,6 +22,7 @@ public final class ScenarioVariants implements Journal {
     private static final Pattern NUMBERS = Pattern.compile("\"(?:msg_id|in_reply_to)\":\\d+");
     /** A late message comes this soon after something else. */
     private static final long AFTERWARDS_NANOS = 1_000;
+    private static final int MOST_TRIES = 3;
 
     private final Map<String, Long> counts = new HashMap<>();
     /** By content, in the order of the first. */
@@ -44,13 +45,25 @@ public final class ScenarioVariants implements Journal {
     }
 
     private static List<TestOptions> all(TestOptions scenario, Player player) {
-        ScenarioVariants calm = new ScenarioVariants();
-        player.play(scenario.withSeed(1), calm);
+        ScenarioVariants calm = overhear(scenario.withSeed(1), player);
         Plan plan = scenario.plan();
         return Stream.concat(Stream.of(scenario), calm
                 .mishaps(Math.min(plan.finalNanos() - TestRun.RECOVERY_NANOS, calm.endNanos))
                 .map(mishap -> scenario.withPlan(plan.withMishaps(
                         Stream.concat(plan.mishaps().stream(), Stream.of(mishap)).toList())))).toList();
+    }
+
+    /**
+     * A run that breaks lacks messages, so no variant would lose them. If the node is to blame, the seeds break, too.
+     * But a busy machine may break only this run, and then they would all be valid.
+     */
+    private static ScenarioVariants overhear(TestOptions scenario, Player player) {
+        for (int tries = 1; ; tries++) {
+            ScenarioVariants calm = new ScenarioVariants();
+            if (player.play(scenario, calm).outcome().broken() == null || tries == MOST_TRIES) {
+                return calm;
+            }
+        }
     }
 
     @Override
