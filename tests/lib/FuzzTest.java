@@ -15,8 +15,8 @@ class FuzzTest {
     private static final int LINES = 5_000;
     private static final int LINES_OF_A_PROCESS = 1_000;
 
-    /** To a sender that counts as a node. On a busy machine, a client would give up, and get no reply. */
-    private static final Pattern REPLY = Pattern.compile(".*\"dest\":\"[cn][012]\",.*\"in_reply_to\":.*");
+    /** They all count as nodes. On a busy machine, a process would leave undone what a client asked long ago. */
+    private static final Set<String> SENDERS = Set.of("n1", "c0", "c1", "c2");
 
     @TempDir
     private static Path folder;
@@ -48,6 +48,7 @@ class FuzzTest {
         Fuzzer fuzzer = new Fuzzer(scripts, name);
         SplittableRandom random = new SplittableRandom(1);
         String lines = IntStream.range(0, LINES_OF_A_PROCESS).mapToObj(i -> fuzzer.line(random, i) + "\n")
+                .filter(line -> Fuzzer.sender(line).map(SENDERS::contains).orElse(true))
                 .collect(Collectors.joining("", """
                         {"src":"n1","dest":"n0","body":{"type":"init","node_id":"n0",\
                         "node_ids":["n0","n1","n2","c0","c1","c2"]}}
@@ -67,7 +68,7 @@ class FuzzTest {
 
     /** Without what depends on chance or on time, which stands still in this JVM. */
     private static List<String> replies(List<String> lines) {
-        return lines.stream().filter(line -> REPLY.matcher(line).matches())
+        return lines.stream().filter(line -> line.contains("\"in_reply_to\":"))
                 .filter(line -> !line.contains(" has not answered within "))
                 .map(line -> line.replaceFirst("\"id\":\"[^\"]*\"", "\"id\":\"…\"")).toList();
     }

@@ -216,6 +216,12 @@ final class Fuzzer {
         return body.path("type").asString("");
     }
 
+    /** Empty if the line is no JSON. */
+    static Optional<String> sender(String line) {
+        return Optional.of(tree(line)).filter(message -> !message.isMissingNode())
+                .map(message -> message.path("src").asString(""));
+    }
+
     /** The message in a line; missing if it is no JSON. */
     private static JsonNode tree(String line) {
         try {

@@ -47,7 +47,7 @@ class BadSurroundingsTest {
     void aFullDiskCostsFilesButNotTheVerdict() throws IOException {
         Python.assumeInstalled();
         onASmallDisk(disk -> {
-            Files.write(disk.resolve("large"), new byte[1_000_000]);
+            Files.write(disk.resolve("large"), new byte[(1 << 20) - 8_192]); // too little for even the shortest run
             Shell.Result result = MaelstromCommand.run(disk, "test", "-w", "echo", "--bin",
                     String.join(" ", Python.command("broken/node.py")), "--engine", "live", "--node-count", "1",
                     "--rate", "50", "--time-limit", "3");
