@@ -199,7 +199,7 @@ public record Shrinker(Predicate<TestOptions> fails, BooleanSupplier isTimeOver)
     /** Leaves out unneeded parts of operations that have several, such as the steps of a transaction. */
     private TestOptions fewerParts(TestOptions scenario) {
         TestOptions simplest = scenario;
-        for (int i = 0; i < scenario.plan().calls().size(); i++) {
+        for (int i = 0; i < scenario.plan().calls().size() && !isTimeOver.getAsBoolean(); i++) {
             int part = 0;
             while (parts(simplest, i).size() > Math.max(1, part)) {
                 TestOptions without = withoutPart(simplest, i, part);
