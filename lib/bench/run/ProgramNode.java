@@ -73,8 +73,8 @@ public final class ProgramNode extends SimulatedNode {
         startNanos = clock.now();
         offspring = new Offspring();
         try {
-            process = library == null ? new GoProcess(around, launch, startNanos) : new VirtualProcess(around.id(),
-                    launch, library, startNanos, around.random().seed(), around.disk().get());
+            process = library == null ? new GoProcess(around, launch, startNanos)
+                    : new VirtualProcess(around, launch, library, startNanos);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -63,23 +63,19 @@ final class VirtualProcess implements SimulatedProcess {
         }
     }
 
-    /**
-     * @param startNanos what its clock shows while it starts
-     * @param seed       where the program's random numbers begin
-     */
-    VirtualProcess(String node, Launch launch, Path library, long startNanos, long seed, Path disk)
-            throws IOException {
-        this.node = node;
+    /** @param startNanos what its clock shows while it starts */
+    VirtualProcess(Simulator.Surroundings around, Launch launch, Path library, long startNanos) throws IOException {
+        this.node = around.id();
         this.startNanos = startNanos;
         this.library = library.getFileName().toString();
         TimeServer server = TimeServer.instance();
         number = server.register(this::connect);
-        ProcessBuilder builder = launch.builder(disk);
+        ProcessBuilder builder = launch.builder(around.disk().get());
         Map<String, String> environment = builder.environment();
         environment.merge("LD_PRELOAD", library.toString(), (given, ours) -> ours + ":" + given);
         environment.put("VIRTUAL_TIME_SOCKET", server.path().toString());
         environment.put("VIRTUAL_TIME_NODE", "%020d".formatted(number)); // of one length, because addresses follow it
-        environment.put("VIRTUAL_TIME_SEED", "%20s".formatted(Long.toUnsignedString(seed)));
+        environment.put("VIRTUAL_TIME_SEED", "%20s".formatted(Long.toUnsignedString(around.random().seed())));
         environment.put("VIRTUAL_TIME_PID", " ".repeat(10));
         calmGo(environment);
         synchronized (connections) { // the program may connect before we know its process
