@@ -34,7 +34,7 @@ void main(String... args) throws Exception {
 boolean isAcquitted(NodeAtLevel node, int count) throws IOException, InterruptedException {
     try (StressRuns runs = node.runs(player -> StressMix.of(node.test(), player))) {
         runs.prefer(List.of(node.test()));
-        StressRuns.Result result = runs.playUntil(soFar -> soFar.ran() >= count);
+        StressRuns.Result result = runs.playUntil(soFar -> soFar.ran() >= count && runs.hasPlayedPreferred());
         IO.println("| %s | %s | %d | %d |".formatted(node.file().normalize(), node.challenge().level(), result.ran(),
                 result.failures().size()));
         result.failures().forEach(failure -> IO.println(failure.reason() + ":  maelstrom " + ShellWords.join(

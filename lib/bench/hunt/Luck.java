@@ -33,6 +33,8 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
 
     /** Whatever its mistake is, a node that passes half of the official runs passes five of them once in 32 tries. */
     private static final int MORE_OFFICIAL_RUNS = 4;
+    /** Of all cores together, if each takes as long as the first. They are quicker, because they store nothing. */
+    private static final Duration FOR_OFFICIAL_RUNS = Duration.ofSeconds(12);
 
     /** One failure could be smaller than the next, and a few of them show how often the node fails. */
     private static final int ENOUGH_FAILURES = 3;
@@ -57,10 +59,9 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
             if (official.isPresent() && official.get().ending() != Ending.VALID) {
                 return official.get();
             }
-            Duration time = Duration.ofNanos(System.nanoTime() - begin).plus(SHORTEST);
-            boolean isLong = time.compareTo(LONGEST) > 0;
-            runs.prefer(isLong ? List.of() : moreOfficialRuns()); // a long one would not come to its end
-            others = finish(runs, new Budget(isLong ? LONGEST : time));
+            Duration took = Duration.ofNanos(System.nanoTime() - begin);
+            runs.prefer(moreOfficialRuns(took));
+            others = finish(runs, new Budget(Collections.min(List.of(took.plus(SHORTEST), LONGEST))));
         }
         Optional<Investigation> failure = investigate(others);
         if (isDisturbed(others, failure)) {
@@ -103,9 +104,11 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
         return new StressRuns(cores, () -> engine.player(request), player -> StressMix.of(request.options(), player));
     }
 
-    private List<TestOptions> moreOfficialRuns() {
+    /** As many as fit. If only one does, it would keep the verdict waiting for too long. */
+    private List<TestOptions> moreOfficialRuns(Duration each) {
+        long count = Math.min(MORE_OFFICIAL_RUNS, FOR_OFFICIAL_RUNS.dividedBy(each));
         TestOptions test = request.options();
-        return IntStream.rangeClosed(1, MORE_OFFICIAL_RUNS).mapToObj(i -> test.withSeed(test.seed() + i)).toList();
+        return LongStream.rangeClosed(1, count > 1 ? count : 0).mapToObj(i -> test.withSeed(test.seed() + i)).toList();
     }
 
     /** Watches the official run. */
@@ -133,8 +136,9 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
             line.show(() -> "Trying other runs of this test");
             if (!soFar.convicts()) {
                 forMore.set(Deadline.in(FOR_MORE_FAILURES));
+                boolean isUndecided = soFar.hasSuspect() || !runs.hasPlayedPreferred();
                 return wanted.isPresent() ? Math.max(soFar.ran(), soFar.unjudged()) >= wanted.getAsInt()
-                        : time.isOver(soFar.hasSuspect() ? 1 : soFar.ran()); // few runs get more time
+                        : time.isOver(isUndecided ? Math.min(1, soFar.ran()) : soFar.ran()); // few runs get more time
             }
             return soFar.failures().size() >= ENOUGH_FAILURES || forMore.get().isOver();
         });

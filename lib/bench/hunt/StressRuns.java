@@ -18,6 +18,9 @@ public final class StressRuns implements AutoCloseable {
 
     private static final List<String> NOTHING = List.of(Violation.NOTHING_TO_JUDGE);
 
+    /** Most mistakes that the mix shows at all, it shows in this time. */
+    private static final long ENOUGH_OF_THE_MIX_NANOS = 3_000_000_000L;
+
     private final int cores;
     private final Function<Player, StressMix> choice;
     private final ExecutorService pool;
@@ -27,7 +30,9 @@ public final class StressRuns implements AutoCloseable {
     private final AtomicInteger unjudged = new AtomicInteger();
     private final AtomicInteger ran = new AtomicInteger();
     private final List<Failure> failures = new CopyOnWriteArrayList<>();
-    private final Queue<TestOptions> urgent = new ConcurrentLinkedQueue<>();
+    private final Queue<TestOptions> preferred = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger unfinished = new AtomicInteger(); // of those
+    private final AtomicLong mixNanos = new AtomicLong();
     private volatile Predicate<Result> isOver = _ -> false;
     /** Null until the first player has chosen it. */
     private volatile StressMix mix;
@@ -75,9 +80,14 @@ public final class StressRuns implements AutoCloseable {
         freeCores.release(hasBegun.getAndSet(true) ? 0 : cores - 1);
     }
 
-    /** Gives these tests to the second core, if there is one, before it goes on with the mix. */
+    /** Plays these tests once: on the second core at once, and on the others when the mix has had its time. */
     public void prefer(List<TestOptions> tests) {
-        urgent.addAll(tests);
+        unfinished.addAndGet(tests.size());
+        preferred.addAll(tests);
+    }
+
+    public boolean hasPlayedPreferred() {
+        return unfinished.get() == 0;
     }
 
     /** Plays on all cores until the result is enough. Runs that go on then are canceled. */
@@ -115,16 +125,20 @@ public final class StressRuns implements AutoCloseable {
         }
     }
 
-    private Void work(Supplier<Player> players, boolean takesUrgent) throws InterruptedException {
+    private Void work(Supplier<Player> players, boolean isSecond) throws InterruptedException {
         freeCores.acquire();
         if (!isOver.test(soFar())) {
             Player player = players.get();
             do {
                 Shares ofMix = shares(player);
-                if (takesUrgent && !urgent.isEmpty()) {
-                    play(player, urgent.remove());
+                TestOptions next = isSecond || mixNanos.get() > ENOUGH_OF_THE_MIX_NANOS ? preferred.poll() : null;
+                if (next != null) {
+                    play(player, next);
+                    unfinished.decrementAndGet();
                 } else {
+                    long begin = System.nanoTime();
                     ofMix.play(test -> play(player, test));
+                    mixNanos.addAndGet(System.nanoTime() - begin);
                 }
             } while (!isOver.test(soFar()));
         }

@@ -9,11 +9,11 @@ import bench.run.Simulator;
 import bench.run.TestOptions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The runs after an official one convict wrong nodes. {@code Convictions.java} tries those of fly.io's levels. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -39,16 +39,17 @@ class StressRunsTest {
     }
 
     /** The mix alone has no operation that shows the mistake. */
-    @Test
-    void aPreferredTestIsPlayedBesideTheMix() throws InterruptedException {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aPreferredTestIsPlayedBesideTheMixOrAfterIt(int cores) throws InterruptedException {
         String wrong = WRONG.getFirst();
         TestOptions official = Scripts.parse(wrong, Catalogue.named(Shell.home(), "7a").orElseThrow().options(), 1);
         TestOptions harmless = Scripts.parse(wrong, List.of("-w", "lin-kv", "--node-count", "1", "--time-limit", "1",
                 "--concurrency", "2n", "--without", "cas"), 1);
-        try (StressRuns runs = new StressRuns(2, () -> scripts.player(wrong),
+        try (StressRuns runs = new StressRuns(cores, () -> scripts.player(wrong),
                 _ -> new StressMix(List.of(harmless), 1))) {
             runs.prefer(List.of(official));
-            assertEquals(official, runs.playUntil(StressRuns.Result::convicts).smallest().orElseThrow().test());
+            assertEquals(official, runs.playUntil(_ -> runs.hasPlayedPreferred()).smallest().orElseThrow().test());
         }
     }
 
