@@ -45,6 +45,10 @@ public final class Shares {
         this.clock = clock;
     }
 
+    synchronized boolean hasBegunEach() {
+        return begun >= shares.size();
+    }
+
     /** Plays the test that has had the least time, on a seed that no run has had yet. */
     public void play(Consumer<TestOptions> player) {
         Share share;

@@ -9,7 +9,8 @@ import bench.run.TestOptions;
  * the nodes and to answer the clients. What helps most: clients that ask at the same moment, messages that others
  * overtake, and quiet, which costs nothing in virtual time.
  *
- * @param tests          to be played for the same time each, every run on another seed
+ * @param tests          to be played for the same time each, every run on another seed. A slow node gets only to the
+ *                       first few, so these differ most
  * @param fewestFailures how many runs must fail before the node is to blame
  * @param shortIds       what speaks against the node even if no run fails
  */
@@ -54,8 +55,8 @@ public record StressMix(List<TestOptions> tests, int fewestFailures, Optional<Sh
         }
         List<TestOptions> mix = new ArrayList<>(List.of(brief));
         if (test.nemesis().contains("partition")) {
-            mix.add(test.stressed(20, Math.min(test.rate(), 10), 30));
-            mix.add(test.stressed(100, 0.3, 300));
+            mix.add(1, test.stressed(20, Math.min(test.rate(), 10), 30));
+            mix.add(3, test.stressed(100, 0.3, 300));
         }
         if (test.rate() > BRIEF_RATE) { // some queues and tables are full only after thousands of operations
             mix.add(test.stressed(5, test.rate(), 300));

@@ -80,7 +80,10 @@ public final class StressRuns implements AutoCloseable {
         freeCores.release(hasBegun.getAndSet(true) ? 0 : cores - 1);
     }
 
-    /** Plays these tests once: on the second core at once, and on the others when the mix has had its time. */
+    /**
+     * Plays these tests once, after each test of the mix has begun. The second core takes them at once, and the others
+     * when the mix has had its time.
+     */
     public void prefer(List<TestOptions> tests) {
         unfinished.addAndGet(tests.size());
         preferred.addAll(tests);
@@ -131,7 +134,8 @@ public final class StressRuns implements AutoCloseable {
             Player player = players.get();
             do {
                 Shares ofMix = shares(player);
-                TestOptions next = isSecond || mixNanos.get() > ENOUGH_OF_THE_MIX_NANOS ? preferred.poll() : null;
+                boolean isFree = ofMix.hasBegunEach() && (isSecond || mixNanos.get() > ENOUGH_OF_THE_MIX_NANOS);
+                TestOptions next = isFree ? preferred.poll() : null;
                 if (next != null) {
                     play(player, next);
                     unfinished.decrementAndGet();
