@@ -14,8 +14,8 @@ import bench.hunt.StressMix;
 import bench.hunt.StressRuns;
 import bench.scripts.ShellWords;
 
-// Gives right nodes an official run, and far more of the runs that follow it than a command has time for. None may fail.
-// For each that does, this prints the command that repeats it, and ends with 1.
+// Gives right nodes an official run, and far more of the runs that follow it than a command has time for. None may
+// fail. For each that does, this prints the command that repeats it, and ends with 1.
 //
 //     lib/bin/jbang tests/benchmarks/Acquittals.java [runs, 1000 by default] [folders and files ...]
 
