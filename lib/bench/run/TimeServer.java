@@ -55,10 +55,7 @@ final class TimeServer {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            path.toFile().delete();
-            path.getParent().toFile().delete();
-        }));
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close));
         Thread.ofPlatform().daemon().name("time server").start(this::accept);
     }
 
@@ -77,8 +74,19 @@ final class TimeServer {
         nodes.remove(number);
     }
 
+    /** The JVM would wait 0.3 s at its end for a thread that still accepts. */
+    private void close() {
+        try {
+            server.close();
+        } catch (IOException e) {
+            // Then it waits.
+        }
+        path.toFile().delete();
+        path.getParent().toFile().delete();
+    }
+
     private void accept() {
-        while (true) {
+        while (server.isOpen()) {
             try {
                 greet(server.accept());
             } catch (IOException e) {
