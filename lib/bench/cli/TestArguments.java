@@ -109,8 +109,8 @@ final class TestArguments {
     private Double maxLatency;
 
     @Option(names = "--stress", description = OURS + "clients ask in bursts, some messages are up to 20 ms late, "
-            + "the topology may be late, goroutines may stall before a lock, seq-kv often shows old states, and every "
-            + "partition cuts something, so that fewer runs are valid by luck (sim).")
+            + "the topology may be late, goroutines may stall at a lock or a map, seq-kv often shows old states, and "
+            + "every partition cuts something, so that fewer runs are valid by luck (sim).")
     boolean stress;
 
     @Option(names = "--without", paramLabel = "OPERATIONS", defaultValue = "",

@@ -33,7 +33,7 @@ public final class Simulator {
      *
      * @param log    takes what the node logs or prints, one line at a time
      * @param disk   makes the node's folder, unless it is there since an earlier start of the node
-     * @param stalls whether goroutines may stall before a lock, see {@link Stress}
+     * @param stalls whether goroutines may stall, see {@link Stress}
      */
     public record Surroundings(EventLoop loop, String id, Node.Output output, Consumer<String> log, Dice random,
                                Supplier<Path> disk, boolean stalls) {

@@ -14,7 +14,7 @@ import bench.net.Fates.Dice;
  * <li>seq-kv often shows a client nothing newer than it has seen. Maelstrom's may do so, too, but rarely.
  * <li>The topology comes up to 300 ms after {@code init}, as when Maelstrom waits for a slow node.
  * <li>In half of the runs, a goroutine sometimes stalls before it takes a lock, so that others run between two of its
- * critical sections.
+ * critical sections; and while it writes to a map, so that Go notices another one that uses the map without a lock.
  * <li>Each partition cuts something. On two nodes, half of Maelstrom's do not.
  * <li>Where final reads decide, there are several rounds of work, quiet and final reads, because starting the nodes
  * takes longer than simulating a second of their work.

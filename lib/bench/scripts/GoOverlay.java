@@ -34,18 +34,33 @@ public record GoOverlay(int minorVersion, String system) {
         Map<String, String> files = new TreeMap<>(Map.of(CLOCKS_PLACE, CLOCK));
         for (MatchResult file : FILE.matcher(CHANGES).results().filter(this::isMeant).toList()) {
             String name = file.group(1);
-            String text = files.containsKey(name) ? files.get(name) : Files.readString(library.resolve(name));
             for (MatchResult change : CHANGE.matcher(file.group(5)).results().toList()) {
                 String old = lines(change.group(1));
-                int count = text.split(Pattern.quote(old), -1).length - 1;
-                if (count != 1) {
-                    throw new UnknownText(name, old, count);
+                for (String each : name.contains("*") ? all(name, old, library) : List.of(name)) {
+                    String text = files.containsKey(each) ? files.get(each) : Files.readString(library.resolve(each));
+                    int count = text.split(Pattern.quote(old), -1).length - 1;
+                    if (count != 1 && each.equals(name)) {
+                        throw new UnknownText(name, old, count);
+                    }
+                    files.put(each, text.replace(old, lines(change.group(2))));
                 }
-                text = text.replace(old, lines(change.group(2)));
             }
-            files.put(name, text);
         }
         return files;
+    }
+
+    /** The names of those files that have this text, for a name with a star in it. */
+    private static List<String> all(String name, String text, Path library) throws IOException {
+        Path glob = library.resolve(name);
+        List<String> names = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(glob.getParent(), glob.getFileName().toString())) {
+            for (Path file : files) {
+                if (Files.readString(file).contains(text)) {
+                    names.add(library.relativize(file).toString());
+                }
+            }
+        }
+        return names;
     }
 
     private boolean isMeant(MatchResult file) {

@@ -24,11 +24,17 @@ const (
 	// A program that reads the clock more often than this without ever waiting is a busy loop.
 	virtualReads = 1000
 
-	virtualLongestStall = virtualSecond / 1000
+	// Before a lock, and in a map. There, a stall has to last until a timer of some other goroutine is due.
+	virtualLockStall = virtualSecond / 1000
+	virtualMapStall  = virtualSecond / 100
 
-	// Stalls take at most a tenth of the time, and 10 ms in a row. More would make a node too slow for its messages.
+	// Stalls of each kind take at most a tenth of the time, and about 10 ms in a row. More would make a node too slow
+	// for its messages.
 	virtualStallShare = 10
 	virtualStallBurst = virtualStallShare * virtualSecond / 100
+
+	// Of about so many maps it is known when they were written last.
+	virtualMaps = 1024
 
 	// More than the simulator ever writes before the program has read some of it.
 	virtualRoom = 1 << 16
@@ -74,7 +80,8 @@ var virtual struct {
 	hasRead     bool // on stdin
 	stalls      bool
 	stalled     uint64 // goroutines, since the last answer
-	stallsPaid  int64  // when enough time will have passed for the stalls so far
+	locksPaid   int64  // when enough time will have passed for the stalls so far
+	mapsPaid    int64
 	readers     gList // goroutines that wait for stdin
 	children    int
 	hasChildren bool
@@ -83,6 +90,10 @@ var virtual struct {
 	written     int
 	input       [virtualRoom]byte
 	output      [virtualRoom]byte
+	maps        [virtualMaps]struct {
+		seed   uintptr
+		moment int64
+	}
 }
 
 // virtualStart waits for the first answer, and fills in the first random numbers.
@@ -293,18 +304,43 @@ func virtualTry() {
 //go:linkname virtualStall sync.virtualStall
 func virtualStall() {
 	v := &virtual
-	if !v.stalls || !v.hasRead || v.isAsking || getg().m.locks != 0 || v.stallsPaid > v.now+virtualStallBurst {
+	if !virtualMayStall(v.locksPaid) {
 		return
 	}
 	var place [1]uintptr
 	callers(2, place[:])
-	chance := virtualMix(v.seed + uint64(place[0]-firstmoduledata.text))
-	if chance%2 == 0 {
-		v.stalled++
-		nanos := int64(virtualMix(chance+v.stalled) % virtualLongestStall)
-		v.stallsPaid = max(v.stallsPaid, v.now) + virtualStallShare*nanos
-		timeSleep(nanos)
+	if chance := virtualMix(v.seed + uint64(place[0]-firstmoduledata.text)); chance%2 == 0 {
+		virtualSleep(chance, virtualLockStall, &v.locksPaid)
 	}
+}
+
+// virtualWrite is called while a goroutine writes to the map whose hash has this seed. If a lock guards the map, others
+// wait during a stall. A map that is written at one moment only, such as a message, has no stalls.
+//
+//go:linkname virtualWrite internal/runtime/maps.virtualWrite
+func virtualWrite(seed uintptr) {
+	v := &virtual
+	if !v.stalls {
+		return
+	}
+	before := &v.maps[seed%virtualMaps]
+	if before.seed == seed && before.moment != v.last && virtualMayStall(v.mapsPaid) {
+		virtualSleep(virtualMix(v.seed+uint64(v.last)), virtualMapStall, &v.mapsPaid)
+	}
+	before.seed, before.moment = seed, v.last
+}
+
+func virtualMayStall(paid int64) bool {
+	v := &virtual
+	return v.stalls && v.hasRead && !v.isAsking && getg().m.locks == 0 && paid <= v.now+virtualStallBurst
+}
+
+func virtualSleep(chance, longest uint64, paid *int64) {
+	v := &virtual
+	v.stalled++
+	nanos := int64(virtualMix(chance+v.stalled) % longest)
+	*paid = max(*paid, v.now) + virtualStallShare*nanos
+	timeSleep(nanos)
 }
 
 // virtualMix makes unlike numbers of similar ones.

@@ -3,17 +3,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.scripts.ShellWords;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Under stress, goroutines stall before locks. That shows what a program in Go does between two critical sections. */
+/** Under stress, goroutines stall before locks and in maps. That shows the races of a program in Go. */
 class RaceTest {
 
     @RegisterExtension
     static final Workplace WORKPLACE = new Workplace();
 
     private static final String RACY = "tests/broken/kafka_appends_in_two_steps.go";
+    private static final String UNLOCKED = "tests/broken/broadcast_ranges_without_a_lock.go";
     private static final List<String> KAFKA = List.of("-w", "kafka", "--node-count", "1", "--concurrency", "2n",
             "--time-limit", "1", "--rate", "400", "--key-count", "1");
     private static final List<String> BROADCAST = List.of("-w", "broadcast", "--node-count", "3", "--time-limit", "2",
@@ -42,6 +44,19 @@ class RaceTest {
         assertEquals(1, stressed.status(), stressed::out);
         assertTrue(stressed.out().contains(RACE), stressed::out);
         assertTrue(stressed.out().matches("(?s).*operations \\d+ to \\d\\d?, .*"), stressed::out);
+    }
+
+    @Test
+    void aMapWithoutALockEndsTheProgramOnlyUnderStress() {
+        Shell.Result calm = test(UNLOCKED, BROADCAST);
+        assertEquals(0, calm.status(), calm::out);
+        Shell.Result stressed = test(UNLOCKED, BROADCAST, "--stress");
+        assertEquals(255, stressed.status(), stressed::out);
+        String repeat = stressed.out().lines().filter(line -> line.startsWith("Repeat")).findFirst().orElseThrow();
+        List<String> command = ShellWords.split(repeat);
+        Shell.Result one = MaelstromCommand.run(WORKPLACE.folder(), command.stream().skip(2).toArray(String[]::new));
+        assertTrue(one.out().contains("fatal error: concurrent map iteration and map write"), one::out);
+        assertTrue(one.out().contains("Two goroutines used one map at the same time"), one::out);
     }
 
     @Test

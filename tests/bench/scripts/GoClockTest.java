@@ -56,6 +56,8 @@ class GoClockTest {
                 Map<String, String> files = new GoOverlay(Integer.parseInt(version.group(1)), system)
                         .files(go.resolve("src"));
                 assertTrue(files.get("runtime/proc.go").contains("netpoll(virtualWait(delay))"), go::toString);
+                assertTrue(files.entrySet().stream().anyMatch(file -> file.getKey().contains("faststr")
+                        && file.getValue().contains("virtualWrite(")), go::toString);
             }
         }
     }
