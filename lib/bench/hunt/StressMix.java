@@ -19,6 +19,9 @@ public record StressMix(List<TestOptions> tests, int fewestFailures, Optional<Sh
     /** The most operations a second in a short test. */
     private static final int BRIEF_RATE = 100;
 
+    /** With this interval between faults, a cut lasts as long as clients work. */
+    private static final int UNBROKEN = 3_000;
+
     public StressMix(List<TestOptions> tests, int fewestFailures) {
         this(tests, fewestFailures, Optional.empty());
     }
@@ -55,11 +58,12 @@ public record StressMix(List<TestOptions> tests, int fewestFailures, Optional<Sh
         }
         List<TestOptions> mix = new ArrayList<>(List.of(brief));
         if (test.nemesis().contains("partition")) {
-            mix.add(1, test.stressed(20, Math.min(test.rate(), 10), 30));
-            mix.add(3, test.stressed(100, 0.3, 300));
+            mix.add(1, test.stressed(20, Math.min(test.rate(), 10), UNBROKEN));
+            mix.add(3, test.stressed(100, 0.3, UNBROKEN));
         }
         if (test.rate() > BRIEF_RATE) { // some queues and tables are full only after thousands of operations
-            mix.add(test.stressed(5, test.rate(), 300));
+            mix.addAll(List.of(brief)); // that takes a slow node seconds, so these come first
+            mix.add(test.stressed(5, test.rate(), UNBROKEN));
         }
         return new StressMix(mix, 1);
     }
