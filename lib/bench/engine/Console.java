@@ -45,6 +45,11 @@ final class Console implements TestRun.Observer {
     }
 
     @Override
+    public void valid() {
+        watcher.valid();
+    }
+
+    @Override
     public void warning(Cluster.Warning warning) {
         endLine();
         if (!warned.add(warning.kind())) {

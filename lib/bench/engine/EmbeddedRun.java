@@ -114,6 +114,9 @@ final class EmbeddedRun {
         summary.print(outcome, verdicts, new Summary.Findings(run, stories, stories.tell(outcome.advice()),
                 stories.mistakes(), store.folder()), request.prints().goesOn());
         out.close(); // from now on, an interrupted run has a verdict
+        if (run.ending() == Ending.VALID) {
+            console.valid();
+        }
         report(run, stories); // last, so that the verdict does not wait for it
         if (trouble.isEmpty()) {
             store.trouble().ifPresent(new Summary(terminal)::note);

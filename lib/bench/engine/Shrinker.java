@@ -77,7 +77,7 @@ public record Shrinker(Predicate<TestOptions> fails, BooleanSupplier isTimeOver)
      * What can be left out of a plan by itself, each as a plan of its own: the fate of a message, a fault with its end,
      * or an operation. Messages come first, then faults, because runs without them are easier to understand.
      */
-    private static List<Plan> units(Plan plan) {
+    static List<Plan> units(Plan plan) {
         List<Plan> units = new ArrayList<>();
         plan.mishaps().forEach(mishap -> units.add(new Plan(List.of(), List.of(), List.of(mishap), null)));
         Map<String, Plan.FaultChange> begun = new LinkedHashMap<>();
@@ -94,7 +94,7 @@ public record Shrinker(Predicate<TestOptions> fails, BooleanSupplier isTimeOver)
         return units;
     }
 
-    private static Plan joined(List<Plan> units) {
+    static Plan joined(List<Plan> units) {
         return new Plan(units.stream().flatMap(unit -> unit.calls().stream()).toList(),
                 units.stream().flatMap(unit -> unit.faults().stream())
                         .sorted(Comparator.comparingLong(Plan.FaultChange::nanos)).toList(),
@@ -125,7 +125,7 @@ public record Shrinker(Predicate<TestOptions> fails, BooleanSupplier isTimeOver)
     }
 
     /** The same without a node, its operations and its faults. */
-    private static TestOptions without(String node, TestOptions scenario) {
+    static TestOptions without(String node, TestOptions scenario) {
         Plan plan = scenario.plan();
         List<String> nodes = scenario.settings().nodes().stream().filter(each -> !each.equals(node)).toList();
         return scenario.withNodes(nodes).withPlan(new Plan(

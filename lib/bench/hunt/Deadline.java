@@ -9,6 +9,12 @@ record Deadline(long nanos) {
         return new Deadline(System.nanoTime() + time.toNanos());
     }
 
+    /** This one, unless it leaves less time than that. */
+    Deadline orAfter(Duration time) {
+        Deadline other = in(time);
+        return other.nanos - nanos > 0 ? other : this;
+    }
+
     boolean isOver() {
         return System.nanoTime() - nanos > 0;
     }

@@ -11,12 +11,9 @@ import bench.engine.NoReturn;
 import bench.engine.Player;
 import bench.engine.Reason;
 import bench.engine.Scenario;
-import bench.engine.Shrinker;
 import bench.engine.Steps;
 import bench.record.Journal;
 import bench.record.Nouns;
-import bench.record.Op;
-import bench.run.Plan;
 import bench.run.Simulator;
 import bench.run.TestOptions;
 import bench.run.TestRun;
@@ -35,7 +32,7 @@ public final class Investigation {
             + "took:  maelstrom report";
 
     /** What no seed decides, no replay can show. */
-    private static final String NOT_REPEATED = "This run does not repeat itself: it was %s, and is %s now. The node "
+    static final String NOT_REPEATED = "This run does not repeat itself: it was %s, and is %s now. The node "
             + "follows something that changes, such as a file. --check-determinism shows where two runs part.%n";
 
     private static final NoReturn.Effort FOR_SCRIPTS = new NoReturn.Effort(20, 100, 100, false);
@@ -50,24 +47,6 @@ public final class Investigation {
     private final Duration budget;
     private final PrintStream out = System.out;
     private final StatusLine line = new StatusLine(out);
-    /** How many runs the shrinking took. */
-    private int runs;
-    /** The run that is investigated; null until it has been played. */
-    private Played played;
-
-    /** A run as a test with a plan, and how it ends: as a whole, and its most uncertain operation. */
-    private record Played(TestOptions options, Reason reason, Optional<Op.Type> worst) {
-
-        /** If there is no verdict, the operations show why. A run without any has no verdict, either. */
-        private boolean failsLike(Player.Judged other) {
-            return reason.isSharedBy(other.reason())
-                    && (reason.ending() != Ending.UNKNOWN || worst.equals(worstOf(other)));
-        }
-
-        private static Optional<Op.Type> worstOf(Player.Judged run) {
-            return run.outcome().history().clientOps().map(Op::type).max(Comparator.naturalOrder());
-        }
-    }
 
     /** What {@link #exhaust} plays at most: runs with this many messages lost or late, for this long. */
     public record Bounds(int messages, Duration time) {
@@ -97,14 +76,14 @@ public final class Investigation {
 
     /** Shrinks the run, and stores the smaller scenario in its folder. */
     public void shrink(Path folder) throws IOException {
-        Played run = record();
+        PlayedRun run = record();
         if (run.reason().isValid()) {
             out.printf("%n" + NOT_REPEATED, "invalid", run.reason());
             return;
         }
         TestOptions small = smallest(run);
         Scenario scenario = tell(small, run.reason());
-        tellOfRace(small);
+        Race.tell(engine, request.withOptions(small));
         keep(scenario, folder, SHRUNK);
     }
 
@@ -147,37 +126,9 @@ public final class Investigation {
         out.println("Report      " + ShownPath.of(folder.resolve("report.html")));
     }
 
-    /** Whether the run fails for this reason. */
-    boolean failsFor(Reason reason) {
-        return reason.isSharedBy(record().reason());
-    }
-
-    /** The smallest test that fails as this one does. Only one that repeats itself can be made smaller. */
-    TestOptions smallest() {
-        Played run = record();
-        if (run.reason().isValid()) {
-            out.printf("%n" + NOT_REPEATED, "invalid", run.reason());
-            return request.options();
-        } else if (run.reason().isOnlyLimits() && request.options().limits().haveAverages()) {
-            return request.options(); // a few operations exceed these, too, and explain nothing
-        }
-        Budget time = new Budget(budget);
-        return smallest(run, () -> time.isOver(runs));
-    }
-
-    /** Says so if this failing test needs a goroutine that stalls. Its messages alone do not show that. */
-    void tellOfRace(TestOptions failing) {
-        if (failing.stress() && engine.canStall(request)
-                && player.withoutStalls().play(failing, Journal.NOBODY).without("stats").reason().isValid()) {
-            out.println("A race?     This run fails only because a goroutine stalls before it takes a lock, as it may "
-                    + "on a real machine.\n            Look for data that one critical section reads and the next "
-                    + "one relies on.");
-        }
-    }
-
     /** Says when the run went wrong, and stores it as small as it can be. */
     public Engine.Result explain() throws IOException {
-        Played run = record();
+        PlayedRun run = record();
         if (run.reason().isValid()) {
             out.println("Seed " + request.options().seed() + " is valid: there is nothing to explain. "
                     + "--seeds 1..1000 looks for one that is not.");
@@ -189,7 +140,7 @@ public final class Investigation {
             out.println("No single step decides whether a run keeps its limits. " + LIMITS);
             return new Engine.Result(Ending.INVALID);
         }
-        TestOptions options = isScenario ? run.options() : smallest(run);
+        TestOptions options = isScenario ? run.scenario() : smallest(run);
         Scenario scenario = isScenario ? new Scenario("", options, args, "") : tell(options, run.reason());
         Steps steps = new Steps();
         player.play(options, steps);
@@ -205,45 +156,13 @@ public final class Investigation {
         return new Engine.Result(run.reason().ending(), last.run(), last.store(), "");
     }
 
-    private Played record() {
-        played = played != null ? played : record(request.options());
-        return played;
-    }
-
-    private Played record(TestOptions options) {
-        Steps recorded = new Steps();
-        Player.Judged run = player.play(options, recorded);
-        // Of few operations, maybe none of a kind succeeds. That is a reason only if there is no other.
-        Reason other = run.without("stats").reason();
-        return new Played(options.plan() != null ? options
-                : options.withPlan(recorded.plan(options, run.outcome().history())),
-                other.isValid() ? run.reason() : other, Played.worstOf(run));
+    private PlayedRun record() {
+        return PlayedRun.of(request.options(), player, TestRun.Observer.NOBODY);
     }
 
     /** The smallest scenario that fails as this one does. */
-    private TestOptions smallest(Played large) {
-        return smallest(large, Deadline.in(budget)::isOver);
-    }
-
-    private TestOptions smallest(Played large, BooleanSupplier isTimeOver) {
-        TestOptions before = large.options();
-        TestOptions small = new Shrinker(candidate -> {
-            runs++;
-            line.show(() -> "Shrinking: %s, %s".formatted(Nouns.count(candidate.plan().calls().size(), "operation"),
-                    Nouns.count(runs, "run")));
-            return large.failsLike(player.play(candidate, Journal.NOBODY));
-        }, isTimeOver).shrink(before);
-        line.clear();
-        out.printf("%nShrunk      operations %d to %d, nodes %d to %d, faults %d to %d, in %s%n",
-                before.plan().calls().size(), small.plan().calls().size(), before.settings().nodes().size(),
-                small.settings().nodes().size(), faults(before.plan()), faults(small.plan()),
-                Nouns.count(runs, "run"));
-        return small;
-    }
-
-    /** The number of faults that begin, plus the number of messages lost or duplicated. */
-    private static long faults(Plan plan) {
-        return plan.faults().stream().filter(Plan.FaultChange::begins).count() + plan.mishaps().size();
+    private TestOptions smallest(PlayedRun large) {
+        return new Shrinking(large, player).thoroughly(Deadline.in(budget));
     }
 
     /**

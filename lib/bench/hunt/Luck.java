@@ -38,8 +38,12 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
 
     /** One failure could be smaller than the next, and a few of them show how often the node fails. */
     private static final int ENOUGH_FAILURES = 3;
-    private static final Duration FOR_MORE_FAILURES = Duration.ofMillis(500);
-    private static final Duration SHRINKING = Duration.ofSeconds(2);
+    private static final Duration FOR_MORE_FAILURES = Duration.ofMillis(200);
+
+    /** Shrinking ends so long after the test has begun, if that leaves it a while. Somebody waits for the story. */
+    private static final Duration UNTIL_THE_STORY = Duration.ofMillis(3_300);
+    private static final Duration SHORTEST_SHRINKING = Duration.ofMillis(500);
+    private static final int FEW_CALLS = 5;
 
     private static final String MAYBE = "!!! Maybe valid by luck: ";
 
@@ -52,6 +56,7 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
     /** Plays the official run and the others. The test ends like the official run, or like the smallest that fails. */
     public Engine.Result test() throws IOException, InterruptedException {
         long begin = System.nanoTime();
+        Deadline story = Deadline.in(UNTIL_THE_STORY);
         Optional<Engine.Result> official;
         StressRuns.Result others;
         try (StressRuns runs = runs()) {
@@ -63,8 +68,8 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
             runs.prefer(moreOfficialRuns(took));
             others = finish(runs, new Budget(Collections.min(List.of(took.plus(SHORTEST), LONGEST))));
         }
-        Optional<Investigation> failure = investigate(others);
-        if (isDisturbed(others, failure)) {
+        Optional<Shrinking> failure = others.smallest().map(this::shrinking);
+        if (isDisturbed(failure)) {
             return alone().test();
         } else if (!others.convicts()) {
             return acquit(official.orElseThrow(), others);
@@ -75,26 +80,27 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
         if (failure.isEmpty()) {
             out.println("\n" + Summary.lastWord(Ending.INVALID));
         }
-        Engine.Result verdict = failure.isPresent() ? show(failure.get(), others)
+        Engine.Result verdict = failure.isPresent() ? show(failure.get(), story)
                 : official.orElseGet(() -> new Engine.Result(Ending.INVALID)).refuted(why);
         return verdict.after(official.map(Engine.Result::ofOfficial).orElse(Official.STOPPED));
     }
 
     /** Plays the others after a valid run of the real Maelstrom, whose verdict stands. What fails is a warning. */
     public Engine.Result add(Engine.Result valid) throws IOException, InterruptedException {
+        Deadline story = Deadline.in(UNTIL_THE_STORY);
         StressRuns.Result others;
         try (StressRuns runs = runs()) {
             others = finish(runs, new Budget(SHORTEST)); // the real judge takes long enough
         }
-        Optional<Investigation> failure = investigate(others);
-        if (isDisturbed(others, failure)) {
+        Optional<Shrinking> failure = others.smallest().map(this::shrinking);
+        if (isDisturbed(failure)) {
             return alone().add(valid);
         }
         Optional<String> doubt = doubt(others, "simulated run");
         out.println(doubt.map(why -> Style.doubtful(MAYBE + why))
                 .orElse("Also valid in " + Nouns.count(others.ran(), "simulated run")));
         if (failure.isPresent()) {
-            show(failure.get(), others);
+            show(failure.get(), story);
             return valid.withWarning("fails in simulated runs");
         }
         return doubt.map(valid::withWarning).orElse(valid);
@@ -126,6 +132,11 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
                     runs.begin();
                 }
             }
+
+            @Override
+            public void valid() {
+                runs.begin();
+            }
         };
     }
 
@@ -146,15 +157,13 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
         return result;
     }
 
-    /** That of the smallest run that has failed, if any has. */
-    private Optional<Investigation> investigate(StressRuns.Result others) {
-        return others.smallest().map(failure ->
-                new Investigation(engine, request.withOptions(failure.test()), args, bin, SHRINKING));
+    private Shrinking shrinking(PlayedRun failure) {
+        return new Shrinking(failure, engine.player(request));
     }
 
     /** Whether a run has failed only beside another one. Nodes may have a fixed file or port, and still be right. */
-    private boolean isDisturbed(StressRuns.Result others, Optional<Investigation> failure) {
-        return cores > 1 && failure.isPresent() && !failure.get().failsFor(others.smallest().orElseThrow().reason());
+    private boolean isDisturbed(Optional<Shrinking> failure) {
+        return cores > 1 && failure.isPresent() && !failure.get().failsAgain();
     }
 
     private Luck alone() {
@@ -180,15 +189,30 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
     }
 
     /** Shows a failing run as small as it can be, and how to repeat it as it was. */
-    private Engine.Result show(Investigation failure, StressRuns.Result others) throws IOException {
-        TestOptions smallest = failure.smallest();
+    private Engine.Result show(Shrinking failure, Deadline story) throws IOException {
+        TestOptions test = failure.large().test();
+        Deadline end = story.orAfter(SHORTEST_SHRINKING);
+        TestOptions smallest = isWorthShrinking(failure) ? failure.quickly(end) : test;
+        boolean isCutShort = smallest.plan() != null && smallest.plan().calls().size() > FEW_CALLS && end.isOver();
         Engine.Result shown = engine.show(request.withOptions(smallest));
-        failure.tellOfRace(smallest);
-        List<String> command = CommandWriter.write(others.smallest().orElseThrow().test(), true,
-                List.of("--bin", bin), args);
+        Race.tell(engine, request.withOptions(smallest));
+        List<String> command = CommandWriter.write(test, true, List.of("--bin", bin), args);
         out.println((smallest.plan() == null ? "Repeat      " : "Before it was shrunk:  ") + "maelstrom "
                 + ShellWords.join(command));
+        if (isCutShort) {
+            out.println("With --shrink, that command takes more time to make it smaller.");
+        }
         return shown.ending() != Ending.VALID ? shown
                 : new Engine.Result(Ending.INVALID, shown.run(), shown.store(), "");
+    }
+
+    /** Only a run that repeats itself can be smaller. A few operations exceed an average, too, and explain nothing. */
+    private static boolean isWorthShrinking(Shrinking failure) {
+        PlayedRun run = failure.large();
+        if (!failure.failsAgain()) {
+            out.printf("%n" + Investigation.NOT_REPEATED, run.reason(), "different");
+            return false;
+        }
+        return !run.reason().isOnlyLimits() || !run.test().limits().haveAverages();
     }
 }

@@ -5,7 +5,6 @@ import bench.check.Ending;
 import bench.check.Violation;
 import bench.engine.Player;
 import bench.engine.Reason;
-import bench.record.Journal;
 import bench.run.Simulator;
 import bench.run.TestOptions;
 import bench.run.TestRun;
@@ -29,7 +28,7 @@ public final class StressRuns implements AutoCloseable {
     private final AtomicBoolean hasBegun = new AtomicBoolean();
     private final AtomicInteger unjudged = new AtomicInteger();
     private final AtomicInteger ran = new AtomicInteger();
-    private final List<Failure> failures = new CopyOnWriteArrayList<>();
+    private final List<PlayedRun> failures = new CopyOnWriteArrayList<>();
     private final Queue<TestOptions> preferred = new ConcurrentLinkedQueue<>();
     private final AtomicInteger unfinished = new AtomicInteger(); // of those
     private final AtomicLong mixNanos = new AtomicLong();
@@ -38,10 +37,6 @@ public final class StressRuns implements AutoCloseable {
     private volatile StressMix mix;
     private Shares shares;
 
-    /** A run that failed, and how much happened in it. */
-    public record Failure(TestOptions test, Reason reason, long operations) {
-    }
-
     /**
      * How many runs came to a verdict, and those of them that failed, unless so few count as chance.
      *
@@ -49,7 +44,7 @@ public final class StressRuns implements AutoCloseable {
      * @param hasSuspect whether any run has failed, maybe by chance
      * @param shortIds   what speaks against the node even if none has
      */
-    public record Result(int ran, int unjudged, List<Failure> failures, boolean hasSuspect,
+    public record Result(int ran, int unjudged, List<PlayedRun> failures, boolean hasSuspect,
                          Optional<ShortIds> shortIds) {
 
         /** Whether the node is wrong. */
@@ -58,8 +53,8 @@ public final class StressRuns implements AutoCloseable {
         }
 
         /** The failure that is the easiest to understand. */
-        public Optional<Failure> smallest() {
-            return failures.stream().min(Comparator.comparingLong(Failure::operations));
+        public Optional<PlayedRun> smallest() {
+            return failures.stream().min(Comparator.comparingLong(PlayedRun::operations));
         }
     }
 
@@ -108,7 +103,7 @@ public final class StressRuns implements AutoCloseable {
     }
 
     public Result soFar() {
-        List<Failure> failed = List.copyOf(failures);
+        List<PlayedRun> failed = List.copyOf(failures);
         if (mix == null) {
             return new Result(0, 0, List.of(), false, Optional.empty());
         }
@@ -160,7 +155,7 @@ public final class StressRuns implements AutoCloseable {
 
     private void play(Player player, TestOptions test) {
         try {
-            Player.Judged run = player.play(test, Journal.NOBODY, new TestRun.Observer() {
+            PlayedRun run = PlayedRun.of(test, player, new TestRun.Observer() {
                 @Override
                 public void progress(String phase, long seconds, int operations) {
                     if (isOver.test(soFar())) {
@@ -168,10 +163,10 @@ public final class StressRuns implements AutoCloseable {
                     }
                 }
             });
-            Reason reason = reason(run);
+            Reason reason = reason(run.judged());
             (reason.ending() == Ending.UNKNOWN ? unjudged : ran).incrementAndGet();
             if (reason.ending() == Ending.INVALID || reason.ending() == Ending.BROKEN) {
-                failures.add(new Failure(test, reason, run.outcome().history().invocations().count()));
+                failures.add(run);
             }
         } catch (CancellationException e) {
             // A part of a run says nothing about the node.

@@ -32,7 +32,7 @@ public final class TestRun {
     private static final long CRASH_NANOS = 2 * SECOND_NANOS;
     private static final long WATCH_NANOS = SECOND_NANOS / 10;
     /** A slow program takes a tenth of a second for them. */
-    private static final int OPERATIONS_A_REPORT = 500;
+    private static final int OPERATIONS_A_REPORT = 150;
 
     /** Calibrated on the real Maelstrom. */
     private static final long SIMULATED_HOP_NANOS = 300_000;
@@ -112,6 +112,10 @@ public final class TestRun {
          * operations have begun or ended so far, and may throw {@link CalledOff}.
          */
         default void progress(String phase, long seconds, int operations) {
+        }
+
+        /** The verdict is printed, and is good. The report is still to be written. */
+        default void valid() {
         }
     }
 

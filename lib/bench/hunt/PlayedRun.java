@@ -1,0 +1,59 @@
+package bench.hunt;
+
+import module java.base;
+import bench.check.Ending;
+import bench.check.Violation;
+import bench.engine.Guesses;
+import bench.engine.Planner;
+import bench.engine.Player;
+import bench.engine.Reason;
+import bench.record.History;
+import bench.record.Op;
+import bench.run.TestOptions;
+import bench.run.TestRun;
+
+/** A run of a test, with all that is needed to make it smaller. */
+public record PlayedRun(TestOptions test, Player.Judged judged, Planner planner) {
+
+    static PlayedRun of(TestOptions test, Player player, TestRun.Observer observer) {
+        Planner planner = new Planner();
+        return new PlayedRun(test, player.play(test, planner, observer), planner);
+    }
+
+    /** How it ends. Of few operations, maybe none of a kind succeeds. That is a reason only if there is no other. */
+    public Reason reason() {
+        Reason other = judged.without("stats").reason();
+        return other.isValid() ? judged.reason() : other;
+    }
+
+    public long operations() {
+        return history().invocations().count();
+    }
+
+    /** The same run as a test with a plan. */
+    TestOptions scenario() {
+        return test.plan() != null ? test : test.withPlan(planner.plan(test, history()));
+    }
+
+    /** If there is no verdict, the operations show why. A run without any has no verdict, either. */
+    boolean failsLike(Player.Judged other) {
+        return reason().isSharedBy(other.reason())
+                && (reason().ending() != Ending.UNKNOWN || mostUncertain(judged).equals(mostUncertain(other)));
+    }
+
+    /** They begin with the operations that prove the failure. If a node has broken the run, that is the last one. */
+    Stream<TestOptions> guesses() {
+        return Guesses.of(scenario(), history(), judged.outcome().broken() != null
+                ? history().invocations().reduce((_, later) -> later).stream().toList()
+                : reason().shownBy(judged.verdicts()).values().stream().flatMap(each -> each.violations().stream())
+                        .findFirst().map(Violation::operations).orElse(List.of()));
+    }
+
+    private History history() {
+        return judged.outcome().history();
+    }
+
+    private static Optional<Op.Type> mostUncertain(Player.Judged run) {
+        return run.outcome().history().clientOps().map(Op::type).max(Comparator.naturalOrder());
+    }
+}

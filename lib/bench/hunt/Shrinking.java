@@ -1,0 +1,82 @@
+package bench.hunt;
+
+import module java.base;
+import bench.base.StatusLine;
+import bench.check.Ending;
+import bench.engine.Player;
+import bench.engine.Shrinker;
+import bench.record.Journal;
+import bench.record.Nouns;
+import bench.run.Plan;
+import bench.run.TestOptions;
+
+/** Plays smaller scenarios of a failing run, each of them once, and tells how far that has come. */
+final class Shrinking {
+
+    /** However slow the nodes are, there is time for so many guesses. */
+    private static final int FIRST_GUESSES = 3;
+
+    private final PlayedRun large;
+    private final Player player;
+    private final PrintStream out = System.out;
+    private final StatusLine line = new StatusLine(out);
+    /** Whether each fails as the large run does. */
+    private final Map<TestOptions, Boolean> tried = new HashMap<>();
+
+    Shrinking(PlayedRun large, Player player) {
+        this.large = large;
+        this.player = player;
+    }
+
+    PlayedRun large() {
+        return large;
+    }
+
+    /**
+     * Whether the run fails again. A guess shows that sooner, unless the run broke: with fewer nodes, a program may end
+     * for another reason.
+     */
+    boolean failsAgain() {
+        boolean fails = large.reason().ending() == Ending.INVALID
+                && large.guesses().limit(FIRST_GUESSES).anyMatch(this::fails) || fails(large.test());
+        line.clear();
+        return fails;
+    }
+
+    /** The smallest scenario that is found in time, from the first guess that fails. */
+    TestOptions quickly(Deadline end) {
+        BooleanSupplier isTimeOver = () -> tried.size() >= FIRST_GUESSES && end.isOver();
+        return from(large.guesses().filter(guess -> tried.containsKey(guess) || !isTimeOver.getAsBoolean())
+                .filter(this::fails).findFirst().orElseGet(large::scenario), isTimeOver);
+    }
+
+    /** The smallest scenario that is found in time, from the whole run. */
+    TestOptions thoroughly(Deadline end) {
+        return from(large.scenario(), end::isOver);
+    }
+
+    private TestOptions from(TestOptions failing, BooleanSupplier isTimeOver) {
+        TestOptions before = large.scenario();
+        TestOptions small = new Shrinker(this::fails, isTimeOver).shrink(failing);
+        line.clear();
+        out.printf("%nShrunk      operations %d to %d, nodes %d to %d, faults %d to %d, in %s%n",
+                before.plan().calls().size(), small.plan().calls().size(), before.settings().nodes().size(),
+                small.settings().nodes().size(), faults(before.plan()), faults(small.plan()),
+                Nouns.count(tried.size(), "run"));
+        return small;
+    }
+
+    private boolean fails(TestOptions test) {
+        return tried.computeIfAbsent(test, _ -> {
+            line.show(() -> "Shrinking: %s, %s".formatted(
+                    Nouns.count(test.plan() == null ? large.operations() : test.plan().calls().size(), "operation"),
+                    Nouns.count(tried.size() + 1, "run")));
+            return large.failsLike(player.play(test, Journal.NOBODY));
+        });
+    }
+
+    /** The number of faults that begin, plus the number of messages lost, late or duplicated. */
+    private static long faults(Plan plan) {
+        return plan.faults().stream().filter(Plan.FaultChange::begins).count() + plan.mishaps().size();
+    }
+}
