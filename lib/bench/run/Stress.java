@@ -16,6 +16,7 @@ import bench.net.Fates.Dice;
  * <li>In half of the runs, a goroutine sometimes stalls before it takes a lock, so that others run between two of its
  * critical sections; and while it writes to a map, so that Go notices another one that uses the map without a lock.
  * <li>Each partition cuts something. On two nodes, half of Maelstrom's do not.
+ * <li>The node that lacks the most values of a set is asked last, because only the last read counts.
  * <li>Where final reads decide, there are several rounds of work, quiet and final reads, because starting the nodes
  * takes longer than simulating a second of their work.
  * </ul>

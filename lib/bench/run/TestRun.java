@@ -350,7 +350,7 @@ public final class TestRun {
 
     private void recover(Runnable then) {
         phase = "recovering";
-        Workload.Generator generator = workload.finalGenerator();
+        Workload.Generator generator = options.stress() ? workload.strictFinalGenerator() : workload.finalGenerator();
         if (generator == null) {
             then.run();
         } else {

@@ -40,6 +40,11 @@ public record Broadcast(Settings settings) implements Workload {
     }
 
     @Override
+    public Generator strictFinalGenerator() {
+        return new PoorestReadsLast(finalGenerator());
+    }
+
+    @Override
     public Client client() {
         return Client.ofNumbers("message", "messages", Action.Reply::list);
     }

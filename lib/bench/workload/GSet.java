@@ -23,6 +23,11 @@ public record GSet(Settings settings) implements Workload {
     }
 
     @Override
+    public Generator strictFinalGenerator() {
+        return new PoorestReadsLast(finalGenerator());
+    }
+
+    @Override
     public Client client() {
         return Client.ofNumbers("element", "value", Action.Reply::list);
     }

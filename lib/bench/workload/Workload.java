@@ -29,6 +29,11 @@ public interface Workload {
         return null;
     }
 
+    /** The same under stress, where no luck in their order may hide what a node lacks. */
+    default Generator strictFinalGenerator() {
+        return finalGenerator();
+    }
+
     /** A new client. It serves one process until that process crashes. */
     Client client();
 
