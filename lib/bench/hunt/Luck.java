@@ -33,8 +33,8 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
 
     /** Whatever its mistake is, a node that passes half of the official runs passes five of them once in 32 tries. */
     private static final int MORE_OFFICIAL_RUNS = 4;
-    /** Of all cores together, if each takes as long as the first. They are quicker, because they store nothing. */
-    private static final Duration FOR_OFFICIAL_RUNS = Duration.ofSeconds(12);
+    /** On each core, if each takes as long as the first. They are quicker, because they store nothing. */
+    private static final Duration FOR_OFFICIAL_RUNS = Duration.ofSeconds(10);
 
     /** One failure could be smaller than the next, and a few of them show how often the node fails. */
     private static final int ENOUGH_FAILURES = 3;
@@ -65,7 +65,6 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
                 return official.get();
             }
             Duration took = Duration.ofNanos(System.nanoTime() - begin);
-            runs.prefer(moreOfficialRuns(took));
             others = finish(runs, new Budget(Collections.min(List.of(took.plus(SHORTEST), LONGEST))));
         }
         Optional<Shrinking> failure = others.smallest().map(this::shrinking);
@@ -110,16 +109,17 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
         return new StressRuns(cores, () -> engine.player(request), player -> StressMix.of(request.options(), player));
     }
 
-    /** As many as fit. If only one does, it would keep the verdict waiting for too long. */
+    /** As many as fit. */
     private List<TestOptions> moreOfficialRuns(Duration each) {
-        long count = Math.min(MORE_OFFICIAL_RUNS, FOR_OFFICIAL_RUNS.dividedBy(each));
+        long count = Math.min(MORE_OFFICIAL_RUNS, cores * FOR_OFFICIAL_RUNS.dividedBy(each));
         TestOptions test = request.options();
-        return LongStream.rangeClosed(1, count > 1 ? count : 0).mapToObj(i -> test.withSeed(test.seed() + i)).toList();
+        return LongStream.rangeClosed(1, count).mapToObj(i -> test.withSeed(test.seed() + i)).toList();
     }
 
     /** Watches the official run. */
     private TestRun.Observer beside(StressRuns runs) {
         return new TestRun.Observer() {
+            private final long begin = System.nanoTime();
             private Deadline headStart;
 
             @Override
@@ -135,6 +135,7 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
 
             @Override
             public void valid() {
+                runs.prefer(moreOfficialRuns(Duration.ofNanos(System.nanoTime() - begin)));
                 runs.begin();
             }
         };

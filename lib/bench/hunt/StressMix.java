@@ -61,11 +61,20 @@ public record StressMix(List<TestOptions> tests, int fewestFailures, Optional<Sh
             mix.add(1, test.stressed(20, Math.min(test.rate(), 10), UNBROKEN));
             mix.add(3, test.stressed(100, 0.3, UNBROKEN));
         }
-        if (test.rate() > BRIEF_RATE) { // some queues and tables are full only after thousands of operations
-            mix.addAll(List.of(brief)); // that takes a slow node seconds, so these come first
-            mix.add(test.stressed(5, test.rate(), UNBROKEN));
+        if (test.rate() > BRIEF_RATE) {
+            Collections.nCopies(2, List.of(brief)).forEach(mix::addAll); // the rest takes a slow node seconds
+            mix.addAll(busy(test));
         }
         return new StressMix(mix, 1);
+    }
+
+    /**
+     * Some things happen once in thousands of operations, and do harm only if others use the same key then. And some
+     * queues are full only after thousands of operations in a cut.
+     */
+    private static List<TestOptions> busy(TestOptions test) {
+        TestOptions crowded = test.stressed(10, test.rate(), 1).withoutFaults().withKeys(1);
+        return test.nemesis().isEmpty() ? List.of(crowded) : List.of(crowded, test.stressed(5, test.rate(), UNBROKEN));
     }
 
     /**
