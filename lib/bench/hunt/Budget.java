@@ -5,7 +5,7 @@ import module java.base;
 /** How long to go on with runs. Where they are slow it is longer, because a few runs show little, and none nothing. */
 final class Budget {
 
-    private static final int FEWEST_RUNS = 30;
+    private static final int FEWEST_RUNS = 20;
 
     private final Duration time;
     private final long beginNanos = System.nanoTime();

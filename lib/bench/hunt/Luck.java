@@ -193,8 +193,10 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
     private Engine.Result show(Shrinking failure, Deadline story) throws IOException {
         TestOptions test = failure.large().test();
         Deadline end = story.orAfter(SHORTEST_SHRINKING);
-        TestOptions smallest = isWorthShrinking(failure) ? failure.quickly(end) : test;
-        boolean isCutShort = smallest.plan() != null && smallest.plan().calls().size() > FEW_CALLS && end.isOver();
+        boolean shrinks = isWorthShrinking(failure);
+        TestOptions smallest = shrinks ? failure.quickly(end) : test;
+        boolean isCutShort = shrinks && end.isOver()
+                && (smallest.plan() == null || smallest.plan().calls().size() > FEW_CALLS);
         Engine.Result shown = engine.show(request.withOptions(smallest));
         Race.tell(engine, request.withOptions(smallest));
         List<String> command = CommandWriter.write(test, true, List.of("--bin", bin), args);

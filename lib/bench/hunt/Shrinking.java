@@ -43,22 +43,28 @@ final class Shrinking {
         return fails;
     }
 
-    /** The smallest scenario that is found in time, from the first guess that fails. */
+    /**
+     * The smallest scenario that is found in time, from the first guess that fails. If there is none, it is the test
+     * itself: a scenario does not repeat a run that broke before its first operation.
+     */
     TestOptions quickly(Deadline end) {
         BooleanSupplier isTimeOver = () -> tried.size() >= FIRST_GUESSES && end.isOver();
-        return from(large.guesses().filter(guess -> tried.containsKey(guess) || !isTimeOver.getAsBoolean())
-                .filter(this::fails).findFirst().orElseGet(large::scenario), isTimeOver);
+        TestOptions small = new Shrinker(this::fails, isTimeOver).shrink(large.guesses()
+                .filter(guess -> tried.containsKey(guess) || !isTimeOver.getAsBoolean()).filter(this::fails)
+                .findFirst().orElseGet(large::scenario));
+        line.clear();
+        return tried.getOrDefault(small, false) ? told(small) : large.test();
     }
 
     /** The smallest scenario that is found in time, from the whole run. */
     TestOptions thoroughly(Deadline end) {
-        return from(large.scenario(), end::isOver);
+        TestOptions small = new Shrinker(this::fails, end::isOver).shrink(large.scenario());
+        line.clear();
+        return told(small);
     }
 
-    private TestOptions from(TestOptions failing, BooleanSupplier isTimeOver) {
+    private TestOptions told(TestOptions small) {
         TestOptions before = large.scenario();
-        TestOptions small = new Shrinker(this::fails, isTimeOver).shrink(failing);
-        line.clear();
         out.printf("%nShrunk      operations %d to %d, nodes %d to %d, faults %d to %d, in %s%n",
                 before.plan().calls().size(), small.plan().calls().size(), before.settings().nodes().size(),
                 small.settings().nodes().size(), faults(before.plan()), faults(small.plan()),

@@ -1,6 +1,7 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,25 @@ class LuckTest {
     private static final String LUCKY = "tests/broken/broadcast_remembers_the_latest.java";
     private static final List<String> CALM = List.of("-w", "broadcast", "--node-count", "5", "--time-limit", "60",
             "--rate", "0.2");
+
+    /** Broadcast on one node, which ends if the topology does not come at once. */
+    private static final String HASTY = """
+            import json, sys, time
+            values = []
+            for line in sys.stdin:
+                message = json.loads(line)
+                body = message["body"]
+                reply = {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"]}
+                if body["type"] == "init":
+                    begin = time.time()
+                elif body["type"] == "topology" and time.time() - begin > 0.05:
+                    sys.exit(3)
+                elif body["type"] == "broadcast":
+                    values.append(body["message"])
+                elif body["type"] == "read":
+                    reply["messages"] = values
+                print(json.dumps({"src": message["dest"], "dest": message["src"], "body": reply}), flush=True)
+            """;
 
     private static Shell.Result test(String script, String... more) {
         List<String> words = new ArrayList<>(List.of("test", "--bin", Shell.home().resolve(script).toString()));
@@ -33,6 +53,19 @@ class LuckTest {
         assertTrue(result.out().contains("✗ Invalid: lost\n"), result.out());
         assertTrue(result.out().matches("(?s).*Shrunk {6}operations \\d+ to \\d+, .*"), result.out());
         assertFalse(result.out().contains("Everything looks good!"), result.out());
+    }
+
+    /** The topology comes late only under stress, and no scenario says when, if it has no operation. */
+    @Test
+    void aRunThatBreaksBeforeItsFirstOperationIsShownAsItIs() throws IOException {
+        Python.assumeInstalled();
+        assumeTrue(System.getProperty("os.name").equals("Linux"), "Python lives in virtual time on Linux only");
+        Files.writeString(WORKPLACE.folder().resolve("hasty.py"), HASTY);
+        Shell.Result result = MaelstromCommand.run(WORKPLACE.folder(), "test", "-w", "broadcast", "--node-count", "1",
+                "--time-limit", "5", "--rate", "10", "--bin", "python3 hasty.py", "--other-runs", "50");
+        assertEquals(255, result.status(), result.out());
+        assertTrue(result.out().contains("The test broke: node n0 exited with status 3"), result.out());
+        assertFalse(result.out().contains("Shrunk"), result.out());
     }
 
     @Test
