@@ -7,7 +7,8 @@ import module java.base;
  *
  * <p>A receiver takes one message a hop. That is too few where a node reads each message of a log from a store, and
  * final polls ask for all logs: the real Maelstrom answers 21,000 such reads in little more than a second. So once
- * final operations have asked services very often, the messages of services are quick enough to catch up.
+ * final operations have asked services very often, the messages of services are quick enough to catch up. A node
+ * with a short time-out fails before that, and its final operations get a {@link #secondTry}.
  */
 public final class Hop {
 
@@ -15,8 +16,13 @@ public final class Hop {
     private static final int MOST_REQUESTS = 7_500;
     private static final int QUICKER = 20;
 
+    /** These take 0.3 s, and on the real Maelstrom a fifth of that. */
+    private static final int MANY_REQUESTS = 1_000;
+    private static final int LIKE_MAELSTROM = 5;
+
     private final long nanos;
     private boolean isFinal;
+    private boolean isSecondTry;
     private long finalRequests;
 
     /** @param nanos 0 for real processes, which take their own time */
@@ -30,7 +36,18 @@ public final class Hop {
 
     public void endFinalOperations() {
         isFinal = false;
+        isSecondTry = false;
         finalRequests = 0;
+    }
+
+    /**
+     * Says whether slow services may be why final operations have failed. Then they are as quick as Maelstrom's from
+     * now on, so this holds only once.
+     */
+    public boolean secondTry() {
+        boolean isDue = !isSecondTry && nanos > 0 && finalRequests > MANY_REQUESTS;
+        isSecondTry |= isDue;
+        return isDue;
     }
 
     void noteSent(Message message) {
@@ -40,7 +57,8 @@ public final class Hop {
     }
 
     long nanos(Message message) {
-        return finalRequests > MOST_REQUESTS && Stream.of(message.src(), message.dest())
-                .anyMatch(Service.NAMES::contains) ? nanos / QUICKER : nanos;
+        int quicker = finalRequests > MOST_REQUESTS ? QUICKER : isSecondTry ? LIKE_MAELSTROM : 1;
+        return quicker > 1 && Stream.of(message.src(), message.dest()).anyMatch(Service.NAMES::contains)
+                ? nanos / quicker : nanos;
     }
 }

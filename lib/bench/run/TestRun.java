@@ -350,16 +350,30 @@ public final class TestRun {
 
     private void recover(Runnable then) {
         phase = "recovering";
-        Workload.Generator generator = options.stress() ? workload.strictFinalGenerator() : workload.finalGenerator();
+        Workload.Generator generator = finalGenerator();
         if (generator == null) {
             then.run();
         } else {
-            loop.after(recoveryNanos, () -> {
-                phase = "final reads";
-                hop.beginFinalOperations();
-                interpreter.run(generator, 0, FINAL_LIMIT_NANOS, then);
-            });
+            loop.after(recoveryNanos, () -> finish(generator, then));
         }
+    }
+
+    private Workload.Generator finalGenerator() {
+        return options.stress() ? workload.strictFinalGenerator() : workload.finalGenerator();
+    }
+
+    private void finish(Workload.Generator generator, Runnable then) {
+        phase = "final reads";
+        hop.beginFinalOperations();
+        int before = recorder.size();
+        interpreter.run(generator, 0, FINAL_LIMIT_NANOS, () -> {
+            if (!generator.isDone() && recorder.history().ops().stream().skip(before).anyMatch(op -> op.error() != null)
+                    && hop.secondTry()) {
+                finish(finalGenerator(), then);
+            } else {
+                then.run();
+            }
+        });
     }
 
     /** Ends the test after a short wait, which reveals a node that dies after its last reply. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.check.Ending;
 import bench.net.Fates.Latency;
 import bench.record.History;
 import bench.record.Keyword;
@@ -49,6 +50,18 @@ class KafkaWorkloadTest {
         Scripts.compile(List.of(tests.resolve("good/" + script + ".java"), tests.resolve("broken/StoredLogs.java")),
                 classes).assertValid(script, List.of("-w", "kafka", "--node-count", "2", "--concurrency", "2n",
                         "--rate", "1000", "--time-limit", "20"), 1);
+    }
+
+    /** Its first final polls fail, because a simulated store is slower than Maelstrom's. */
+    @Test
+    void aNodeWithAShortTimeOutGetsItsFinalPollsAgain(@TempDir Path classes) throws IOException {
+        String script = "kafka_in_half_a_second";
+        Path tests = Shell.home().resolve("tests");
+        Scripts.Run run = Scripts.compile(List.of(tests.resolve("good/" + script + ".java"),
+                tests.resolve("broken/Logs.java")), classes).run(script, List.of("-w", "kafka", "--node-count", "2",
+                        "--concurrency", "2n", "--rate", "1000", "--time-limit", "2", "--max-writes-per-key", "1"), 1);
+        assertEquals(Ending.VALID, run.ending(), run.complaints()::toString);
+        assertEquals(4, run.outcome().history().clientOps().filter(op -> op.error() != null).count());
     }
 
     @Test

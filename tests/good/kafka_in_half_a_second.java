@@ -1,0 +1,41 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.2.4
+//SOURCES ../../lib/Maelstrom.java
+//SOURCES ../broken/Logs.java
+
+// level: 5b
+//
+// Each log is one value in lin-kv. A poll gives up after half a second, which is enough on the real Maelstrom.
+
+Maelstrom.Node node;
+
+List<List<Long>> read(String key, long from, long deadline) {
+    if (node.now() > deadline) {
+        throw new Maelstrom.RpcError(Maelstrom.Code.TIMEOUT, "too many logs");
+    }
+    List<Integer> log = node.linKv().readOr(key, new ArrayList<Integer>());
+    return IntStream.range((int) from, log.size()).mapToObj(i -> List.of((long) i, (long) log.get(i))).toList();
+}
+
+Logs.PollOk poll(Logs.Poll request) {
+    long deadline = node.now() + 500;
+    var found = new TreeMap<String, List<List<Long>>>();
+    new TreeMap<>(request.offsets()).forEach((key, from) -> found.put(key, read(key, from, deadline)));
+    return new Logs.PollOk(found);
+}
+
+Logs.SendOk send(Logs.Send request) {
+    return new Logs.SendOk(node.linKv().update(request.key(), new ArrayList<Integer>(), old ->
+            new ArrayList<>(Stream.concat(old.stream(), Stream.of((int) request.msg())).toList())).size() - 1);
+}
+
+void main() {
+    Maelstrom.serve(node -> {
+        this.node = node;
+        node.on(Logs.Send.class, this::send);
+        node.on(Logs.Poll.class, this::poll);
+        node.on(Logs.CommitOffsets.class, _ -> new Logs.CommitOffsetsOk());
+        node.on(Logs.ListCommittedOffsets.class, _ -> new Logs.ListCommittedOffsetsOk(Map.of())); // begin at 0
+    });
+}
