@@ -62,7 +62,8 @@ public record StressMix(List<TestOptions> tests, int fewestFailures, Optional<Sh
             mix.add(3, test.stressed(100, 0.3, UNBROKEN));
         }
         if (test.rate() > BRIEF_RATE) {
-            Collections.nCopies(2, List.of(brief)).forEach(mix::addAll); // the rest takes a slow node seconds
+            List<TestOptions> narrow = Stream.of(brief).map(each -> each.withKeys(1)).toList();
+            Collections.nCopies(2, narrow).forEach(mix::addAll); // first, because the rest takes a slow node seconds
             mix.addAll(busy(test));
         }
         return new StressMix(mix, 1);
