@@ -6,7 +6,7 @@
 
 // level: 5b
 //
-// Each log is one value in lin-kv. A poll gives up after half a second, which is enough on the real Maelstrom.
+// Each log is one value in lin-kv. A poll gives up after half a second.
 
 Maelstrom.Node node;
 

@@ -1,6 +1,7 @@
 import module java.base;
 import bench.check.Anomaly;
 import bench.check.Verdict;
+import bench.engine.Planner;
 import bench.record.Event;
 import bench.record.Fields;
 import bench.record.Journal;
@@ -44,6 +45,13 @@ record Specimen(Path file, List<String> options, String crime) {
 
         void replay(Journal journal) {
             events.forEach(each -> journal.record(each.nanos, each.event));
+        }
+
+        /** The same run as a test with a plan. */
+        TestOptions scenario() {
+            Planner planner = new Planner();
+            replay(planner);
+            return options.withPlan(planner.plan(options, run.outcome().history()));
         }
     }
 

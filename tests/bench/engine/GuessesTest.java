@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.check.Violation;
 import bench.engine.Guesses;
-import bench.engine.Planner;
-import bench.record.History;
 import bench.record.Journal;
 import bench.record.Op;
 import bench.run.Plan;
@@ -42,7 +40,7 @@ class GuessesTest {
     @ParameterizedTest
     @MethodSource("broken")
     void eachGuessIsAPartOfTheRunAndLargerThanTheLast(Specimen broken) {
-        Plan whole = scenario(broken.conviction()).plan();
+        Plan whole = broken.conviction().scenario().plan();
         Set<Plan.Call> calls = new HashSet<>(whole.calls());
         List<Plan.Call> before = List.of();
         for (TestOptions guess : guesses(broken)) {
@@ -65,13 +63,6 @@ class GuessesTest {
         Specimen.Conviction conviction = broken.conviction();
         List<Op> proof = conviction.run().verdicts().values().stream().flatMap(each -> each.violations().stream())
                 .findFirst().map(Violation::operations).orElse(List.of());
-        return Guesses.of(scenario(conviction), conviction.run().outcome().history(), proof).toList();
-    }
-
-    private static TestOptions scenario(Specimen.Conviction conviction) {
-        Planner planner = new Planner();
-        conviction.replay(planner);
-        History history = conviction.run().outcome().history();
-        return conviction.options().withPlan(planner.plan(conviction.options(), history));
+        return Guesses.of(conviction.scenario(), conviction.run().outcome().history(), proof).toList();
     }
 }

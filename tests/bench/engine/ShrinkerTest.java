@@ -3,7 +3,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.engine.Shrinker;
-import bench.engine.Steps;
 import bench.record.Journal;
 import bench.run.TestOptions;
 import org.junit.jupiter.api.Test;
@@ -30,7 +29,7 @@ class ShrinkerTest {
     @ParameterizedTest
     @MethodSource("broken")
     void shrinksToAFifth(Specimen broken) {
-        TestOptions large = failing(broken);
+        TestOptions large = broken.conviction().scenario();
         int smallEnough = Math.max(1, operations(large) / FIFTH);
         int[] runs = {0, MOST_RUNS};
         TestOptions small = new Shrinker(candidate -> {
@@ -63,15 +62,6 @@ class ShrinkerTest {
                 4 s  cut n0 n1 | n2
                 """)));
         assertEquals(Set.of(), hit);
-    }
-
-    /** The run that convicts the script, as a scenario. */
-    private static TestOptions failing(Specimen broken) {
-        Specimen.Conviction conviction = broken.conviction();
-        Steps recorded = new Steps();
-        conviction.replay(recorded);
-        return conviction.options().withPlan(
-                recorded.plan(conviction.options(), conviction.run().outcome().history()));
     }
 
     private static int operations(TestOptions scenario) {
