@@ -17,6 +17,8 @@ public final class JournalFile {
     public static final class Writer implements Journal, Closeable {
 
         private final java.io.Writer out;
+        /** Fields go straight into the line. A map for each would triple the time for a journal. */
+        private final StringBuilder line = new StringBuilder();
 
         /** Closes the stream when it is closed itself. */
         public Writer(OutputStream out) {
@@ -35,53 +37,55 @@ public final class JournalFile {
 
         @Override
         public void record(long nanos, Event event) {
-            Map<Keyword, Object> line = Keyword.map("t", nanos);
-            line.putAll(fields(event));
+            line.setLength(0);
+            line.append("{\"t\":").append(nanos);
+            switch (event) {
+                case Event.Send(long id, String src, String dest, String body) ->
+                        message("send", id, src, dest).name("body").append(body); // which is JSON already
+                case Event.Recv(long id, String src, String dest) -> message("recv", id, src, dest);
+                case Event.Lost(long id, String src, String dest, Event.Cause why) ->
+                        message("lost", id, src, dest).field("why", lowerCase(why));
+                case Event.Late(long id, String src, String dest, long untilNanos) ->
+                        message("late", id, src, dest).field("until", untilNanos);
+                case Event.NodeChange(String node, Event.State state, String why) ->
+                        field("event", "node").field("node", node).field("state", lowerCase(state)).ifAny("why", why);
+                case Event.Log(String node, String text) ->
+                        field("event", "log").field("node", node).field("line", text);
+                case Event.Fault(String fault, boolean begins, Target target) -> field("event", "fault")
+                        .field("fault", fault).field("state", begins ? "begin" : "end").field("value", target.value());
+                case Event.Operation(Op op, String node, String client) -> operation(op, node, client);
+            }
             try {
-                out.write(Json.write(line) + "\n");
+                out.append(line.append("}\n"));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
 
-        private static Map<Keyword, Object> fields(Event event) {
-            return switch (event) {
-                case Event.Send(long id, String src, String dest, String body) ->
-                        Keyword.map("event", "send", "id", id, "src", src, "dest", dest, "body", new Body(body));
-                case Event.Recv(long id, String src, String dest) ->
-                        Keyword.map("event", "recv", "id", id, "src", src, "dest", dest);
-                case Event.Lost(long id, String src, String dest, Event.Cause why) ->
-                        Keyword.map("event", "lost", "id", id, "src", src, "dest", dest, "why", lowerCase(why));
-                case Event.Late(long id, String src, String dest, long untilNanos) ->
-                        Keyword.map("event", "late", "id", id, "src", src, "dest", dest, "until", untilNanos);
-                case Event.NodeChange(String node, Event.State state, String why) -> why == null
-                        ? Keyword.map("event", "node", "node", node, "state", lowerCase(state))
-                        : Keyword.map("event", "node", "node", node, "state", lowerCase(state), "why", why);
-                case Event.Log(String node, String line) -> Keyword.map("event", "log", "node", node, "line", line);
-                case Event.Fault(String fault, boolean begins, Target target) ->
-                        Keyword.map("event", "fault", "fault", fault, "state", begins ? "begin" : "end",
-                                "value", target.value());
-                case Event.Operation(Op op, String node, String client) -> operation(op, node, client);
-            };
+        private Writer message(String event, long id, String src, String dest) {
+            return field("event", event).field("id", id).field("src", src).field("dest", dest);
         }
 
-        private static Map<Keyword, Object> operation(Op op, String node, String client) {
-            Map<Keyword, Object> fields = Keyword.map("event", "op", "index", op.index(), "type", lowerCase(op.type()),
-                    "process", op.process(), "node", node, "client", client, "f", op.f(), "value", op.value());
-            if (op.error() != null) {
-                fields.put(Keyword.of("error"), op.error());
-            }
-            op.flags().forEach(flag -> fields.put(Keyword.of(flag), true));
-            return fields;
+        private void operation(Op op, String node, String client) {
+            field("event", "op").field("index", op.index()).field("type", lowerCase(op.type()))
+                    .field("process", op.process()).field("node", node).field("client", client).field("f", op.f())
+                    .field("value", op.value()).ifAny("error", op.error());
+            op.flags().forEach(flag -> field(flag, true));
         }
 
-        /** The body of a message, which is JSON already. */
-        private record Body(String json) {
-
-            @Override
-            public String toString() {
-                return json;
+        private void ifAny(String name, Object value) {
+            if (value != null) {
+                field(name, value);
             }
+        }
+
+        private Writer field(String name, Object value) {
+            Json.write(value, name(name));
+            return this;
+        }
+
+        private StringBuilder name(String name) {
+            return line.append(",\"").append(name).append("\":");
         }
     }
 

@@ -27,9 +27,10 @@ public final class Json {
         return JsonMapper.shared().readTree(write(value)).toPrettyString();
     }
 
-    private static void write(Object value, StringBuilder out) {
+    static void write(Object value, StringBuilder out) {
         switch (value) {
             case String text -> quote(text, out);
+            case Long number -> out.append(number.longValue());
             case Keyword keyword -> quote(keyword.name(), out);
             case Enum<?> constant -> quote(constant.toString(), out);
             case Map<?, ?> map -> join("{", map.entrySet(), ",", "}", out, entry -> {
@@ -59,7 +60,12 @@ public final class Json {
     /** Appends a string in quotes that is safe for a terminal and can be stored as UTF-8. */
     static void quote(String text, StringBuilder out) {
         out.append('"');
-        for (int c, i = 0; i < text.length(); i += Character.charCount(c)) {
+        int plain = 0; // most texts need no escape, and are copied in one piece
+        while (plain < text.length() && isOrdinary(text.charAt(plain))) {
+            plain++;
+        }
+        out.append(text.substring(0, plain));
+        for (int c, i = plain; i < text.length(); i += Character.charCount(c)) {
             c = text.codePointAt(i);
             switch (c) {
                 case '"' -> out.append("\\\"");
@@ -77,6 +83,10 @@ public final class Json {
             }
         }
         out.append('"');
+    }
+
+    private static boolean isOrdinary(char c) {
+        return c >= ' ' && c < DELETE && c != '"' && c != '\\';
     }
 
     private static boolean isPlain(int c) {
