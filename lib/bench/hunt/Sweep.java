@@ -9,6 +9,7 @@ import bench.engine.Summary;
 import bench.record.Nouns;
 import bench.scripts.ShellWords;
 import bench.scripts.Words;
+import bench.story.StoredRun;
 
 /** What the seeds of a test have shown, how long that took, and the folders of the first failing runs, by seed. */
 public record Sweep(Tally tally, double seconds, SequencedMap<Long, Path> stored) {
@@ -95,7 +96,7 @@ public record Sweep(Tally tally, double seconds, SequencedMap<Long, Path> stored
             out.println(tally.toLine());
             return;
         }
-        print(out, tally, tally.unseen());
+        print(out, tally, tally.unseen(), stored);
         out.printf("Speed       %s in %.1f s, %.1f a second%n", Nouns.count(tally.ran(), "run"), seconds,
                 tally.ran() / seconds);
         stored.forEach((seed, folder) -> out.println("Results     " + ShownPath.of(folder) + " (seed " + seed + ")"));
@@ -120,15 +121,28 @@ public record Sweep(Tally tally, double seconds, SequencedMap<Long, Path> stored
      * The counts, how many seeds did not run after a failure, why the first one broke, and the command that repeats it.
      */
     public static void print(PrintStream out, Tally tally, long unseen) {
+        print(out, tally, unseen, Map.of());
+    }
+
+    private static void print(PrintStream out, Tally tally, long unseen, Map<Long, Path> stored) {
         out.println("Seeds       " + tally.seeds().range() + ": " + tally.describe()
                 + (unseen > 0 ? ". Not run: " + unseen + " (--keep-going runs all)" : ""));
-        tally.failures().stream().filter(failure -> !failure.cause().isEmpty()).findFirst().ifPresent(failure ->
-                out.println("Reason      " + Printable.brief(failure.cause()) + " (seed " + failure.seed() + ")"));
+        tally.failures().stream().filter(failure -> !failure.cause().isEmpty()).findFirst().ifPresent(failure -> {
+            out.println("Reason      " + Printable.brief(failure.cause()) + " (seed " + failure.seed() + ")");
+            Stream.ofNullable(stored.get(failure.seed())).flatMap(Sweep::lastWords)
+                    .forEach(line -> out.println("    | " + Printable.brief(line)));
+        });
         tally.leniency().ifPresent(note -> out.println("Note        " + note));
         boolean isScenario = tally.command().stream().anyMatch(word -> word.startsWith("--scenario"));
         tally.failures().stream().map(Tally.Failure::seed).findFirst().ifPresent(seed -> out.println("Repeat      "
                 + ShellWords.join(new Words(tally.command()).startingWith("maelstrom").with(isScenario
                         ? List.of("--seeds", seed + ".." + seed)
                         : List.of("--engine", "sim", "--seed", Long.toString(seed))).all())));
+    }
+
+    /** What the node that broke a stored run has logged at its end. */
+    private static Stream<String> lastWords(Path folder) {
+        return new StoredRun(folder).asFarAsItIsReadable().stories().stream()
+                .flatMap(story -> story.clues().log().stream());
     }
 }

@@ -52,6 +52,8 @@ class RaceTest {
         assertEquals(0, calm.status(), calm::out);
         Shell.Result stressed = test(UNLOCKED, BROADCAST, "--stress");
         assertEquals(255, stressed.status(), stressed::out);
+        assertTrue(stressed.out().matches("(?s).*\nReason .*\n {4}\\| \\S+ s {2}fatal error: concurrent map .*"),
+                stressed::out);
         String repeat = stressed.out().lines().filter(line -> line.startsWith("Repeat")).findFirst().orElseThrow();
         List<String> command = ShellWords.split(repeat);
         Shell.Result one = MaelstromCommand.run(WORKPLACE.folder(), command.stream().skip(2).toArray(String[]::new));
