@@ -41,9 +41,12 @@ public record PlayedRun(TestOptions test, Player.Judged judged, Planner planner)
                 && (reason().ending() != Ending.UNKNOWN || mostUncertain(judged).equals(mostUncertain(other)));
     }
 
-    /** They begin with the operations that prove the failure. If a node has broken the run, that is the last one. */
-    Stream<TestOptions> guesses() {
-        return Guesses.of(scenario(), history(), judged.outcome().broken() != null
+    /**
+     * Parts of its {@link #scenario}. They begin with the operations that prove the failure. If a node has broken the
+     * run, that is the last one.
+     */
+    Stream<TestOptions> guesses(TestOptions scenario) {
+        return Guesses.of(scenario, history(), judged.outcome().broken() != null
                 ? history().invocations().reduce((_, later) -> later).stream().toList()
                 : reason().shownBy(judged.verdicts()).values().stream().flatMap(each -> each.violations().stream())
                         .findFirst().map(Violation::operations).orElse(List.of()));

@@ -17,6 +17,8 @@ final class Shrinking {
     private static final int FIRST_GUESSES = 3;
 
     private final PlayedRun large;
+    /** The large run as a scenario. */
+    private final TestOptions whole;
     private final Player player;
     private final PrintStream out = System.out;
     private final StatusLine line = new StatusLine(out);
@@ -25,6 +27,7 @@ final class Shrinking {
 
     Shrinking(PlayedRun large, Player player) {
         this.large = large;
+        this.whole = large.scenario();
         this.player = player;
     }
 
@@ -38,7 +41,7 @@ final class Shrinking {
      */
     boolean failsAgain() {
         boolean fails = large.reason().ending() == Ending.INVALID
-                && large.guesses().limit(FIRST_GUESSES).anyMatch(this::fails) || fails(large.test());
+                && large.guesses(whole).limit(FIRST_GUESSES).anyMatch(this::fails) || fails(large.test());
         line.clear();
         return fails;
     }
@@ -49,25 +52,24 @@ final class Shrinking {
      */
     TestOptions quickly(Deadline end) {
         BooleanSupplier isTimeOver = () -> tried.size() >= FIRST_GUESSES && end.isOver();
-        TestOptions small = new Shrinker(this::fails, isTimeOver).shrink(large.guesses()
+        TestOptions small = new Shrinker(this::fails, isTimeOver).shrink(large.guesses(whole)
                 .filter(guess -> tried.containsKey(guess) || !isTimeOver.getAsBoolean()).filter(this::fails)
-                .findFirst().orElseGet(large::scenario));
+                .findFirst().orElse(whole));
         line.clear();
         return tried.getOrDefault(small, false) ? told(small) : large.test();
     }
 
     /** The smallest scenario that is found in time, from the whole run. */
     TestOptions thoroughly(Deadline end) {
-        TestOptions small = new Shrinker(this::fails, end::isOver).shrink(large.scenario());
+        TestOptions small = new Shrinker(this::fails, end::isOver).shrink(whole);
         line.clear();
         return told(small);
     }
 
     private TestOptions told(TestOptions small) {
-        TestOptions before = large.scenario();
         out.printf("%nShrunk      operations %d to %d, nodes %d to %d, faults %d to %d, in %s%n",
-                before.plan().calls().size(), small.plan().calls().size(), before.settings().nodes().size(),
-                small.settings().nodes().size(), faults(before.plan()), faults(small.plan()),
+                whole.plan().calls().size(), small.plan().calls().size(), whole.settings().nodes().size(),
+                small.settings().nodes().size(), faults(whole.plan()), faults(small.plan()),
                 Nouns.count(tried.size(), "run"));
         return small;
     }
