@@ -108,9 +108,10 @@ final class TestArguments {
             description = OURS + "the largest stable latency stays below this.")
     private Double maxLatency;
 
-    @Option(names = "--stress", description = OURS + "clients ask in bursts, some messages are up to 20 ms late, "
-            + "the topology may be late, goroutines may stall at a lock or a map, seq-kv often shows old states, and "
-            + "every partition cuts something, so that fewer runs are valid by luck (sim).")
+    @Option(names = "--stress", description = OURS + "clients ask in bursts, often just after a node's timer; some "
+            + "messages are up to 20 ms late, the topology may be late, goroutines may stall at a lock or a map, "
+            + "seq-kv often shows old states, and every partition cuts something, so that fewer runs are valid by "
+            + "luck (sim).")
     boolean stress;
 
     @Option(names = "--without", paramLabel = "OPERATIONS", defaultValue = "",

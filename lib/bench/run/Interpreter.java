@@ -14,13 +14,16 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Lets processes perform a generator's operations, like Jepsen's interpreter. Each thread talks to one node and
- * performs one operation at a time. The pause before an operation is uniform between 0 and twice the mean. After an
- * operation whose outcome is unknown, the thread continues as a new process, whose number is larger by the concurrency.
+ * performs one operation at a time. After an operation whose outcome is unknown, the thread continues as a new process,
+ * whose number is larger by the concurrency.
  */
 final class Interpreter {
 
     /** How soon a generator that had nothing to do is asked again, unless something happens before. */
     private static final long PENDING_NANOS = 1_000_000;
+
+    /** A replay would not know which of two events in the same nanosecond was the first. */
+    private static final long AFTERWARDS_NANOS = 1_000;
 
     private final EventLoop loop;
     private final boolean asksInBursts;
@@ -41,6 +44,10 @@ final class Interpreter {
 
         /** Called for each operation that begins or ends. */
         void update(int thread, Op op);
+
+        /** See {@link Interpreter#hurry}. */
+        default void hurry() {
+        }
     }
 
     /** @param connections makes a new client in the network */
@@ -63,8 +70,8 @@ final class Interpreter {
     /** Performs operations with this mean pause, none for 0, up to the limit; calls {@code done} at the end. */
     void run(Workload.Generator generator, long meanPauseNanos, long limitNanos, Runnable done) {
         long endNanos = loop.now() + limitNanos;
+        Pace pace = new Pace(random, meanPauseNanos, asksInBursts);
         phase = new Phase() {
-            private long nextNanos = loop.now();
             private long alarmNanos = -1;
             private boolean over;
 
@@ -74,8 +81,10 @@ final class Interpreter {
                 if (over) {
                     return;
                 }
-                long nextOpNanos = Math.max(nextNanos, loop.now());
-                if (nextOpNanos >= endNanos || generator.isDone()) {
+                long nextOpNanos = Math.max(pace.dueNanos(), loop.now());
+                if (asksInBursts && nextOpNanos >= endNanos && loop.now() < endNanos) {
+                    callAgainAt(endNanos);
+                } else if (nextOpNanos >= endNanos || generator.isDone()) {
                     if (workers.stream().allMatch(Worker::isFree)) { // otherwise the next completion calls again
                         over = true;
                         done.run();
@@ -92,12 +101,19 @@ final class Interpreter {
                 generator.update(thread, op);
             }
 
+            @Override
+            public void hurry() {
+                if (!over && pace.hurry(loop.now() + AFTERWARDS_NANOS)) {
+                    callAgainAt(pace.dueNanos());
+                }
+            }
+
             private void dispatch(List<Worker> free) {
                 Collections.shuffle(free, Random.from(random));
                 for (Worker worker : free) {
                     Invocation invocation = generator.next(worker.thread, loop.now());
                     if (invocation != null) {
-                        nextNanos = loop.now() + pauseNanos();
+                        pace.noteOperation(loop.now());
                         loop.soon(this::proceed);
                         worker.invoke(invocation);
                         return;
@@ -108,11 +124,6 @@ final class Interpreter {
                 }
             }
 
-            private long pauseNanos() {
-                return meanPauseNanos == 0 ? 0 : asksInBursts ? Stress.pauseNanos(random, meanPauseNanos)
-                        : random.nextLong(2 * meanPauseNanos);
-            }
-
             private void callAgainAt(long nanos) {
                 if (nanos != alarmNanos) {
                     alarmNanos = nanos;
@@ -121,6 +132,11 @@ final class Interpreter {
             }
         };
         phase.proceed();
+    }
+
+    /** Lets the next burst of operations begin now, if the {@link Pace} allows it. */
+    void hurry() {
+        phase.hurry();
     }
 
     /** Performs each of these operations at its time, and calls {@code done} when all have ended. */

@@ -10,12 +10,14 @@ import bench.net.Fates.Dice;
  *
  * <ul>
  * <li>Clients ask in bursts: some operations begin in the same nanosecond, and the pauses between bursts are longer.
+ * <li>A burst begins early if a timer makes a node send. So requests arrive while the node waits for the answer.
  * <li>Some messages are late, and those of other links overtake them, as if a node's process were slow for a moment.
  * <li>seq-kv often shows a client nothing newer than it has seen. Maelstrom's may do so, too, but rarely.
  * <li>The topology comes up to 300 ms after {@code init}, as when Maelstrom waits for a slow node.
  * <li>In half of the runs, a goroutine sometimes stalls before it takes a lock, so that others run between two of its
  * critical sections; and while it writes to a map, so that Go notices another one that uses the map without a lock.
  * <li>Each partition cuts something. On two nodes, half of Maelstrom's do not.
+ * <li>Faults last until the time limit. If they ended with the last burst, its messages would still get through.
  * <li>The node that lacks the most values of a set is asked last, because only the last read counts.
  * <li>Where final reads decide, there are several rounds of work, quiet and final reads, because starting the nodes
  * takes longer than simulating a second of their work.
@@ -28,9 +30,6 @@ final class Stress {
 
     /** No official test lasts longer. */
     private static final long LONG_SECONDS = 30;
-
-    /** How many operations there are in a burst, on average. */
-    private static final int BURST = 12;
 
     private static final List<Delays> DELAYS =
             List.of(Delays.NONE, new Delays(0.1, 0), new Delays(0, 0.25), new Delays(0.1, 0.25));
@@ -68,11 +67,6 @@ final class Stress {
     /** How long nodes can recover. After a very long cut, one that waits longer before each try needs more time. */
     static long recoveryNanos(long workSeconds) {
         return workSeconds > LONG_SECONDS ? TimeUnit.SECONDS.toNanos(workSeconds) : TestRun.RECOVERY_NANOS;
-    }
-
-    /** The pause before the next operation. Its mean is the same as without bursts. */
-    static long pauseNanos(RandomGenerator random, long meanNanos) {
-        return random.nextInt(BURST) > 0 ? 0 : random.nextLong(2 * meanNanos) * BURST;
     }
 
     /** Which messages of a run are late. A bug may need some order that only one of these mixes has. */

@@ -136,7 +136,8 @@ public final class TestRun {
         this.journal = journal;
         this.fates = new Fates(options.latency(), seeds.nextLong());
         this.hop = new Hop(isSimulated ? SIMULATED_HOP_NANOS : 0);
-        this.network = new Network(loop, fates, hop, journal);
+        this.network = new Network(loop, fates, hop,
+                options.stress() ? Journal.all(List.of(journal, new TimerWatch(this::hurryClients))) : journal);
         this.cluster = new Cluster(loop, network, conduct.overhear(launcher, loop), journal, warning -> {
             warnings.add(warning);
             observer.warning(warning);
@@ -312,6 +313,12 @@ public final class TestRun {
             loop.after(limitNanos, then);
         } else {
             interpreter.run(generator, (long) (1e9 / options.rate()), limitNanos, then);
+        }
+    }
+
+    private void hurryClients() {
+        if (interpreter != null) {
+            interpreter.hurry();
         }
     }
 

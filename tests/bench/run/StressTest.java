@@ -34,6 +34,31 @@ class StressTest {
         assertTrue(times.size() - Set.copyOf(times).size() > times.size() / 2, "of " + times.size() + " operations");
     }
 
+    /** The node gossips on a timer only, so each message between nodes shows a tick. */
+    @Test
+    void burstsMeetTimersAndKeepTheRate() {
+        TestOptions test = test("-w broadcast --node-count 3 --time-limit 200 --rate 10 --stress", 1);
+        TreeSet<Long> ticks = new TreeSet<>(Set.of(0L));
+        List<Long> times = run(test, (nanos, event) -> {
+            if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
+                ticks.add(nanos);
+            }
+        }).outcome().history().invocations().filter(op -> !op.isFinal()).map(Op::time).toList();
+        long met = times.stream().filter(nanos -> nanos - ticks.floor(nanos) < 10_000).distinct().count();
+        assertTrue(met > 40, met + " of about 170 bursts");
+        assertEquals(2_000, times.size(), 400);
+    }
+
+    @Test
+    void aCutOutlastsTheLastBurst() {
+        for (long seed = 1; seed <= 5; seed++) {
+            History history = run(test("-w broadcast --node-count 3 --time-limit 2 --rate 10 --nemesis partition "
+                    + "--nemesis-interval 3000 --stress", seed), Journal.NOBODY).outcome().history();
+            List<Op> faults = history.ops().stream().filter(op -> !op.isClient()).toList();
+            assertEquals(2e9, faults.getLast().time() - faults.getFirst().time(), 1e7, "seed " + seed);
+        }
+    }
+
     @Test
     void theTopologyMayBeLateAndIsAsLateInTheReplay() {
         Set<Long> tenths = new TreeSet<>();

@@ -1,0 +1,30 @@
+package bench.run;
+
+import module java.base;
+import bench.net.Message;
+import bench.record.Event;
+import bench.record.Journal;
+
+/**
+ * Notices when a timer makes a node send to another server. Simulated work takes no time, so any other message leaves
+ * in the nanosecond in which its cause has arrived.
+ */
+final class TimerWatch implements Journal {
+
+    private final Runnable listener;
+    private final Map<String, Long> lastArrivalNanos = new HashMap<>();
+
+    TimerWatch(Runnable listener) {
+        this.listener = listener;
+    }
+
+    @Override
+    public void record(long nanos, Event event) {
+        if (event instanceof Event.Recv recv) {
+            lastArrivalNanos.put(recv.dest(), nanos);
+        } else if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())
+                && lastArrivalNanos.getOrDefault(send.src(), nanos) < nanos) {
+            listener.run();
+        }
+    }
+}
