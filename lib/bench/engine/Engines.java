@@ -205,8 +205,8 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
         }
 
         /** Runs a test that follows another, and prints only how it ended. */
-        public Result show(Request request) throws IOException {
-            return run(request, NodeConsole.benchOut(), TestRun.Observer.NOBODY);
+        public Result show(Request request, PrintStream out) throws IOException {
+            return run(request, out, TestRun.Observer.NOBODY);
         }
 
         private Result run(Request request, PrintStream out, TestRun.Observer watcher) throws IOException {
@@ -217,7 +217,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
 
         /** Runs a test only for its files, and prints nothing. */
         public Result silently(Request request) throws IOException {
-            return run(request, new PrintStream(OutputStream.nullOutputStream()), TestRun.Observer.NOBODY);
+            return show(request, new PrintStream(OutputStream.nullOutputStream()));
         }
 
         /** A player that runs this program as fast as possible. */

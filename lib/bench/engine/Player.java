@@ -8,7 +8,6 @@ import bench.run.Judge;
 import bench.run.Simulator.NodeFactory;
 import bench.run.Simulator;
 import bench.run.TestOptions;
-import bench.run.TestRun.Observer;
 import bench.run.TestRun;
 
 /** Simulates the nodes of one program many times, as fast as possible: it prints and stores nothing. */
@@ -39,13 +38,8 @@ public record Player(NodeFactory nodes) {
     }
 
     public Judged play(TestOptions options, Journal journal) {
-        return play(options, journal, Observer.NOBODY);
-    }
-
-    /** @param observer can cancel the run by an exception, which this throws on */
-    public Judged play(TestOptions options, Journal journal, Observer observer) {
         try (Disks disks = Disks.temporary()) {
-            TestRun.Outcome outcome = Simulator.run(options, nodes, disks::of, journal, observer);
+            TestRun.Outcome outcome = Simulator.run(options, nodes, disks::of, journal, TestRun.Observer.NOBODY);
             return new Judged(outcome, outcome.broken() != null ? Map.of() : Judge.judge(options, outcome));
         }
     }

@@ -157,7 +157,7 @@ public final class Investigation {
     }
 
     private PlayedRun record() {
-        return PlayedRun.of(request.options(), player, TestRun.Observer.NOBODY);
+        return PlayedRun.of(request.options(), player);
     }
 
     /** The smallest scenario that fails as this one does. */

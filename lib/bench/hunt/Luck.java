@@ -42,8 +42,6 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
 
     /** Shrinking ends so long after the test has begun, if that leaves it a while. Somebody waits for the story. */
     private static final Duration UNTIL_THE_STORY = Duration.ofMillis(3_300);
-    private static final Duration SHORTEST_SHRINKING = Duration.ofMillis(500);
-    private static final int FEW_CALLS = 5;
 
     private static final String MAYBE = "!!! Maybe valid by luck: ";
 
@@ -67,21 +65,19 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
             Duration took = Duration.ofNanos(System.nanoTime() - begin);
             others = finish(runs, new Budget(Collections.min(List.of(took.plus(SHORTEST), LONGEST))));
         }
-        Optional<Shrinking> failure = others.smallest().map(this::shrinking);
-        if (isDisturbed(failure)) {
-            return alone().test();
-        } else if (!others.convicts()) {
+        if (!others.convicts()) {
             return acquit(official.orElseThrow(), others);
         }
         String why = doubt(others, "other run").orElseThrow();
-        out.println(Style.bad(official.isPresent() ? "✗ Valid by luck: " + why
-                : "\n✗ The official run is stopped, because " + why));
-        if (failure.isEmpty()) {
-            out.println("\n" + Summary.lastWord(Ending.INVALID));
+        String headline = Style.bad(official.isPresent() ? "✗ Valid by luck: " + why
+                : "\n✗ The official run is stopped, because " + why);
+        Official before = official.map(Engine.Result::ofOfficial).orElse(Official.STOPPED);
+        if (others.failures().isEmpty()) {
+            out.println(headline + "\n\n" + Summary.lastWord(Ending.INVALID));
+            return official.orElseGet(() -> new Engine.Result(Ending.INVALID)).refuted(why).after(before);
         }
-        Engine.Result verdict = failure.isPresent() ? show(failure.get(), story)
-                : official.orElseGet(() -> new Engine.Result(Ending.INVALID)).refuted(why);
-        return verdict.after(official.map(Engine.Result::ofOfficial).orElse(Official.STOPPED));
+        Optional<Engine.Result> shown = smallest(others).show(headline, story);
+        return shown.isPresent() ? shown.get().after(before) : alone().test();
     }
 
     /** Plays the others after a valid run of the real Maelstrom, whose verdict stands. What fails is a warning. */
@@ -91,18 +87,15 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
         try (StressRuns runs = runs()) {
             others = finish(runs, new Budget(SHORTEST)); // the real judge takes long enough
         }
-        Optional<Shrinking> failure = others.smallest().map(this::shrinking);
-        if (isDisturbed(failure)) {
-            return alone().add(valid);
-        }
         Optional<String> doubt = doubt(others, "simulated run");
-        out.println(doubt.map(why -> Style.doubtful(MAYBE + why))
-                .orElse("Also valid in " + Nouns.count(others.ran(), "simulated run")));
-        if (failure.isPresent()) {
-            show(failure.get(), story);
-            return valid.withWarning("fails in simulated runs");
+        String headline = doubt.map(why -> Style.doubtful(MAYBE + why))
+                .orElse("Also valid in " + Nouns.count(others.ran(), "simulated run"));
+        if (others.failures().isEmpty()) {
+            out.println(headline);
+            return doubt.map(valid::withWarning).orElse(valid);
         }
-        return doubt.map(valid::withWarning).orElse(valid);
+        return smallest(others).show(headline, story).isPresent() ? valid.withWarning("fails in simulated runs")
+                : alone().add(valid);
     }
 
     private StressRuns runs() {
@@ -158,13 +151,10 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
         return result;
     }
 
-    private Shrinking shrinking(PlayedRun failure) {
-        return new Shrinking(failure, engine.player(request));
-    }
-
-    /** Whether a run has failed only beside another one. Nodes may have a fixed file or port, and still be right. */
-    private boolean isDisturbed(Optional<Shrinking> failure) {
-        return cores > 1 && failure.isPresent() && !failure.get().failsAgain();
+    private Counterexample smallest(StressRuns.Result others) {
+        PlayedRun run = others.smallest().orElseThrow();
+        List<String> command = CommandWriter.write(run.test(), true, List.of("--bin", bin), args);
+        return new Counterexample(engine, request, run, "maelstrom " + ShellWords.join(command), cores > 1);
     }
 
     private Luck alone() {
@@ -187,35 +177,5 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
         int failed = others.failures().size();
         return failed == 0 ? others.shortIds().map(ShortIds::describe) : Optional.of("%d of %s %s".formatted(failed,
                 Nouns.count(others.ran(), noun), failed == 1 ? "fails" : "fail"));
-    }
-
-    /** Shows a failing run as small as it can be, and how to repeat it as it was. */
-    private Engine.Result show(Shrinking failure, Deadline story) throws IOException {
-        TestOptions test = failure.large().test();
-        Deadline end = story.orAfter(SHORTEST_SHRINKING);
-        boolean shrinks = isWorthShrinking(failure);
-        TestOptions smallest = shrinks ? failure.quickly(end) : test;
-        boolean isCutShort = shrinks && end.isOver()
-                && (smallest.plan() == null || smallest.plan().calls().size() > FEW_CALLS);
-        Engine.Result shown = engine.show(request.withOptions(smallest));
-        Race.tell(engine, request.withOptions(smallest));
-        List<String> command = CommandWriter.write(test, true, List.of("--bin", bin), args);
-        out.println((smallest.plan() == null ? "Repeat      " : "Before it was shrunk:  ") + "maelstrom "
-                + ShellWords.join(command));
-        if (isCutShort) {
-            out.println("With --shrink, that command takes more time to make it smaller.");
-        }
-        return shown.ending() != Ending.VALID ? shown
-                : new Engine.Result(Ending.INVALID, shown.run(), shown.store(), "");
-    }
-
-    /** Only a run that repeats itself can be smaller. A few operations exceed an average, too, and explain nothing. */
-    private static boolean isWorthShrinking(Shrinking failure) {
-        PlayedRun run = failure.large();
-        if (!failure.failsAgain()) {
-            out.printf("%n" + Investigation.NOT_REPEATED, run.reason(), "different");
-            return false;
-        }
-        return !run.reason().isOnlyLimits() || !run.test().limits().haveAverages();
     }
 }

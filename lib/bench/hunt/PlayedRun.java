@@ -3,6 +3,7 @@ package bench.hunt;
 import module java.base;
 import bench.check.Ending;
 import bench.check.Violation;
+import bench.engine.Engine;
 import bench.engine.Guesses;
 import bench.engine.Planner;
 import bench.engine.Player;
@@ -10,14 +11,13 @@ import bench.engine.Reason;
 import bench.record.History;
 import bench.record.Op;
 import bench.run.TestOptions;
-import bench.run.TestRun;
 
 /** A run of a test, with all that is needed to make it smaller. */
 public record PlayedRun(TestOptions test, Player.Judged judged, Planner planner) {
 
-    static PlayedRun of(TestOptions test, Player player, TestRun.Observer observer) {
+    static PlayedRun of(TestOptions test, Player player) {
         Planner planner = new Planner();
-        return new PlayedRun(test, player.play(test, planner, observer), planner);
+        return new PlayedRun(test, player.play(test, planner), planner);
     }
 
     /** How it ends. Of few operations, maybe none of a kind succeeds. That is a reason only if there is no other. */
@@ -39,6 +39,12 @@ public record PlayedRun(TestOptions test, Player.Judged judged, Planner planner)
     boolean failsLike(Player.Judged other) {
         return reason().isSharedBy(other.reason())
                 && (reason().ending() != Ending.UNKNOWN || mostUncertain(judged).equals(mostUncertain(other)));
+    }
+
+    /** The same for a run that was stored. Its cases do not name limits. */
+    boolean failsLike(Engine.Result other) {
+        return reason().isOnlyLimits() ? other.ending() == Ending.INVALID
+                : reason().isSharedBy(new Reason(other.ending(), List.copyOf(other.cases().keySet())));
     }
 
     /**

@@ -31,17 +31,13 @@ final class Shrinking {
         this.player = player;
     }
 
-    PlayedRun large() {
-        return large;
-    }
-
     /**
-     * Whether the run fails again. A guess shows that sooner, unless the run broke: with fewer nodes, a program may end
-     * for another reason.
+     * Whether the run is seen to fail again in time. A guess shows that sooner, unless the run broke: with fewer nodes,
+     * a program may end for another reason.
      */
-    boolean failsAgain() {
-        boolean fails = large.reason().ending() == Ending.INVALID
-                && large.guesses(whole).limit(FIRST_GUESSES).anyMatch(this::fails) || fails(large.test());
+    boolean failsAgain(Deadline end) {
+        boolean fails = large.reason().ending() == Ending.INVALID && guesses(end).anyMatch(this::fails)
+                || !end.isOver() && fails(large.test());
         line.clear();
         return fails;
     }
@@ -51,12 +47,19 @@ final class Shrinking {
      * itself: a scenario does not repeat a run that broke before its first operation.
      */
     TestOptions quickly(Deadline end) {
-        BooleanSupplier isTimeOver = () -> tried.size() >= FIRST_GUESSES && end.isOver();
-        TestOptions small = new Shrinker(this::fails, isTimeOver).shrink(large.guesses(whole)
-                .filter(guess -> tried.containsKey(guess) || !isTimeOver.getAsBoolean()).filter(this::fails)
-                .findFirst().orElse(whole));
+        TestOptions small = new Shrinker(this::fails, () -> isTimeOver(end))
+                .shrink(guesses(end).filter(this::fails).findFirst().orElse(whole));
         line.clear();
         return tried.getOrDefault(small, false) ? told(small) : large.test();
+    }
+
+    /** Those that were tried, and as many more as there is time for. */
+    private Stream<TestOptions> guesses(Deadline end) {
+        return large.guesses(whole).takeWhile(guess -> tried.containsKey(guess) || !isTimeOver(end));
+    }
+
+    private boolean isTimeOver(Deadline end) {
+        return tried.size() >= FIRST_GUESSES && end.isOver();
     }
 
     /** The smallest scenario that is found in time, from the whole run. */

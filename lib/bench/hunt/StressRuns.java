@@ -7,7 +7,6 @@ import bench.engine.Player;
 import bench.engine.Reason;
 import bench.run.Simulator;
 import bench.run.TestOptions;
-import bench.run.TestRun;
 
 /**
  * Plays the tests of a mix again and again in the background, each time on another seed. Each test gets the same share
@@ -20,10 +19,13 @@ public final class StressRuns implements AutoCloseable {
     /** Most mistakes that the mix shows at all, it shows in this time. */
     private static final long ENOUGH_OF_THE_MIX_NANOS = 3_000_000_000L;
 
+    /** How often to look whether the result is enough while no run ends. */
+    private static final long LOOK_MILLIS = 20;
+
     private final int cores;
     private final Function<Player, StressMix> choice;
     private final ExecutorService pool;
-    private final List<Future<?>> workers;
+    private final CompletionService<Void> workers;
     private final Semaphore freeCores = new Semaphore(0);
     private final AtomicBoolean hasBegun = new AtomicBoolean();
     private final AtomicInteger unjudged = new AtomicInteger();
@@ -66,8 +68,8 @@ public final class StressRuns implements AutoCloseable {
         this.cores = cores;
         this.choice = choice;
         pool = Executors.newFixedThreadPool(cores);
-        workers = IntStream.range(0, cores).<Future<?>>mapToObj(core -> pool.submit(() -> work(players, core == 1)))
-                .toList();
+        workers = new ExecutorCompletionService<>(pool);
+        IntStream.range(0, cores).forEach(core -> workers.submit(() -> work(players, core == 1)));
     }
 
     /** Begins on all cores but one, which another simulation is using, unless it has begun. */
@@ -88,16 +90,18 @@ public final class StressRuns implements AutoCloseable {
         return unfinished.get() == 0;
     }
 
-    /** Plays on all cores until the result is enough. Runs that go on then are canceled. */
+    /** Plays on all cores until the result is enough. Runs that go on then are canceled. It can be called once. */
     public Result playUntil(Predicate<Result> isEnough) throws InterruptedException {
         isOver = isEnough;
         freeCores.release(cores);
-        try {
-            for (Future<?> worker : workers) {
-                worker.get();
-            }
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+        Future<?> ended;
+        do {
+            ended = workers.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        } while (ended == null && !isEnough.test(soFar()));
+        cancel();
+        if (ended != null && ended.state() == Future.State.FAILED) {
+            throw ended.exceptionNow() instanceof RuntimeException e ? e
+                    : new IllegalStateException(ended.exceptionNow());
         }
         return soFar();
     }
@@ -112,15 +116,19 @@ public final class StressRuns implements AutoCloseable {
                 !failed.isEmpty(), mix.shortIds());
     }
 
-    /** Cancels all runs, and waits until they have ended. */
     @Override
     public void close() {
-        isOver = _ -> true;
-        pool.shutdownNow();
-        pool.close();
+        cancel();
         if (mix != null) {
             Simulator.allowAtOnce(1);
         }
+    }
+
+    /** Cancels all runs, and waits until they have ended. */
+    private void cancel() {
+        isOver = _ -> true;
+        pool.shutdownNow();
+        pool.close();
     }
 
     private Void work(Supplier<Player> players, boolean isSecond) throws InterruptedException {
@@ -155,14 +163,7 @@ public final class StressRuns implements AutoCloseable {
 
     private void play(Player player, TestOptions test) {
         try {
-            PlayedRun run = PlayedRun.of(test, player, new TestRun.Observer() {
-                @Override
-                public void progress(String phase, long seconds, int operations) {
-                    if (isOver.test(soFar())) {
-                        throw new TestRun.CalledOff();
-                    }
-                }
-            });
+            PlayedRun run = PlayedRun.of(test, player);
             Reason reason = reason(run.judged());
             (reason.ending() == Ending.UNKNOWN ? unjudged : ran).incrementAndGet();
             if (reason.ending() == Ending.INVALID || reason.ending() == Ending.BROKEN) {

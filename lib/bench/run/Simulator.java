@@ -162,10 +162,20 @@ public final class Simulator {
             }
             return outcome(run, test);
         } catch (InterruptedException e) {
-            simulator.interrupt();
-            replaceCarrier();
+            cancel(simulator);
             throw new CancellationException("interrupted");
         }
+    }
+
+    /** Waits until the nodes are gone, unless one is stuck: those of the next run may need their files or ports. */
+    private static void cancel(Thread simulator) {
+        simulator.interrupt();
+        try {
+            simulator.join(CARRIER_PATIENCE);
+        } catch (InterruptedException e) {
+            // The run is canceled already.
+        }
+        replaceCarrier();
     }
 
     private static TestRun.Outcome outcome(FutureTask<TestRun.Outcome> ended, TestRun test) {

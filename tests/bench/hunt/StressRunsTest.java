@@ -9,6 +9,7 @@ import bench.run.Simulator;
 import bench.run.TestOptions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,22 @@ class StressRunsTest {
                 _ -> new StressMix(List.of(harmless), 1))) {
             runs.prefer(List.of(official));
             assertEquals(official, runs.playUntil(_ -> runs.hasPlayedPreferred()).smallest().orElseThrow().test());
+        }
+    }
+
+    /** That run would take hours. */
+    @Test
+    void aRunIsCanceledWhenTheResultIsEnough() throws InterruptedException {
+        String wrong = WRONG.getFirst();
+        TestOptions endless = Scripts.parse(wrong, List.of("-w", "lin-kv", "--node-count", "1", "--time-limit",
+                "1000000", "--rate", "100", "--concurrency", "2n"), 1);
+        CountDownLatch begun = new CountDownLatch(1);
+        try (StressRuns runs = new StressRuns(1, () -> scripts.player(wrong), _ -> {
+            begun.countDown();
+            return new StressMix(List.of(endless), 1);
+        })) {
+            StressRuns.Result result = runs.playUntil(_ -> begun.getCount() == 0);
+            assertEquals(0, result.ran() + result.unjudged());
         }
     }
 
