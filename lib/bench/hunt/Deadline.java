@@ -11,8 +11,11 @@ record Deadline(long nanos) {
 
     /** This one, unless it leaves less time than that. */
     Deadline orAfter(Duration time) {
-        Deadline other = in(time);
-        return other.nanos - nanos > 0 ? other : this;
+        return leaves(time) ? this : in(time);
+    }
+
+    boolean leaves(Duration time) {
+        return nanos - System.nanoTime() >= time.toNanos();
     }
 
     boolean isOver() {

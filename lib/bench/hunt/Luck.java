@@ -41,7 +41,7 @@ public record Luck(SimEngine engine, Request request, List<String> args, String 
     private static final Duration FOR_MORE_FAILURES = Duration.ofMillis(200);
 
     /** Shrinking ends so long after the test has begun, if that leaves it a while. Somebody waits for the story. */
-    private static final Duration UNTIL_THE_STORY = Duration.ofMillis(3_300);
+    private static final Duration UNTIL_THE_STORY = Duration.ofSeconds(3);
 
     private static final String MAYBE = "!!! Maybe valid by luck: ";
 

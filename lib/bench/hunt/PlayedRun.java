@@ -13,11 +13,13 @@ import bench.record.Op;
 import bench.run.TestOptions;
 
 /** A run of a test, with all that is needed to make it smaller. */
-public record PlayedRun(TestOptions test, Player.Judged judged, Planner planner) {
+public record PlayedRun(TestOptions test, Player.Judged judged, Planner planner, Duration took) {
 
     static PlayedRun of(TestOptions test, Player player) {
         Planner planner = new Planner();
-        return new PlayedRun(test, player.play(test, planner), planner);
+        long begin = System.nanoTime();
+        Player.Judged judged = player.play(test, planner);
+        return new PlayedRun(test, judged, planner, Duration.ofNanos(System.nanoTime() - begin));
     }
 
     /** How it ends. Of few operations, maybe none of a kind succeeds. That is a reason only if there is no other. */

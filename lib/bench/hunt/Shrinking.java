@@ -37,7 +37,7 @@ final class Shrinking {
      */
     boolean failsAgain(Deadline end) {
         boolean fails = large.reason().ending() == Ending.INVALID && guesses(end).anyMatch(this::fails)
-                || !end.isOver() && fails(large.test());
+                || end.leaves(large.took()) && fails(large.test());
         line.clear();
         return fails;
     }
