@@ -85,7 +85,7 @@ public final class Network {
         long untilNanos = fate.heldUntilNanos() > 0 ? fate.heldUntilNanos() : lateUntilNanos(message, fate);
         if (untilNanos > 0) {
             journal.record(loop.now(), new Event.Late(message.id(), src, dest, untilNanos));
-            loop.at(untilNanos, () -> inboxes.get(dest).jumpIn(message));
+            loop.at(untilNanos, () -> arriveLate(message, fate, inbox));
             return;
         }
         inbox.put(message, loop.dueNanos() + fate.delayMillis() * NANOS_PER_MILLI);
@@ -108,6 +108,16 @@ public final class Network {
         }
         lastLate.put(link, nanos);
         return nanos;
+    }
+
+    /** A node that has started again gets its init first, unless a scenario holds a message until just before that. */
+    private void arriveLate(Message message, Fates.Fate fate, Inbox sentTo) {
+        Inbox inbox = inboxes.get(message.dest());
+        if (inbox != sentTo && inbox.isNew && fate.heldUntilNanos() == 0) {
+            lose(message, Event.Cause.DEAD);
+        } else {
+            inbox.jumpIn(message);
+        }
     }
 
     private void lose(Message message, Event.Cause why) {
@@ -144,6 +154,8 @@ public final class Network {
         private Message delivering;
         /** Whether that is with its receiver, who may leave because of it. */
         private boolean hasArrived;
+        /** Whether its receiver has got nothing yet. */
+        private boolean isNew = true;
 
         /** @param receiver null if there is no receiver */
         private Inbox(String id, Receiver receiver) {
@@ -212,6 +224,7 @@ public final class Network {
         }
 
         private void handOver(Message message) {
+            isNew = false;
             stats = stats.with(message, Count.RECEIVED);
             if (receiver == null) {
                 lose(message, Event.Cause.DEAD);

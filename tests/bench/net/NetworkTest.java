@@ -55,19 +55,31 @@ class NetworkTest {
                 case "cut" -> network.cut(new Cut("", Map.of(words[3], Set.of(words[2]))));
                 case "heal" -> network.heal();
                 case "kill" -> network.silence(words[2]);
+                case "start" -> start(words[2]);
                 default -> network.remove(words[2], _ -> "it has left");
             }
         });
     }
 
+    private void start(String id) {
+        network.add(id, message -> arrivals.add("%s %.1f".formatted(
+                message.body().get("text").asString(), (double) loop.now() / MILLI)));
+    }
+
     private void play(String steps) {
-        for (String id : List.of("n0", "n1", "n2", "c1", "lin-kv")) {
-            network.add(id, message -> arrivals.add("%s %.1f".formatted(
-                    message.body().get("text").asString(), (double) loop.now() / MILLI)));
-        }
+        List.of("n0", "n1", "n2", "c1", "lin-kv").forEach(this::start);
         Stream.of(steps.split(", ")).forEach(this::plan);
         loop.at(10_000 * MILLI, loop::stop);
         loop.run();
+    }
+
+    /** Under stress, a is up to 20 ms late. */
+    @ParameterizedTest
+    @CsvSource({"60, 'init 60.3,a'", "200, init 200.3"})
+    void aLateMessageDoesNotOvertakeTheInitOfARestartedNode(int initMillis, String expected) {
+        fates.delay(new Fates.Delays(1, 0));
+        play("0 send n0 n1 a, 50 start n1, " + initMillis + " send c1 n1 init");
+        assertEquals(expected, String.join(",", arrivals).replaceFirst("a 1\\d\\d\\.3", "a"));
     }
 
     /** A hop takes 0.3 ms. */
