@@ -2,6 +2,7 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.2.4
 //SOURCES ../../lib/Maelstrom.java
+//SOURCES Sums.java
 
 // test: -w g-counter --node-count 3 --rate 50 --time-limit 5 --latency 20
 // convicted of: errors
@@ -9,25 +10,29 @@
 //
 // The bug: a node empties its buffer when the store has answered. That drops what clients have added meanwhile.
 
-record Add(long delta) {}
-record AddOk() {}
-record Read() {}
-record ReadOk(long value) {}
-
-long buffer;
-
 void main() {
-    Maelstrom.serve(node -> {
-        node.on(Add.class, request -> {
-            buffer += request.delta();
-            return new AddOk();
-        });
-        node.on(Read.class, _ -> new ReadOk(node.linKv().readOr("total", 0L)));
-        node.every(1_000, () -> {
+    Maelstrom.serve(node -> new Sums(node) {
+        long buffer;
+
+        {
+            node.every(1_000, this::flush);
+        }
+
+        void flush() {
             if (buffer > 0) {
                 node.linKv().update("total", 0L, total -> total + buffer);
                 buffer = 0;
             }
-        });
+        }
+
+        @Override
+        void add(long delta) {
+            buffer += delta;
+        }
+
+        @Override
+        long sum() {
+            return node.linKv().readOr("total", 0L);
+        }
     });
 }

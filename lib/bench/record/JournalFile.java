@@ -17,7 +17,7 @@ public final class JournalFile {
     public static final class Writer implements Journal, Closeable {
 
         private final java.io.Writer out;
-        /** Fields go straight into the line. A map for each would triple the time for a journal. */
+        /** Fields go straight into the line. A long run has hundreds of thousands of lines. */
         private final StringBuilder line = new StringBuilder();
 
         /** Closes the stream when it is closed itself. */
