@@ -1,5 +1,3 @@
-//SOURCES MaelstromKv.java
-
 import module java.base;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -49,7 +47,7 @@ public final class Maelstrom {
     public static void serve(Consumer<Node> setup) { serve((Setup) setup::accept); }
 
     /** One node of the cluster. Only its set-up, handlers and timers may call its methods. */
-    public static final class Node implements MaelstromNames { // that is, what earlier releases offered
+    public static final class Node implements MaelstromNames { // only released names: see the end of this file
         private final Host host;
         private String id;
         private List<String> nodes;
@@ -231,17 +229,17 @@ public final class Maelstrom {
         /** Writes to stderr, which Maelstrom keeps in {@code node-logs/}. */
         public void log(String text) { text.lines().forEach(host::log); }
 
-        /** A linearizable store: every call acts on the newest state. (MaelstromKv.java only has old names.) */
-        public MaelstromKv linKv() { return new MaelstromKv(this, "lin-kv"); }
+        /** A linearizable store: every call acts on the newest state. */
+        public KvClient linKv() { return new KvClient(this, "lin-kv"); }
 
         /**
          * A sequentially consistent store: a read may return an old value. A change acts on the newest state. But a
          * write that changes nothing counts as a read, and so does a {@link Kv#cas} that is refused.
          */
-        public MaelstromKv seqKv() { return new MaelstromKv(this, "seq-kv"); }
+        public KvClient seqKv() { return new KvClient(this, "seq-kv"); }
 
         /** A store of two replicas that exchange nothing, so a read may miss a write. In each, the last write wins. */
-        public MaelstromKv lwwKv() { return new MaelstromKv(this, "lww-kv"); }
+        public KvClient lwwKv() { return new KvClient(this, "lww-kv"); }
 
         /** Maelstrom's timestamp oracle: each number is larger than all before. */
         public long linTso() { return rpc("lin-tso", new Ts(), JsonNode.class).path("ts").asLong(); }
@@ -524,6 +522,11 @@ public final class Maelstrom {
         }
     }
 
+    /** A node's {@link Kv} for one service. Its superclass is only a released name: see the end of this file. */
+    public static final class KvClient extends MaelstromKv {
+        public KvClient(Node node, String service) { super(node, service); }
+    }
+
     /** An error as an answer. A handler throws it to send one, and {@link Node#rpc} throws it when one comes. */
     public static class RpcError extends RuntimeException {
         private final int number;
@@ -696,5 +699,60 @@ public final class Maelstrom {
 
         @Override public long arrivedNanos() { return arrivedNanos; }
         @Override public void send(String line) { out.println(line); }
+    }
+}
+
+// ==== Released names ====
+// Scripts that were written for earlier releases use these. A new script needs none of them.
+
+/** The earlier name of {@link Maelstrom.KvClient}. */
+class MaelstromKv implements Maelstrom.Kv {
+    private final Maelstrom.Node node;
+    private final String service;
+
+    public MaelstromKv(Maelstrom.Node node, String service) {
+        this.node = node;
+        this.service = service;
+    }
+
+    @Override public Maelstrom.Node node() { return node; }
+    @Override public String service() { return service; }
+    @Override public int hashCode() { return Objects.hash(node, service); }
+    @Override public String toString() { return "MaelstromKv[node=" + node + ", service=" + service + "]"; }
+    @Override public boolean equals(Object other) {
+        return other instanceof MaelstromKv kv && node == kv.node && service.equals(kv.service);
+    }
+}
+
+/** The methods of {@link Maelstrom.Node} that take Java's own functional interfaces, and two deprecated ones. */
+interface MaelstromNames {
+    private Maelstrom.Node node() { return (Maelstrom.Node) this; }
+
+    default <M> void on(Class<M> type, Function<M, ?> handler) {
+        node().on(type, (Maelstrom.Handler<M>) handler::apply);
+    }
+
+    default <M> void on(Class<M> type, BiFunction<M, String, ?> handler) {
+        node().on(type, (Maelstrom.HandlerFrom<M>) handler::apply);
+    }
+
+    default <M> void hear(Class<M> type, BiConsumer<M, String> handler) {
+        node().hear(type, (Maelstrom.Listener<M>) handler::accept);
+    }
+
+    default void after(long millis, Runnable action) { node().after(millis, (Maelstrom.Action) action::run); }
+    default void every(long periodMillis, Runnable action) {
+        node().every(periodMillis, (Maelstrom.Action) action::run);
+    }
+
+    /** A message as it would travel, to be carried inside another one. Today a record can carry other records. */
+    @Deprecated
+    default JsonNode pack(Object message) { return Maelstrom.body(message); }
+
+    /** Handles what {@link #pack} made, as if it had come by itself. */
+    @Deprecated
+    default void unpack(JsonNode packed, String from) {
+        var message = Maelstrom.JSON.createObjectNode().put("src", from).put("dest", "");
+        node().receive(message.set("body", packed).toString());
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import module java.base;
 import bench.check.Ending;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,7 +31,8 @@ class ReleasedScriptsTest {
     @MethodSource("releases")
     void everyScriptStillWorks(Path release, @TempDir Path classes) throws IOException {
         List<Path> scripts = Releases.files(release).stream().filter(ReleasedScriptsTest::isJava).toList();
-        List<Path> included = Releases.files(release.resolve("lib"));
+        List<Path> included = Files.exists(release.resolve("lib")) ? Releases.files(release.resolve("lib"))
+                : List.of(Shell.home().resolve("lib/Replica.java"), Shell.home().resolve("lib/Rhythm.java"));
         Scripts compiled = Scripts.compile(Stream.concat(scripts.stream(), included.stream()).toList(), classes);
         Map<String, List<String>> failed = new TreeMap<>();
         for (Path file : scripts) {
@@ -69,6 +71,51 @@ class ReleasedScriptsTest {
             }
         }
         Files.copy(release.resolve("echo.java"), folder.resolve("echo.java"));
+        assertEchoes(folder);
+    }
+
+    @Test
+    void theHelperIsOneFile(@TempDir Path folder) throws IOException {
+        copy(folder, "echo.java", "lib/Maelstrom.java");
+        assertEchoes(folder);
+    }
+
+    @Test
+    void aScriptMayStillNameTheSecondFileOfTheHelper(@TempDir Path folder) throws IOException {
+        copy(folder, "lib/Maelstrom.java", "lib/MaelstromKv.java");
+        Files.writeString(folder.resolve("echo.java"), Files.readString(Shell.home().resolve("echo.java"))
+                .replace("//SOURCES lib/Maelstrom.java", "//SOURCES lib/Maelstrom.java lib/MaelstromKv.java")
+                .replace("new EchoOk(request.echo())", "new EchoOk(echo(node.linKv(), request))")
+                + "Object echo(MaelstromKv store, Echo request) { return store.readOr(1, request.echo()); }\n");
+        assertEchoes(folder);
+    }
+
+    /** A Maven project has the helper in a package, and its other packages see only what is public. */
+    @Test
+    void anotherPackageCanUseTheStores(@TempDir Path folder) throws IOException {
+        Path helper = Files.writeString(folder.resolve("Maelstrom.java"),
+                "package helper;\n" + Files.readString(Shell.home().resolve("lib/Maelstrom.java")));
+        Path user = Files.writeString(folder.resolve("User.java"), """
+                package user;
+                class User {
+                    int read(helper.Maelstrom.Node node) { return node.linKv().readOr(node.seqKv().service(), 0); }
+                }
+                """);
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        int status = javax.tools.ToolProvider.getSystemJavaCompiler().run(null, null, errors, "-proc:none", "-d",
+                folder.toString(), helper.toString(), user.toString());
+        assertEquals(0, status, errors::toString);
+    }
+
+    private static void copy(Path folder, String... files) throws IOException {
+        Files.createDirectories(folder.resolve("lib"));
+        for (String file : files) {
+            Files.copy(Shell.home().resolve(file), folder.resolve(file));
+        }
+    }
+
+    /** The folder's echo.java passes on the bench. */
+    private static void assertEchoes(Path folder) {
         Shell.Result result = MaelstromCommand.run(folder, "test", "-w", "echo", "--bin", "echo.java", "--node-count",
                 "1", "--time-limit", "1", "--seed", "1");
         assertEquals(0, result.status(), result::toString);

@@ -42,7 +42,7 @@ public final class NewCommand extends Subcommand {
         try {
             new Starter(file, page, helper).write();
             if (lacksHelper) {
-                bringHelper(own.getParent(), helper);
+                bringHelper(own, helper);
             }
         } catch (FileAlreadyExistsException e) {
             throw new Refusal(ShownPath.of(Path.of(e.getFile())) + " already exists, and is left as it is");
@@ -68,12 +68,9 @@ public final class NewCommand extends Subcommand {
 
     /** A script elsewhere gets its own helper, so that its folder can be committed and works on another machine. */
     private void bringHelper(Path from, Path helper) throws IOException {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(from, "Maelstrom?*.java")) {
+        try {
             Files.createDirectories(helper.getParent());
-            for (Path each : files) {
-                WholeFile.write(helper.resolveSibling(each.getFileName()), Files.readAllBytes(each));
-            }
-            WholeFile.write(helper, Files.readAllBytes(from.resolve(helper.getFileName()))); // now all are there
+            WholeFile.write(helper, Files.readAllBytes(from));
         } catch (IOException e) {
             Files.delete(file); // so that this command can be repeated
             throw e;

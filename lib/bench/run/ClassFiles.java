@@ -33,6 +33,23 @@ final class ClassFiles {
         }));
     }
 
+    /** Whether a script names a top-level class of the helper other than the main one. Those are not public. */
+    static boolean namesHelperExtras(Path jarOrFolder) {
+        return in(jarOrFolder).stream().flatMap(type -> StreamSupport.stream(type.constantPool().spliterator(), false))
+                .anyMatch(entry -> entry instanceof ClassEntry type && type.asInternalName().matches(HELPER + "\\w+"));
+    }
+
+    /** The same class file with the access flag {@code public}. */
+    static byte[] madePublic(byte[] classFile) {
+        return ClassFile.of().transformClass(ClassFile.of().parse(classFile), (type, element) -> {
+            if (element instanceof AccessFlags flags) {
+                type.withFlags(flags.flagsMask() | ClassFile.ACC_PUBLIC);
+            } else {
+                type.with(element);
+            }
+        });
+    }
+
     /** Whether the bench has the classes of this jar too; a script then gets those of the bench. */
     static boolean belongToBench(Path jarOrFolder) {
         ClassLoader bench = ClassFiles.class.getClassLoader();

@@ -29,11 +29,9 @@ class JBangCatalogTest {
         Shell.Result init = jbang(folder, "init", "-t", "broadcast@" + CATALOG, "my_broadcast.java");
         assertEquals(0, init.status(), init.err());
         assertTrue(Files.readString(folder.resolve("my_broadcast.java")).contains("//SOURCES lib/Maelstrom.java\n"));
-        try (Stream<Path> helper = Files.list(Shell.home().resolve("lib"))) {
-            for (Path file : helper.filter(each -> each.getFileName().toString().startsWith("Maelstrom")).toList()) {
-                assertEquals(-1, Files.mismatch(file, folder.resolve("lib").resolve(file.getFileName())));
-            }
-        }
+        Path helper = folder.resolve("lib/Maelstrom.java");
+        assertEquals(-1, Files.mismatch(Shell.home().resolve("lib/Maelstrom.java"), helper));
+        assertEquals(List.of(helper), Releases.files(helper.getParent()));
     }
 
     /** JBang fills the template for Java with what stands in its catalogue. */
