@@ -26,15 +26,29 @@ public final class Children {
     private static volatile boolean ending;
 
     static {
-        Runtime.getRuntime().addShutdownHook(new Thread(Children::end));
+        ShutdownHook.of(Children::end);
     }
 
-    private static void end() {
+    private static synchronized void end() {
+        if (ending) {
+            return;
+        }
         ending = true;
         STARTS.lock(); // and never unlocks it: from now on, none starts
-        if (!MARKS.isEmpty()) {
-            kill(MARKS.keySet(), BENCH);
+        List<Process> running = List.copyOf(MARKS.keySet());
+        if (!running.isEmpty()) {
+            kill(running, BENCH);
+            CompletableFuture.allOf(running.stream().map(Process::onExit).toArray(CompletableFuture[]::new))
+                    .completeOnTimeout(null, FAREWELL.toMillis(), TimeUnit.MILLISECONDS).join();
         }
+    }
+
+    /** A shutdown hook that runs only when all children are dead, and no new one can start. */
+    public static ShutdownHook afterKillingAll(Runnable action) {
+        return ShutdownHook.of(() -> {
+            end();
+            action.run();
+        });
     }
 
     /** Whether the bench itself is ending. Processes that die are then expected. */
@@ -68,6 +82,7 @@ public final class Children {
     public static OptionalInt await(Process process, Duration patience) throws InterruptedException {
         try {
             if (process.waitFor(patience)) {
+                ShutdownHook.haltIfEnding(); // the status would be that of our own kill, or of the same Ctrl-C
                 MARKS.remove(process);
                 return OptionalInt.of(process.exitValue());
             }

@@ -22,6 +22,11 @@ public final class ShutdownHook implements AutoCloseable {
         return hook;
     }
 
+    /** Never returns if the JVM is ending: the caller's work ends with it. */
+    public static void haltIfEnding() {
+        of(() -> { }).close();
+    }
+
     @Override
     public void close() {
         try {

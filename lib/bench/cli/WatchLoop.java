@@ -195,11 +195,13 @@ final class WatchLoop {
     private static final class Keys implements AutoCloseable {
 
         /** Those of the terminal before; empty if the input is no terminal. Ctrl-C stays what it is. */
-        private final String modes = Screen.stty("-g && stty -icanon -echo min 1 time 0");
+        private final String modes = Screen.stty("-g");
         private final ShutdownHook restorer = ShutdownHook.of(this::restore);
+        private boolean isRestored;
 
         /** @param listener is told each key, on a thread of its own */
         Keys(Consumer<Character> listener) {
+            takeOver();
             Thread.ofPlatform().daemon().name("keys").start(() -> read(listener));
         }
 
@@ -215,11 +217,18 @@ final class WatchLoop {
 
         @Override
         public void close() {
-            restorer.close();
             restore();
+            restorer.close();
         }
 
-        private void restore() {
+        private synchronized void takeOver() {
+            if (!modes.isEmpty() && !isRestored) {
+                Screen.stty("-icanon -echo min 1 time 0");
+            }
+        }
+
+        private synchronized void restore() {
+            isRestored = true;
             if (!modes.isEmpty()) {
                 Screen.stty(modes);
             }

@@ -1,6 +1,7 @@
 package bench.engine;
 
 import module java.base;
+import bench.base.Children;
 import bench.base.ShutdownHook;
 import bench.scripts.Cache;
 
@@ -39,7 +40,7 @@ public final class Disks implements AutoCloseable {
         starts.lock();
         try {
             if (cleaner == null) {
-                cleaner = ShutdownHook.of(this::end);
+                cleaner = Children.afterKillingAll(this::end);
                 create();
             }
             return Files.createDirectories(root.resolve(node));
@@ -71,9 +72,9 @@ public final class Disks implements AutoCloseable {
     @Override
     public void close() {
         if (cleaner != null) {
-            cleaner.close();
             kept.ifPresent(Disks::deleteEmpty);
             Cache.delete(root); // of a link, only the link
+            cleaner.close();
         }
     }
 

@@ -3,7 +3,7 @@ package bench.engine;
 import module java.base;
 import bench.base.Children;
 import bench.base.ShownPath;
-import bench.base.ShutdownHook;
+import bench.base.TemporaryFolder;
 import bench.check.Ending;
 import bench.check.Verdict;
 import bench.engine.Engine.Request;
@@ -19,7 +19,6 @@ import bench.run.Store.StoredCommand;
 import bench.run.Store;
 import bench.run.TestOptions;
 import bench.scripts.Builder;
-import bench.scripts.Cache;
 import bench.scripts.InstallException;
 import bench.scripts.RealMaelstrom;
 import bench.scripts.Words;
@@ -68,43 +67,30 @@ record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary summary) 
         System.out.println("Engine: jepsen (the real Maelstrom, " + installed + ")");
         RealMaelstrom.needs(System.getenv()).ifPresent(System.out::println);
         Path parent = Path.of("").toAbsolutePath();
-        Path work = Files.createTempDirectory(Store.root(parent), ".jepsen-");
-        try {
-            ProcessBuilder starter = new ProcessBuilder(command(installed, request)).directory(work.toFile())
+        try (TemporaryFolder work = TemporaryFolder.create(Store.root(parent), ".jepsen-")) {
+            ProcessBuilder starter = new ProcessBuilder(command(installed, request)).directory(work.path().toFile())
                     .inheritIO();
             RealMaelstrom.mark(System.getenv(), starter.environment(), installed);
-            Path disk = Files.createDirectory(work.resolve("disks")); // all nodes get the same environment
+            Path disk = Files.createDirectory(work.path().resolve("disks")); // all nodes get the same environment
             starter.environment().put(Launch.DISK, disk.toString());
-            Process process = Children.start(starter);
-            try (ShutdownHook _ = ShutdownHook.of(() -> deleteWork(process, work))) {
-                Ending ending = Ending.ofStatus(Children.await(process));
-                if (ending == Ending.REFUSED) {
-                    System.out.println("The installed Maelstrom refuses this test; --engine sim has all faults.");
-                }
-                Optional<Store> store = Store.adopt(work.resolve("store"), parent, request.options().workload());
-                Optional<Path> folder = store.map(Store::folder);
-                Optional<FinishedRun> run = Optional.empty();
-                if (store.isPresent()) {
-                    if (disk.toFile().list().length > 0) {
-                        Files.move(disk, folder.get().resolve("disks"));
-                    }
-                    StoredCommand test = request.writeTo(store.get(), this);
-                    store.get().addJson();
-                    run = explain(request.options(), test, ending, folder.get());
-                }
-                return new Result(holdAgainst(request.options().limits(), ending, folder), run, folder,
-                        run.map(FinishedRun::warning).orElse(""));
+            Ending ending = Ending.ofStatus(Children.await(Children.start(starter)));
+            if (ending == Ending.REFUSED) {
+                System.out.println("The installed Maelstrom refuses this test; --engine sim has all faults.");
             }
-        } finally {
-            Cache.delete(work);
+            Optional<Store> store = Store.adopt(work.path().resolve("store"), parent, request.options().workload());
+            Optional<Path> folder = store.map(Store::folder);
+            Optional<FinishedRun> run = Optional.empty();
+            if (store.isPresent()) {
+                if (disk.toFile().list().length > 0) {
+                    Files.move(disk, folder.get().resolve("disks"));
+                }
+                StoredCommand test = request.writeTo(store.get(), this);
+                store.get().addJson();
+                run = explain(request.options(), test, ending, folder.get());
+            }
+            return new Result(holdAgainst(request.options().limits(), ending, folder), run, folder,
+                    run.map(FinishedRun::warning).orElse(""));
         }
-    }
-
-    /** A signal ends this JVM before it comes to the end of a method. */
-    private static void deleteWork(Process process, Path work) {
-        Children.kill(process);
-        process.onExit().join(); // until then it writes
-        Cache.delete(work);
     }
 
     private List<String> command(Path installed, Request request) throws IOException {

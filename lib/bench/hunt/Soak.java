@@ -69,7 +69,7 @@ public final class Soak {
      * @param starter the command that starts a process to run such runs
      */
     public int run(Function<Task, List<String>> starter) throws IOException, InterruptedException {
-        Runtime.getRuntime().addShutdownHook(new Thread(this::interrupt));
+        ShutdownHook.of(this::interrupt);
         for (Map.Entry<Task, List<Seeds>> each : work.entrySet()) {
             Task task = each.getKey();
             try (Crew crew = new Crew(starter.apply(task), task.variants())) {

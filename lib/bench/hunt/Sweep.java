@@ -81,7 +81,7 @@ public record Sweep(Tally tally, double seconds, SequencedMap<Long, Path> stored
         })) {
             crew.play(seeds.stream().takeWhile(seed -> seed <= runs.last).mapToObj(Seeds::only), _ -> { }, runs::add);
         } finally {
-            ShutdownHook.of(() -> { }).close(); // goes no further after a signal
+            ShutdownHook.haltIfEnding();
         }
         Sweep sweep = runs.end();
         for (Tally.Failure failure : sweep.tally.failures().stream().limit(MOST_STORED).toList()) {

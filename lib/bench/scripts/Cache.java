@@ -1,6 +1,8 @@
 package bench.scripts;
 
 import module java.base;
+import bench.base.FileTree;
+import bench.base.TemporaryFolder;
 
 /**
  * The user's folder for downloads and builds. Several commands may use it at once. Whatever has its final name is
@@ -43,9 +45,7 @@ public record Cache(Path folder) {
 
     private static Cache temporary() {
         try {
-            Path folder = Files.createTempDirectory("gossip-glomers");
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(folder)));
-            return new Cache(folder);
+            return new Cache(TemporaryFolder.create("gossip-glomers-").path()); // it lasts until the JVM ends
         } catch (IOException e) {
             throw new InstallException("maelstrom: cannot write to a cache folder: " + e.getMessage());
         }
@@ -137,10 +137,6 @@ public record Cache(Path folder) {
 
     /** Removes a file, or a folder with its contents, as far as possible. */
     public static void delete(Path path) {
-        try (Stream<Path> all = Files.walk(path)) {
-            all.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-        } catch (IOException | UncheckedIOException e) {
-            // The next process that prunes will try again.
-        }
+        FileTree.delete(path);
     }
 }

@@ -2,6 +2,7 @@ package bench.scripts;
 
 import module java.base;
 import bench.base.Children;
+import bench.base.TemporaryFolder;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectMapper;
@@ -112,19 +113,15 @@ record JBang(Path command) {
     private String run(String... args) {
         List<String> line = new ArrayList<>(List.of(args));
         line.addAll(0, Startable.words(command));
-        try {
-            Path errors = Files.createTempFile("jbang", ".log");
-            try {
-                Process process = Children.start(new ProcessBuilder(line).redirectError(errors.toFile()));
-                process.getOutputStream().close();
-                String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                if (Children.await(process) != 0) {
-                    throw new BuildException(reason(process.exitValue(), Files.readString(errors)));
-                }
-                return output;
-            } finally {
-                Files.delete(errors);
+        try (TemporaryFolder work = TemporaryFolder.create("jbang-")) {
+            Path errors = work.path().resolve("errors");
+            Process process = Children.start(new ProcessBuilder(line).redirectError(errors.toFile()));
+            process.getOutputStream().close();
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (Children.await(process) != 0) {
+                throw new BuildException(reason(process.exitValue(), Files.readString(errors)));
             }
+            return output;
         } catch (IOException e) {
             throw new BuildException("cannot run JBang: " + e.getMessage());
         } catch (InterruptedException e) {
