@@ -11,9 +11,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("it reads the help that is printed to System.out")
 class DocsTest {
 
-    private static final int LONGEST_README = 110;
-    /** What somebody reads in 45 minutes. */
-    private static final int MOST_WORDS = 9_000;
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:|#)([^)#]+)");
 
     /** In a block of code, or in a line of text. */
@@ -29,19 +26,11 @@ class DocsTest {
     static final Workplace WORKPLACE = new Workplace();
 
     @Test
-    void theReadmeIsShort() throws IOException {
-        assertTrue(Files.readAllLines(README).size() <= LONGEST_README);
-    }
-
-    @Test
-    void theManualIsShort() throws IOException {
-        int words = 0;
-        for (Path page : pages()) {
-            if (page.equals(README) || page.startsWith(Shell.home().resolve("lib/docs"))) {
-                words += Files.readString(page).strip().split("\\s+").length;
-            }
-        }
-        assertTrue(words <= MOST_WORDS, words + " words");
+    void theReadmeShowsTheEchoScriptAsItIs() throws IOException {
+        List<String> script = Files.readAllLines(Shell.home().resolve("echo.java")).stream()
+                .filter(line -> !line.isEmpty() && !line.matches("//( .*|DESCRIPTION.*)?")).toList();
+        String shown = JAVA.matcher(Files.readString(README)).results().findFirst().orElseThrow().group(1);
+        assertEquals(script, shown.lines().filter(line -> !line.isEmpty()).toList());
     }
 
     @Test

@@ -2,8 +2,8 @@ package bench.cli;
 
 import module java.base;
 import bench.base.Children;
+import bench.base.TemporaryFolder;
 import bench.base.Version;
-import bench.scripts.Cache;
 import bench.scripts.JavaRuntime;
 import bench.story.Report;
 import picocli.CommandLine.Command;
@@ -12,14 +12,14 @@ import picocli.CommandLine.Option;
 
 /** {@code maelstrom package}: everything compiled, in one archive that needs no network. */
 @Command(name = "package", description = {
-    "Packs the compiled bench, its commands, the helper, the scripts and the manual.",
+    "Packs the compiled bench, its commands, the helper, the scripts, the tests and the manual.",
     "Unpacked anywhere, bin/maelstrom needs no network, and a JDK only without --with-java."})
 public final class PackageCommand extends Subcommand {
 
-    /** What a package has from the project. The bench itself comes compiled. */
+    /** The project's own files. What an earlier packing has added to them is made again. */
     private static final Pattern PARTS = Pattern.compile(
-            "[^/]+\\.java|README\\.md|devbox\\.json|lib/[^/]+\\.java"
-            + "|lib/(bin|docs|examples|records)/.*|tests/programs/.*");
+            "[^/]+\\.java|README\\.md|devbox\\.json|\\.envrc|(\\.ci|\\.github|\\.jbang|tests)/.*"
+            + "|lib/(?!java/|bench/(lib/|[^/]+\\.(jar|so|html)$)).*");
 
     @Option(names = "--to", paramLabel = "FOLDER", description = "Where to put it. Default: the current folder.")
     private Path target = Path.of("");
@@ -33,8 +33,8 @@ public final class PackageCommand extends Subcommand {
         String name = "gossip-glomers-" + Version.PROJECT;
         Path archive = Files.createDirectories(target.toAbsolutePath())
                 .resolve(name + (withJava ? "-" + JavaRuntime.platform() : "") + ".tar.gz");
-        Path work = Files.createTempDirectory("package");
-        try {
+        try (TemporaryFolder temporary = TemporaryFolder.create("package-")) {
+            Path work = temporary.path();
             if (withJava) {
                 JavaRuntime.link(work.resolve(name).resolve("lib/java"));
             }
@@ -53,8 +53,6 @@ public final class PackageCommand extends Subcommand {
                 Files.deleteIfExists(archive); // a part of it looks like the whole
                 throw new IOException("tar cannot write " + archive);
             }
-        } finally {
-            Cache.delete(work);
         }
         System.out.println(archive);
         return ExitCode.OK;
@@ -89,7 +87,7 @@ public final class PackageCommand extends Subcommand {
     private static void copy(Path folder, Path to, Pattern wanted) throws IOException {
         Optional<Set<Path>> known = knownToGit(folder);
         List<Path> files;
-        try (Stream<Path> all = Files.walk(folder, 4)) {
+        try (Stream<Path> all = Files.walk(folder)) {
             files = all.map(folder::relativize).filter(file -> wanted.matcher(file.toString()).matches()
                     && Files.isRegularFile(folder.resolve(file)) && known.map(set -> set.contains(file)).orElse(true))
                     .toList();

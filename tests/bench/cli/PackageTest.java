@@ -78,12 +78,21 @@ class PackageTest {
     @Test
     void aCloneOfAUrlWorksThroughALink() throws IOException {
         Shell.assumeThereIs("git");
+        assumeTrue(Files.exists(Shell.home().resolve(".git")), "these tests run in a package, not in a clone");
         Shell here = Shell.in(folder);
         Shell.Result cloned = here.run("", "git", "clone", "--quiet", Shell.home().toUri(), "clone");
         assertEquals(0, cloned.status(), cloned.err());
         Path link = Files.createSymbolicLink(folder.resolve("linked"), folder.resolve("clone/lib/bin/maelstrom"));
         Shell.Result run = here.run("", link, "test", "--bin", Shell.home().resolve("echo.java"), "--time-limit", "1");
         assertEquals(0, run.status(), run.out() + run.err());
+    }
+
+    /** The README's commands are for a package, too. Only JUnit needs the network. */
+    @Test
+    void itsOwnTestsRun() {
+        Shell.Result run = Shell.in(home).run("", "lib/bin/jbang", "tests/AllTests.java", "ReleasedSignaturesTest");
+        assertEquals(0, run.status(), run.out() + run.err());
+        assertTrue(run.out().endsWith(" passed, 0 failed\n"), run.out());
     }
 
     @Test
@@ -104,8 +113,8 @@ class PackageTest {
                 "5 MB");
         assertEquals(0, packed.status(), packed.err());
         String files = offline.run("", "tar", "-tzf", packed.out().strip()).out().replaceAll("(?m)^[^/]*/", "");
-        Set<String> ours = Set.copyOf(offline.run("", "sh", "-c", "cd '" + home + "' && find * -not -path 'lib/java*'")
-                .out().lines().toList());
+        Set<String> ours = Set.copyOf(offline.run("", "sh", "-c", "cd '" + home + "' && find . ! -path './lib/java*'")
+                .out().lines().skip(1).map(file -> file.substring("./".length())).toList());
         assertEquals(ours, files.lines().map(file -> file.replaceAll("/$", "")).filter(file -> !file.isEmpty())
                 .collect(Collectors.toSet()));
     }
