@@ -1,6 +1,7 @@
 package bench.run;
 
 import module java.base;
+import bench.base.Looks;
 import bench.net.EventLoop;
 import bench.net.Message;
 import bench.net.Service;
@@ -63,7 +64,7 @@ final class Overload {
             computed = null;
         } else if (real >= lookedNanos + SECOND_NANOS) { // to look takes a while, and most seconds take less
             lookedNanos = real;
-            Duration now = program.get().info().totalCpuDuration().orElse(Duration.ZERO);
+            Duration now = new Looks().processorTime(program.get());
             computed = computed == null ? now : computed;
             if (now.minus(computed).compareTo(Simulator.PATIENCE) >= 0) {
                 throw new VirtualProcess.Misplaced(node, "has computed for more than %d s of processor time "

@@ -17,6 +17,7 @@ import java.nio.channels.FileChannel.MapMode;
  */
 final class FastStart {
 
+    /** For Linux only. On macOS this provider uses the user's formats, such as "9,94", even for {@link Locale#ROOT}. */
     private static final String FEW_LOCALES = "-Djava.locale.providers=HOST";
 
     /**
@@ -58,7 +59,7 @@ final class FastStart {
         this.cache = cache;
         List<String> inPlace = build.jdk().equals(Build.Jdk.current()) ? ofLauncher("bench.in-place") : List.of();
         Set<String> given = build.options().stream().map(FastStart::subject).collect(Collectors.toSet());
-        if (needsLocales(build)) {
+        if (!System.getProperty("os.name").equals("Linux") || needsLocales(build)) {
             given.add(FEW_LOCALES);
         }
         this.common = OPTIONS.stream().filter(option -> !given.contains(subject(option))).toList();
