@@ -16,6 +16,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      # The preloaded library that is built here needs glibc 2.34 or newer, as lib/docs/install.md says.
       - run: sudo apt-get update && sudo apt-get install -y gcc-aarch64-linux-gnu
       - run: lib/bin/maelstrom package --to package
       - run: |

@@ -7,8 +7,12 @@ import bench.scripts.Cache;
  */
 final class MaelstromCommand {
 
-    /** Test classes that run at the same time share a cache, so a command may wait for one of another class. */
-    private static final Pattern WAITING = Pattern.compile(Pattern.quote(Cache.WAITING) + ".*\n");
+    /**
+     * Lines on stderr that depend on the surroundings. Test classes that run at the same time share a cache, so a
+     * command may wait for one of another class. And in a container, addresses may stay random.
+     */
+    static final Pattern INCIDENTAL = Pattern.compile(
+            "(" + Pattern.quote(Cache.WAITING) + "|maelstrom: address randomization ).*\n");
 
     private MaelstromCommand() {
     }
@@ -22,7 +26,7 @@ final class MaelstromCommand {
     static Shell.Result run(Shell shell, String... arguments) {
         Optional<CommandServer> server = Workplace.server(shell);
         Shell.Result result = server.map(shared -> shared.run(arguments)).orElseGet(() -> alone(shell, arguments));
-        return new Shell.Result(result.status(), result.out(), WAITING.matcher(result.err()).replaceAll(""));
+        return new Shell.Result(result.status(), result.out(), INCIDENTAL.matcher(result.err()).replaceAll(""));
     }
 
     /**

@@ -31,8 +31,8 @@ final class GoProcess implements SimulatedProcess {
     private final boolean stalls;
     private final Process process;
     private final InputStream questions;
-    private final Printed spoken = new Printed();
-    private final Printed logged = new Printed();
+    private final ByteQueue spoken = new ByteQueue();
+    private final ByteQueue logged = new ByteQueue();
     private final VirtualProcess.Pipe stdout = new VirtualProcess.Pipe(spoken);
     private final VirtualProcess.Pipe stderr = new VirtualProcess.Pipe(logged);
     /** An answer, as far as it is written. */
@@ -165,45 +165,6 @@ final class GoProcess implements SimulatedProcess {
             Children.killAlone(process);
         } else {
             Children.kill(process);
-        }
-    }
-
-    /** What the program has printed, and nobody has read yet. */
-    private static final class Printed extends InputStream {
-
-        private byte[] bytes = new byte[1 << 10];
-        private int begin;
-        private int end;
-
-        private void add(byte[] from, int at, int size) {
-            if (end + size > bytes.length) {
-                int kept = end - begin;
-                byte[] larger = kept + size > bytes.length ? new byte[2 * (kept + size)] : bytes;
-                System.arraycopy(bytes, begin, larger, 0, kept);
-                bytes = larger;
-                begin = 0;
-                end = kept;
-            }
-            System.arraycopy(from, at, bytes, end, size);
-            end += size;
-        }
-
-        @Override
-        public int available() {
-            return end - begin;
-        }
-
-        @Override
-        public int read() {
-            return begin == end ? -1 : bytes[begin++] & 0xff;
-        }
-
-        @Override
-        public int read(byte[] to, int at, int most) {
-            int size = Math.min(most, end - begin);
-            System.arraycopy(bytes, begin, to, at, size);
-            begin += size;
-            return size;
         }
     }
 }

@@ -2,10 +2,10 @@ package bench.run;
 
 import module java.base;
 
-/** Writes messages to a program's stdin as far as they fit into the pipe, so that the simulator never waits there. */
+/** Writes messages to a program's stdin until a fixed number of bytes is unread. Later ones wait in the inbox. */
 final class ProgramInput {
 
-    /** What surely fits into a pipe: sixteen pages, less one that may be read in part. */
+    /** The size of stdin as a program sees it, whatever the real pipe holds. Linux usually gives one page more. */
     static final int PIPE_BYTES = 15 * 4096;
 
     /** The rest of a message that was too long for the pipe. */

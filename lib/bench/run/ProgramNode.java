@@ -97,6 +97,7 @@ public final class ProgramNode extends SimulatedNode {
             }
             if (question == Question.UNASKED) { // one that waits before its first message gets it at the same moment
                 settle();
+                output.buffer();
             }
             if (question != null) {
                 input.write(process.stdin(), question.unread(), this::nextLine);
@@ -139,7 +140,8 @@ public final class ProgramNode extends SimulatedNode {
     /** Waits until the program waits for what the simulation brings, or has ended. */
     private void settle() throws IOException, InterruptedException {
         listen();
-        while (question != null && isBusyElsewhere()) {
+        while (question != null && isBusyElsewhere() && !output.isBacklogged()) {
+            output.buffer();
             answer();
             listen();
         }
@@ -211,7 +213,7 @@ public final class ProgramNode extends SimulatedNode {
         }
         return new Activity(handling.isEmpty() ? "before its first message"
                 : "while it handles " + Printable.brief(handling), !computes,
-                program.info().totalCpuDuration().orElse(Duration.ZERO));
+                watchdogsLooks.processorTime(program));
     }
 
     @Override

@@ -37,6 +37,17 @@ final class ProgramOutput {
         return !speaksItself && process.stdout().hasMore();
     }
 
+    /** Empties the pipes without handing anything on. The program counts on empty ones whenever it goes on. */
+    void buffer() throws IOException {
+        process.stdout().drain();
+        process.stderr().drain();
+    }
+
+    /** Whether so much is buffered that it must be handed on before the program continues. */
+    boolean isBacklogged() {
+        return process.stdout().isBacklogged() || process.stderr().isBacklogged();
+    }
+
     /** Hands on what the program has said and logged. Returns whether that was so much that there may be more. */
     boolean hear(boolean hasEnded) throws IOException {
         long before = process.stdout().count() + process.stderr().count();

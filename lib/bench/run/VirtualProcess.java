@@ -11,8 +11,8 @@ import bench.run.TimeServer.Connection;
  */
 final class VirtualProcess implements SimulatedProcess {
 
-    private static final int QUESTION_BYTES = 16;
-    private static final int ANSWER_BYTES = 16;
+    private static final int QUESTION_BYTES = 24;
+    private static final int ANSWER_BYTES = 24;
 
     /** How often we look whether a program speaks that has not connected. */
     private static final int LOOK_MILLIS = 100;
@@ -26,7 +26,7 @@ final class VirtualProcess implements SimulatedProcess {
     /** Stands for the end of the process among its connections. */
     private static final Connection END = new Connection(null, 0, false);
 
-    private final OutputStream stdin;
+    private final StdinBuffer stdin;
     private final Pipe stdout;
     private final Pipe stderr;
     private final String node;
@@ -38,6 +38,9 @@ final class VirtualProcess implements SimulatedProcess {
     private final ByteBuffer question = ByteBuffer.allocateDirect(QUESTION_BYTES).order(ByteOrder.nativeOrder());
     private final ByteBuffer answer = ByteBuffer.allocateDirect(ANSWER_BYTES).order(ByteOrder.nativeOrder());
     private volatile Connection connection;
+    /** The time and the seed of the last answer. A transfer repeats them. */
+    private long answeredNanos;
+    private long answeredSeed;
 
     /**
      * What a program says when all its threads wait: until when, in nanoseconds of its clock; how many bytes it has not
@@ -82,9 +85,11 @@ final class VirtualProcess implements SimulatedProcess {
             process = Children.start(builder);
         }
         process.onExit().thenRun(() -> connections.add(END));
-        stdin = process.getOutputStream();
+        stdin = new StdinBuffer(process.getOutputStream());
         stdout = new Pipe(process.getInputStream());
         stderr = new Pipe(process.getErrorStream());
+        PipeDrainer.add(stdout);
+        PipeDrainer.add(stderr);
     }
 
     /** Go's runtime otherwise interrupts its threads at random moments. */
@@ -136,7 +141,10 @@ final class VirtualProcess implements SimulatedProcess {
 
     @Override
     public void answer(long nanos, long seed) {
-        answer.clear().putLong(nanos).putLong(seed).flip();
+        answeredNanos = nanos;
+        answeredSeed = seed;
+        stdin.refill();
+        answer.clear().putLong(nanos).putLong(seed).putLong(stdin.heldBytes()).flip();
         try {
             connection.channel().write(answer);
         } catch (IOException e) {
@@ -165,14 +173,25 @@ final class VirtualProcess implements SimulatedProcess {
                 if (question.get(15) != 0) {
                     throw new Misplaced(node, MISFITS.get(question.get(15) - 1), null);
                 }
-                return new Question(question.getLong(0), question.getInt(8), question.get(12) > 0,
-                        question.get(12) > 1, question.get(13) != 0, question.get(14) != 0,
-                        question.get(13) == 1);
+                stdin.notePipe(question.getInt(8), question.getInt(16));
+                if (question.getInt(20) == 0) {
+                    return new Question(question.getLong(0), question.getInt(8) + stdin.heldBytes(),
+                            question.get(12) > 0, question.get(12) > 1, question.get(13) != 0 || stdout.isBuffering(),
+                            question.get(14) != 0, question.get(13) == 1);
+                }
+                transfer();
             } else {
                 connection.close(); // it has ended, or another program has taken its place or reads its messages
                 connection = null;
             }
         }
+    }
+
+    /** Empties stdout and stderr and refills stdin within the program's turn: see {@code virtual_time/pipes.c}. */
+    private void transfer() throws IOException {
+        stdout.drain();
+        stderr.drain();
+        answer(answeredNanos, answeredSeed);
     }
 
     /**
@@ -252,6 +271,8 @@ final class VirtualProcess implements SimulatedProcess {
     @Override
     public void kill(boolean isAlone) {
         TimeServer.instance().forget(number);
+        PipeDrainer.remove(stdout);
+        PipeDrainer.remove(stderr);
         if (isAlone && program().pid() == process.pid()) {
             Children.killAlone(process);
         } else {
@@ -262,25 +283,44 @@ final class VirtualProcess implements SimulatedProcess {
     }
 
     /**
-     * A pipe that never waits. It reads what is there at some moment, and then no byte until somebody calls {@link
-     * #goOn}.
+     * A program's stdout or stderr, with a buffer. Reading never blocks: it returns what had been written at the last
+     * call of {@link #goOn}, and then 0.
      */
     static final class Pipe extends InputStream {
 
+        /** What a program may write in one turn. A backlog of this size must be read before the program goes on. */
+        private static final int BACKLOG_BYTES = 1 << 20;
+
         private final InputStream in;
+        private final ByteQueue buffer = new ByteQueue();
+        private int readable;
         private long count;
-        private boolean isAtEnd;
 
         Pipe(InputStream in) {
             this.in = in;
         }
 
-        boolean hasMore() throws IOException {
-            return in.available() > 0;
+        synchronized boolean hasMore() throws IOException {
+            return isBuffering() || in.available() > 0;
         }
 
-        void goOn() {
-            isAtEnd = false;
+        synchronized boolean isBuffering() {
+            return buffer.available() > 0;
+        }
+
+        synchronized boolean isBacklogged() {
+            return buffer.available() >= BACKLOG_BYTES;
+        }
+
+        /** Moves what is in the pipe into the buffer. */
+        synchronized void drain() throws IOException {
+            byte[] bytes = new byte[in.available()];
+            buffer.add(bytes, 0, in.readNBytes(bytes, 0, bytes.length));
+        }
+
+        synchronized void goOn() throws IOException {
+            drain();
+            readable = buffer.available();
         }
 
         /** How many bytes have been read. */
@@ -294,14 +334,10 @@ final class VirtualProcess implements SimulatedProcess {
         }
 
         @Override
-        public int read(byte[] to, int from, int most) throws IOException {
-            if (isAtEnd) {
-                return 0;
-            }
-            int available = in.available();
-            int read = available == 0 ? 0 : in.read(to, from, Math.min(available, most));
-            isAtEnd = available <= most;
-            count += Math.max(0, read);
+        public synchronized int read(byte[] to, int from, int most) {
+            int read = buffer.read(to, from, Math.min(readable, most));
+            readable -= read;
+            count += read;
             return read;
         }
     }

@@ -91,8 +91,8 @@
 /* How many processors a program sees. One thread runs at a time all the same. */
 #define PROCESSORS 2
 
-/* How much output a program can have at once: 1 MB, the most that Linux gives to everybody. */
-#define PIPE_BYTES (1 << 20)
+/* After this many bytes of output in one turn, the simulator gets a turn: a flood must not stop the clock. */
+#define OUTPUT_PER_TURN (1 << 20)
 
 /* After so many calls in one turn that did not wait, other threads get theirs. */
 #define MOST_CALLS 100
@@ -123,9 +123,12 @@ static int simulator = -1; /* a socket; below 0 in a process that lives in real 
 static int threadFolder;   /* where the kernel shows the threads of this process */
 static int64_t now, lastAnswer;
 static int64_t bornAt; /* when this process began */
-static int pipePages = 16; /* what fits into stdout and into stderr */
-static int pagesOf[3]; /* of stdout and stderr, written since the last answer: the simulator then reads all */
-static int hasPrinted;
+static int inputCapacity;  /* of the pipe on stdin, in bytes */
+static int outputCapacity; /* of the smaller of the pipes on stdout and stderr */
+static int heldInput;      /* bytes that the simulator has sent, and holds back until stdin is empty */
+static int outputInPipes;  /* bytes written to stdout and stderr since the simulator emptied them */
+static int outputInTurn;   /* bytes written to them since its last answer */
+static int hasPrinted, mayHavePrinted, mayHaveLogged; /* since its last answer */
 static uint64_t seed, randomState;
 static int pid, shownPid, parent;
 static int misfit;
@@ -212,18 +215,13 @@ static long realNumber(long shown) {
 #include "virtual_time/turns.c"
 #include "virtual_time/clocks.c"
 #include "virtual_time/timers.c"
+#include "virtual_time/pipes.c"
 #include "virtual_time/files.c"
 #include "virtual_time/threads.c"
 #include "virtual_time/identity.c"
 #include "virtual_time/proc.c"
 #include "virtual_time/paths.c"
 #include "virtual_time/calls.c"
-
-static void widenOutput(void) {
-    int out = raw(SYS_fcntl, STDOUT_FILENO, F_SETPIPE_SZ, PIPE_BYTES, 0, 0, 0);
-    int log = raw(SYS_fcntl, STDERR_FILENO, F_SETPIPE_SZ, PIPE_BYTES, 0, 0, 0);
-    if (out == PIPE_BYTES && log == PIPE_BYTES) pipePages = PIPE_BYTES / getpagesize();
-}
 
 /* Programs that only start the one that was meant. They run in real time. */
 static int isStarter(const char *program) {
@@ -301,11 +299,24 @@ static void hideClock(char **environment) {
     }
 }
 
+/*
+ * Shows VirtualTime.java that the library loads and can catch a call, and whether addresses can be fixed. It runs in
+ * place of the program.
+ */
+static void selfTest(void) {
+    const char *report = personality(ADDR_NO_RANDOMIZE) == -1 ? "random addresses\n" : "fixed addresses\n";
+    filterCalls();
+    LIBC(getppid)();
+    raw(SYS_write, STDOUT_FILENO, (long) report, strlen(report), 0, 0, 0);
+    raw(SYS_exit_group, 0, 0, 0, 0, 0, 0);
+}
+
 /* Begins before any other library, because some read the clock when they are loaded: see VirtualTime.java. */
 __attribute__((constructor)) static void start(int argc, char **arguments, char **environment) {
     environ = environment; /* libc sets it later */
     handleSignal(); /* also in a program that ours has started: the filter may hold for it */
     pid = raw(SYS_getpid, 0, 0, 0, 0, 0, 0);
+    if (getenv("VIRTUAL_TIME_SELF_TEST")) selfTest();
     if (!isChosen(argc ? arguments[0] : "")) return;
     fixAddresses(arguments, environment);
     simulator = greet(0);
@@ -328,7 +339,7 @@ __attribute__((constructor)) static void start(int argc, char **arguments, char 
     pthread_setspecific(ending, me);
     pthread_atfork(0, 0, afterFork);
     prctl(PR_SET_CHILD_SUBREAPER, 1); /* so that we also know of those whose parent has ended */
-    widenOutput();
+    measurePipes();
     hideClock(environment);
     filterCalls();
 }

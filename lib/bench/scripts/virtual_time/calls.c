@@ -145,12 +145,16 @@ static void catchCall(int signal, siginfo_t *info, void *given) {
     errno = error;
 }
 
+#ifdef __x86_64__
+/* Where a signal handler returns to: it calls rt_sigreturn. Inside a function, a compiler may place it in the way. */
+__attribute__((visibility("hidden"))) void returnFromSignal(void);
+__asm__(".pushsection .text\nreturnFromSignal: mov $15, %rax\nsyscall\n.popsection");
+#endif
+
 /* Without libc, whose calls may run into a filter already when a program has replaced itself by another. */
 static void handleSignal(void) {
     uint64_t action[4] = {(uint64_t) catchCall, SA_SIGINFO | SA_ONSTACK | SA_NODEFER, 0, 0};
 #ifdef __x86_64__
-    extern void returnFromSignal(void);
-    __asm__(".pushsection .text\nreturnFromSignal: mov $15, %rax\nsyscall\n.popsection");
     action[1] |= 0x04000000; /* SA_RESTORER */
     action[2] = (uint64_t) returnFromSignal;
 #endif

@@ -10,7 +10,7 @@ typedef struct {
 /* Why a program does not live in our time alone. VirtualProcess.java says it in words. */
 enum { IS_CONNECTED = 1 /* over TCP, with another program */, HAS_OTHER_THREADS, IS_ERLANG };
 
-/* Sent when all threads wait. */
+/* Sent when all threads wait, or to have data moved through the pipes: see pipes.c. */
 typedef struct {
     int64_t until;    /* nanoseconds since the simulation began */
     int32_t unread;   /* bytes on stdin */
@@ -18,11 +18,14 @@ typedef struct {
     int8_t hasSpoken; /* 1 if it has written to stdout, 2 if perhaps so, by another name */
     int8_t hasLogged; /* and on stderr */
     int8_t misfit;    /* one of those below, or 0 */
+    int32_t capacity; /* of the pipe on stdin, in bytes */
+    int32_t isTransfer; /* 1 if the turn goes on, and the simulator only empties stdout and stderr and refills stdin */
 } Question;
 
 typedef struct {
     int64_t now;
     uint64_t seed; /* if this is another one than before, random numbers begin anew */
+    int64_t heldInput;
 } Answer;
 
 static void say(const void *message, size_t size) {
@@ -89,15 +92,26 @@ static int hasOtherThreads(void) {
     return !raw(SYS_fstat, threadFolder, (long) &folder, 0, 0, 0, 0) && (int) folder.st_nlink > known;
 }
 
+/* The simulator empties stdout and stderr before each answer. */
+static Answer exchange(Question question) {
+    Answer answer;
+    question.unread = bytesIn(STDIN_FILENO);
+    question.capacity = inputCapacity;
+    say(&question, sizeof question);
+    hear(simulator, &answer, sizeof answer);
+    heldInput = answer.heldInput;
+    outputInPipes = 0;
+    return answer;
+}
+
 static void ask(int64_t until) {
     if (!misfit && hasOtherThreads()) misfit = HAS_OTHER_THREADS;
     /* There are more ways to write than we stand in front of. */
-    int hasSpoken = hasPrinted ? 1 : pagesOf[STDOUT_FILENO] || bytesIn(STDOUT_FILENO) ? 2 : 0;
-    Question question = {until, bytesIn(STDIN_FILENO), children(), hasSpoken, pagesOf[STDERR_FILENO] > 0, misfit};
-    pagesOf[STDOUT_FILENO] = pagesOf[STDERR_FILENO] = hasPrinted = 0;
-    Answer answer;
-    say(&question, sizeof question);
-    hear(simulator, &answer, sizeof answer);
+    int hasSpoken = hasPrinted ? 1 : mayHavePrinted || bytesIn(STDOUT_FILENO) ? 2 : 0;
+    Question question = {.until = until, .children = children(), .hasSpoken = hasSpoken, .hasLogged = mayHaveLogged,
+                         .misfit = misfit};
+    hasPrinted = mayHavePrinted = mayHaveLogged = outputInTurn = 0;
+    Answer answer = exchange(question);
     if (answer.now > now) now = answer.now;
     lastAnswer = now;
     steps++;

@@ -51,12 +51,16 @@ ssize_t read(int fd, void *to, size_t size) {
     if (isRandomDevice(fd)) return getrandom(to, size, 0);
     if (fd == 0 && isStartedByNode) tellReader();
     if (!awaitInput(fd, 0)) return -1;
+    if (hasHeldInput(fd)) return readHeldInput(fd, to, size);
     return result(raw(SYS_read, fd, (long) to, size, 0, 0, 0));
 }
 
 ssize_t readv(int fd, const struct iovec *parts, int count) {
     if (!awaitInput(fd, 0)) return -1;
-    return result(raw(SYS_readv, fd, (long) parts, count, 0, 0, 0));
+    if (!hasHeldInput(fd)) return result(raw(SYS_readv, fd, (long) parts, count, 0, 0, 0));
+    size_t total = 0;
+    for (int i = 0; i < count; i++) total += readHeldInput(fd, parts[i].iov_base, parts[i].iov_len);
+    return total;
 }
 
 ssize_t recvfrom(int fd, void *to, size_t size, int flags, struct sockaddr *from, socklen_t *length) {
@@ -89,24 +93,12 @@ int connect(int fd, const struct sockaddr *to, socklen_t length) {
     return result(n);
 }
 
-/*
- * How many pages of a pipe a piece of output may take. The simulator reads stdout and stderr only while the program
- * waits, and then all of it. So the first pages surely fit. Other files may be the same ones by another name.
- */
-static int notePages(int fd, size_t size) {
-    int pages = size / PIPE_BUF + 1;
-    hasPrinted |= fd == STDOUT_FILENO;
-    if (fd != STDERR_FILENO) pagesOf[STDOUT_FILENO] += pages;
-    if (fd != STDOUT_FILENO) pagesOf[STDERR_FILENO] += pages;
-    return fd == STDOUT_FILENO || fd == STDERR_FILENO ? pagesOf[fd] : INT_MAX;
-}
-
 /* Writes in pieces that surely fit. */
 ssize_t write(int fd, const void *from, size_t size) {
     if (!isSimulated() || size == 0) return result(raw(SYS_write, fd, (long) from, size, 0, 0, 0));
+    if (isOutput(fd)) return result(writeOutput(fd, from, size));
     struct pollfd file = {fd, POLLOUT, 0};
     size_t written = 0;
-    if (notePages(fd, size) < pipePages) return result(raw(SYS_write, fd, (long) from, size, 0, 0, 0));
     while (written < size) {
         if (!pollNow(&file, 1)) {
             if (isNonBlocking(fd)) {
@@ -116,7 +108,7 @@ ssize_t write(int fd, const void *from, size_t size) {
             block(0, &file, 1, FOREVER);
         }
         size_t piece = size - written < PIPE_BUF ? size - written : PIPE_BUF;
-        notePages(fd, piece);
+        noteWrite(fd);
         long n = raw(SYS_write, fd, (long) from + written, piece, 0, 0, 0);
         if (n < 0) return written ? (ssize_t) written : result(n);
         written += n;
