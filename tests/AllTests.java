@@ -129,6 +129,8 @@ int run(String classpath, String... names) throws IOException, InterruptedExcept
             "-Djdk.virtualThreadScheduler.parallelism=2", "-Djdk.trackAllThreads=false",
             "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages", "-XX:+UseSerialGC",
             "-Dslf4j.internal.verbosity=ERROR"));
+    // On macOS the temporary folder is behind a link, and commands print the real paths of files in it.
+    command.add("-Djava.io.tmpdir=" + Path.of(System.getProperty("java.io.tmpdir")).toRealPath());
     command.addAll(THRIFTY_COMPILER);
     command.addAll(List.of("-cp", classpath, "TestLauncher"));
     command.addAll(List.of(names));

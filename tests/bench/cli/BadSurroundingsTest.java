@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A test where memory, disk or neighbours are not as they should be: it says so, and never gives a wrong verdict. */
@@ -17,6 +19,7 @@ class BadSurroundingsTest {
      * few messages, because they are large: with small ones, the JVM would look for garbage for minutes.
      */
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "Python runs in virtual time on Linux only")
     void aBenchWithoutMemoryGivesNoVerdict() {
         Python.assumeInstalled();
         Shell.Result result = MaelstromCommand.run(Shell.in(folder).with("JAVA_TOOL_OPTIONS", "-Xmx48m"), "test",
@@ -33,6 +36,7 @@ class BadSurroundingsTest {
     }
 
     private void onASmallDisk(Work work) throws IOException {
+        assumeTrue(OS.LINUX.isCurrentOs(), "only Linux has tmpfs");
         Path small = Files.createDirectory(folder.resolve("small"));
         Shell.Result mount = Shell.in(folder).run("", "mount", "-t", "tmpfs", "-o", "size=1m", "none", small);
         assumeTrue(mount.status() == 0, "no small disk can be made here: " + mount.err().strip());

@@ -2,9 +2,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
 import bench.run.Simulator;
-import bench.scripts.Cache;
 import bench.scripts.Words;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -15,21 +15,29 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <pre>REWRITE=1 lib/bin/jbang tests/AllTests.java ExpectedOutputTest</pre>
  *
- * <p>{@code REWRITE='soak|why'} does so for the files with that in their names.
+ * <p>{@code REWRITE='soak|why'} does so for the files with that in their names. {@code EXPECTED='soak|why'}
+ * checks only those.
  *
  * <p>The commands of a file run one after the other in one folder, which has the scripts of this repository. A command
  * that is not {@code maelstrom} is for the shell. Lines that begin with {@code >} belong to the command above them,
  * those with {@code 2>} are from stderr, and a number in brackets is an exit status other than 0. If all that a command
  * says is one line on stderr, its status stands in front of that. Fake programs belong
  * into {@code bin}, and a fake of the real Maelstrom into {@code jepsen}.
+ *
+ * <p>Commands must work with the tools of GNU, BSD and BusyBox. One that ends with {@code # Linux only} is skipped
+ * elsewhere.
  */
 @Order(1)
 class ExpectedOutputTest {
 
     private static final Path EXPECTED = Shell.home().resolve("tests/expected");
     private static final String REWRITE = System.getenv().getOrDefault("REWRITE", "");
+    private static final Pattern CHOSEN = Pattern.compile(System.getenv().getOrDefault("EXPECTED", ""));
     private static final String COMMAND = "$ ";
-    private static final Pattern COMMANDS = Pattern.compile("(?m)^\\$ (.*)((?:\n> .*)*)\n");
+    private static final String LINUX_ONLY = " # Linux only";
+
+    /** A command's first line, its other lines, and what it is expected to print. */
+    private static final Pattern COMMANDS = Pattern.compile("(?m)^\\$ (.*)((?:\n> .*)*)\n((?s:.*?))(?=^\\$ |\\z)");
 
     /** One that needs no process of its own, and where its output goes. */
     private static final Pattern MAELSTROM = Pattern.compile("(maelstrom [^|>;]*)( [|>].*)?");
@@ -45,7 +53,7 @@ class ExpectedOutputTest {
 
     static List<String> files() throws IOException {
         try (Stream<Path> files = Files.list(EXPECTED)) {
-            return files.map(file -> file.getFileName().toString())
+            return files.map(file -> file.getFileName().toString()).filter(CHOSEN.asPredicate())
                     .filter(name -> REWRITE.equals("1") || Pattern.compile(REWRITE).matcher(name).find()).sorted()
                     .toList();
         }
@@ -64,7 +72,10 @@ class ExpectedOutputTest {
         StringBuilder printed = new StringBuilder(expected.substring(0, expected.indexOf(COMMAND)));
         Matcher commands = COMMANDS.matcher(expected);
         while (commands.find()) {
-            printed.append(commands.group()).append(run(commands.group(1) + commands.group(2).replace("\n> ", "\n")));
+            String command = commands.group(1) + commands.group(2).replace("\n> ", "\n");
+            boolean isSkipped = command.endsWith(LINUX_ONLY) && !OS.LINUX.isCurrentOs();
+            printed.append(expected, commands.start(), commands.start(3))
+                    .append(isSkipped ? commands.group(3) : run(command.replace(LINUX_ONLY, "")));
         }
         if (!REWRITE.isEmpty()) {
             Files.writeString(EXPECTED.resolve(file), printed);
@@ -91,7 +102,7 @@ class ExpectedOutputTest {
         return output.replaceAll("\\d{8}T\\d{6}\\.\\d{3}", "TIME").replaceAll("\\d{4}-\\d\\d-\\d\\d", "DATE")
                 .replaceAll("(runs? in )[\\d.]+ s, .*", "$1…")
                 .replaceAll("(?m)^ *\\d+ s  [\\w ]+\n", "") // how far a slow run is
-                .replaceAll(Cache.WAITING + ".*\n+", "") // another test builds at the same time
+                .replaceAll(MaelstromCommand.INCIDENTAL + "+", "")
                 .replace(folder + "/", "").replace(folder.relativize(Shell.home()).toString(), "CLONE");
     }
 }

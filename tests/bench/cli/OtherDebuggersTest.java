@@ -13,7 +13,7 @@ class OtherDebuggersTest {
             echo 'Listening for a debugger on port 5678'
             while IFS= read -r line; do
               case $line in *'"echo":'*) [ -n "$stopped" ] || sleep 6; stopped=true ;; esac
-              printf '%s\\n' "$line" | sed -E 's/.*"src":"([^"]+)","dest":"([^"]+)","body":\\{"type":"(\\w+)"(.*),\
+              printf '%s\\n' "$line" | sed -E 's/.*"src":"([^"]+)","dest":"([^"]+)","body":\\{"type":"([a-z]+)"(.*),\
 "msg_id":([0-9]+)\\}\\}/{"src":"\\2","dest":"\\1","body":{"type":"\\3_ok"\\4,"in_reply_to":\\5}}/; s/"node_id[^]]*],//'
             done""";
 

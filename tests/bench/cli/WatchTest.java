@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code --watch} as a user sees it at a terminal while saving files in an editor. */
@@ -170,6 +172,7 @@ class WatchTest {
 
     /** As long as it did not start, it could not be simulated either. */
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "Python runs in virtual time on Linux only")
     void aProgramThatWasMendedIsSimulated() throws IOException {
         Python.assumeInstalled();
         Shell.assumeThereIs("cc");
