@@ -120,13 +120,12 @@ public final class Cli {
         return hasAll ? ExitCode.OK : Ending.REFUSED.status();
     }
 
-    @Command(description = "Says which version this is, what it runs on, and whether the real Maelstrom is installed.")
+    @Command(description = "Says which version this is, and how this machine can test nodes in each language.")
     int version() {
         List.of(spec.version()).forEach(System.out::println);
         System.out.println("Java " + Runtime.version() + ", " + System.getProperty("os.name"));
-        System.out.println(maelstrom.map(command -> "The real Maelstrom: " + command)
-                .orElse("The real Maelstrom is not installed; maelstrom install fetches it"));
-        RealMaelstrom.needs(System.getenv()).filter(_ -> maelstrom.isPresent()).ifPresent(System.out::println);
+        System.out.println();
+        new CapabilitiesPrinter(engines.builder(), maelstrom, System.out).print();
         return ExitCode.OK;
     }
 

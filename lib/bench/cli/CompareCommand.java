@@ -10,6 +10,7 @@ import bench.engine.Catalogue;
 import bench.engine.Engine.Request;
 import bench.engine.JepsenHistory;
 import bench.engine.JepsenJournal;
+import bench.engine.Fallback;
 import bench.engine.OwnTest;
 import bench.engine.Player;
 import bench.engine.Steps;
@@ -132,10 +133,15 @@ final class CompareCommand extends Subcommand {
         TestOptions options = TestCommand.parse(subject.test().all());
         Request request = Request.of(ShellWords.join(List.of(subject.file().toString())), cli.engines.builder(),
                 subject.test().args(), options);
-        String quickest = cli.engines.sim().refusal(request).isEmpty() ? "sim" : "live";
+        Optional<String> refusal = cli.engines.sim().refusal(request);
+        String quickest = refusal.isEmpty() ? "sim" : "live";
         String chosen = engine != null ? engine : quickest;
         if (chosen.equals("sim") && !quickest.equals("sim")) {
             throw new BuildException(subject.name() + " cannot run on sim; without --engine, it runs on live");
+        } else if (chosen.equals("sim")) {
+            cli.engines.sim().printFallback(request, System.err);
+        } else if (engine == null) {
+            cli.engines.fallbacks().print(Fallback.toRealTime(refusal.orElseThrow()), System.err);
         }
         TestResult judged = test(subject, "jepsen");
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();

@@ -56,12 +56,14 @@ final class OutputOptions {
         return new Request.Prints(logStderr, logNetSend, logNetRecv, letNodesEnd, false);
     }
 
-    void handOn(Engine engine, Engine.Result result, Supplier<TestResult> forFiles) throws IOException {
+    /** @param notes those about fallbacks */
+    void handOn(Engine engine, Engine.Result result, List<String> notes, Supplier<TestResult> forFiles)
+            throws IOException {
         result.report().filter(_ -> open).ifPresent(report -> Browser.open(report.toUri().toString()));
         if (storeTo != null && (result.store().isPresent() || !result.warning().isEmpty())) {
             Files.write(storeTo, List.of(engine.name(), result.warning(),
                     result.ofOfficial().store().map(Path::toString).orElse(""),
-                    result.store().map(Path::toString).orElse("")));
+                    result.store().map(Path::toString).orElse(""), String.join("\n", notes)));
         }
         handOn(forFiles);
     }

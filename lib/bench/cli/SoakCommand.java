@@ -113,10 +113,12 @@ final class SoakCommand extends Subcommand {
             tasks.add(task(cli.home, command).orElseThrow());
         }
         for (Soak.Task task : tasks) { // builds it now; otherwise many processes would build it at once
-            cli.engines.sim().refusalOfMany(Request.of(task.bin(), cli.engines.builder(), task.args(),
-                    task.variants().all().getFirst())).ifPresent(why -> {
-                        throw new Refusal(why);
-                    });
+            Request request = Request.of(task.bin(), cli.engines.builder(), task.args(),
+                    task.variants().all().getFirst());
+            cli.engines.sim().refusalOfMany(request).ifPresent(why -> {
+                throw new Refusal(why);
+            });
+            cli.engines.sim().printFallback(request, System.err);
         }
         return tasks;
     }

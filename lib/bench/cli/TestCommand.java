@@ -139,6 +139,9 @@ public class TestCommand extends Subcommand {
 
     /** Does what the options ask for: a test, many seeds, or an investigation. */
     int run(Request request, Engine chosen) throws IOException, InterruptedException {
+        if (hunt.ofMany().isPresent()) {
+            printFallback(request);
+        }
         if (hunt.exhaustive().isPresent()) {
             return investigate(request).exhaust(hunt.exhaustive().get());
         } else if (hunt.seeds().isPresent()) {
@@ -155,6 +158,11 @@ public class TestCommand extends Subcommand {
             return Determinism.check(() -> crew(Variants.only(request.options())), request.options().seed()).status();
         }
         return runAll(request, chosen).ending().status();
+    }
+
+    /** For commands that have no single run on sim, which would print it. The stdout of a shard is JSON. */
+    void printFallback(Request request) {
+        cli.engines.sim().printFallback(request, hunt.shard == null ? System.out : System.err);
     }
 
     /** What each seed stands for: a run of the test, or a scenario with another message lost or late. */
@@ -187,6 +195,7 @@ public class TestCommand extends Subcommand {
             throw new Refusal("--watch cannot be combined with " + option);
         });
         return new WatchLoop(program, options().seed(), seed -> {
+            cli.engines.fallbacks().reset();
             Request request = request(program).withSeed(seed);
             return runAll(request, choose(request));
         }).run().status();
@@ -310,7 +319,7 @@ public class TestCommand extends Subcommand {
             result = runOnce(last, chosen, isLast);
             if (result.gaveUp() && engine == null && simOnly().isEmpty()) {
                 System.out.println("\nThe simulator gave up. The test begins again in real time.\n");
-                chosen = cli.engines.live();
+                chosen = cli.engines.liveBecause("the simulator cannot run this node, for the reason above");
                 result = chosen.run(last);
             } else if (level != null && engine == null && result.ending() == Ending.REFUSED) {
                 chosen = cli.engines.quickest(request); // the installed Maelstrom does not have this level's faults
@@ -348,12 +357,13 @@ public class TestCommand extends Subcommand {
         }
         Engine.Result result = chosen.run(request);
         return result.ending() == Ending.VALID && chosen == cli.engines.jepsen()
-                && cli.engines.quickest(request) == cli.engines.sim() ? luck.add(result) : result;
+                && cli.engines.canAddSimulatedRuns(request, System.out) ? luck.add(result) : result;
     }
 
     /** Gives the result to whoever waits for it. */
     void handOn(Engine chosen, Engine.Result result, long beginNanos) throws IOException {
-        output.handOn(chosen, result, () -> TestResult.of(name(), bin, chosen.name(), result.ending(),
+        List<String> notes = cli.engines.fallbacks().notes();
+        output.handOn(chosen, result, notes, () -> TestResult.of(name(), bin, chosen.name(), result.ending(),
                 result.warning(), Duration.ofNanos(System.nanoTime() - beginNanos), result.store(), result.run())
                 .with(result.figures()));
     }

@@ -15,6 +15,9 @@ final class TestProcess {
 
     static final Duration FOREVER = Duration.ofDays(10_000);
 
+    /** The notes about fallbacks that were shown. A program has the same ones at each level. */
+    private static final Set<String> RELAYED = ConcurrentHashMap.newKeySet();
+
     private TestProcess() {
     }
 
@@ -49,13 +52,22 @@ final class TestProcess {
             }
             String reason = ending == Ending.VALID || complaint.isEmpty() ? run.get(1) : complaint;
             Optional<StoredRun> official = stored(run.get(2));
-            Optional<StoredRun> decisive = stored(run.getLast());
+            Optional<StoredRun> decisive = stored(run.get(3));
+            relay(program, String.join("\n", run.subList(4, run.size())));
             return TestResult.of(test, program, run.getFirst(), ending, reason, time, decisive.map(StoredRun::folder),
                     decisive.map(StoredRun::asFarAsItIsReadable))
                     .with(official.map(each -> each.asFarAsItIsReadable().figures()).orElse(Figures.NONE));
         } finally {
             Files.deleteIfExists(note);
             Files.deleteIfExists(errors);
+        }
+    }
+
+    /** Shows a test's notes about fallbacks, which would be discarded with the rest of its output. */
+    private static void relay(String program, String notes) {
+        String text = program + ":\n" + notes;
+        if (!notes.isEmpty() && RELAYED.add(text)) {
+            System.err.println(text);
         }
     }
 

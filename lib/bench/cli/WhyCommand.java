@@ -46,6 +46,7 @@ final class WhyCommand extends TestCommand {
     int run(Request request, Engine chosen) throws IOException, InterruptedException {
         require(hunt.exhaustive().isEmpty(),
                 "why explains one run: test --exhaustive finds it and keeps its scenario");
+        printFallback(request);
         Request failing = request;
         if (hunt.seeds().isPresent()) {
             Variants runs = runs(request);

@@ -161,9 +161,9 @@ public interface Engine {
             return launch(started(builder));
         }
 
-        /** The same for a program in Go with a simulator's clock inside; empty if it is another, or cannot have one. */
-        Optional<Launch> launchWithClock() {
-            return executable.withClock().map(file -> launch(withArguments(List.of(file.toString()))));
+        /** How the simulator starts a Go program with the patched runtime. See {@link Executable#withClock}. */
+        Launch launchWithClock() {
+            return launch(withArguments(List.of(executable.withClock().toString())));
         }
 
         private Launch launch(List<String> words) {

@@ -29,7 +29,8 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
     public static final List<String> NAMES = List.of("jepsen", "live", "sim");
 
     public Engines(Builder builder, Optional<Path> maelstrom) {
-        this(builder, new SimEngine(new SimulatedPrograms(builder)), new LiveEngine(builder, "", false),
+        this(builder, new SimEngine(new SimulatedPrograms(builder), new FallbackPrinter()),
+                new LiveEngine(builder, _ -> { }, false),
                 new JepsenEngine(builder, maelstrom, new Summary(System.out)),
                 maelstrom.isPresent() && RealMaelstrom.needs(System.getenv()).isEmpty());
     }
@@ -42,18 +43,42 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
 
     /** The simulator, unless the program does not fit into it, or does not answer there. */
     public Engine quickest(Request request) {
+        return whyNotSimulated(request).map(this::liveBecause).orElse(sim);
+    }
+
+    /** Real time in place of the simulator. Its first run says why, and what is lost. */
+    public Engine liveBecause(String reason) {
+        return new LiveEngine(builder, out -> fallbacks().print(Fallback.toRealTime(reason), out), false);
+    }
+
+    /** Whether simulated runs can follow one of upstream Maelstrom. Prints a note if not, or only with a fallback. */
+    public boolean canAddSimulatedRuns(Request request, PrintStream out) {
+        Optional<String> whyNot = whyNotSimulated(request);
+        whyNot.ifPresentOrElse(why -> fallbacks().print(Fallback.toUpstreamAlone(why), out),
+                () -> sim.printFallback(request, out));
+        return whyNot.isEmpty();
+    }
+
+    /** Prints the fallbacks of all engines. */
+    public FallbackPrinter fallbacks() {
+        return sim.fallbacks;
+    }
+
+    private Optional<String> whyNotSimulated(Request request) {
         try {
-            return sim.sharesJvm(request) ? sim : sim.programs.silence(request).<Engine>map(why ->
-                    new LiveEngine(builder, "%s %s in virtual time. Trying real time instead."
-                            .formatted(request.file().getFileName(), why.split("[:.] ")[0]), false)).orElse(sim);
+            if (sim.sharesJvm(request)) {
+                return sim.refusalInJvm(request).flatMap(_ -> sim.whyNoProcesses(request));
+            }
+            return sim.programs.silence(request).map(why -> "%s %s in virtual time.".formatted(
+                    request.file().getFileName(), SimulatedPrograms.firstClause(why)));
         } catch (Misfit e) {
-            return new LiveEngine(builder, describe(request, e), false);
+            return Optional.of(describe(request, e));
         }
     }
 
     /** Runs processes that may stand still in a debugger. */
     public Engine debugged() {
-        return new LiveEngine(builder, "", true);
+        return new LiveEngine(builder, _ -> { }, true);
     }
 
     private static String describe(Request request, Misfit why) {
@@ -63,10 +88,10 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
     /**
      * Runs nodes as processes, in any language, in real time.
      *
-     * @param why        why the simulator does not run them; empty if nobody wanted it to
+     * @param note       prints why the simulator does not run them, if somebody wanted it to
      * @param isDebugged whether somebody looks at them with a debugger
      */
-    record LiveEngine(Builder builder, String why, boolean isDebugged) implements Engine {
+    record LiveEngine(Builder builder, Consumer<PrintStream> note, boolean isDebugged) implements Engine {
 
         /** Enough for a report on leaks or coverage, also on a busy machine. Most programs need much less. */
         private static final Duration FAREWELL = Duration.ofSeconds(5);
@@ -87,9 +112,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
         public Result run(Request request) throws IOException {
             Launch launch = request.launch(builder);
             System.out.println("Engine: live (processes, in real time)");
-            if (!why.isEmpty()) {
-                System.out.println("Note: " + why);
-            }
+            note.accept(System.out);
             return new EmbeddedRun(request, this, NodeConsole.benchOut()).run((disks, journal, console) -> {
                 TestRun run = isDebugged ? DebuggedRun.of(request.options(), launch, disks, journal, console)
                         : TestRun.live(request.options(), launch, disks, journal, console);
@@ -99,10 +122,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
     }
 
     /** Runs nodes in virtual time: those of most scripts that use lib/Maelstrom.java share this JVM. */
-    public record SimEngine(SimulatedPrograms programs) implements Engine {
-
-        /** Why nodes are processes. More lines hide the verdict. */
-        private static final int MOST_REASONS = 3;
+    public record SimEngine(SimulatedPrograms programs, FallbackPrinter fallbacks) implements Engine {
 
         @Override
         public String name() {
@@ -119,7 +139,14 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
                     return Optional.of(describe(request, e) + " (--engine live runs it in real time.)");
                 }
             }
-            return refusalInJvm(request);
+            return refusalInJvm(request).map(why -> why + whyNoProcesses(request).map("\n"::concat).orElse(""));
+        }
+
+        /** Why a script that needs a process for each node does not get them; empty if it does, or is debugged. */
+        private Optional<String> whyNoProcesses(Request request) {
+            return Simulator.isDebugged() ? Optional.empty() : programs.misfit(request).map(misfit ->
+                    "%s needs a process for each node, but as a process, it %s".formatted(
+                            request.file().getFileName(), misfit.getMessage()));
         }
 
         /** Why the nodes of a script cannot be in one JVM at all, where a debugger can stop them. */
@@ -134,7 +161,23 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
         /** Whether all nodes are in this JVM. If that does not suit a script, they are processes, where these work. */
         public boolean sharesJvm(Request request) {
             return request.usesHelper()
-                    && (Simulator.isDebugged() || obstacles(request).isEmpty() || !programs.suit(request));
+                    && (Simulator.isDebugged() || obstacles(request).isEmpty() || programs.misfit(request).isPresent());
+        }
+
+        /** Prints why the nodes are not simulated in the best way, if they are not. The engine must not refuse them. */
+        public void printFallback(Request request, PrintStream out) {
+            fallback(request).ifPresent(fallback -> fallbacks.print(fallback, out));
+        }
+
+        private Optional<Fallback> fallback(Request request) {
+            if (!request.usesHelper()) {
+                return programs.whyUnpatched(request)
+                        .map(why -> Fallback.toPreloadedLibrary(request.file().getFileName().toString(), why));
+            } else if (Simulator.isDebugged() || obstacles(request).isEmpty()) {
+                return Optional.empty();
+            }
+            return Optional.of(whyNoProcesses(request).map(why -> Fallback.toSharedJvm(obstacles(request), why))
+                    .orElseGet(() -> Fallback.toProcesses(obstacles(request))));
         }
 
         /** Whether the nodes have goroutines that can stall under stress. */
@@ -164,10 +207,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
             boolean sharesJvm = sharesJvm(request);
             System.out.println("Engine: sim (%svirtual time; --seed %d repeats this run)".formatted(
                     sharesJvm ? "in this JVM, " : "", request.options().seed()));
-            if (request.usesHelper() && !sharesJvm) {
-                System.out.println("Note: each node is a process here, which takes longer. The reason:");
-                obstacles(request).stream().limit(MOST_REASONS).forEach(System.out::println);
-            }
+            printFallback(request, System.out);
             if (sharesJvm && request.options().plan() == null && !Simulator.isDebugged()) {
                 return runBesideProcess(request, watcher);
             }

@@ -2,6 +2,7 @@ package bench.engine;
 
 import module java.base;
 import bench.scripts.Builder;
+import bench.scripts.GoPatchException;
 import bench.scripts.Program;
 
 /**
@@ -13,7 +14,8 @@ final class Executable {
     private final Program program;
     private final Builder builder;
     private Path file;
-    private Optional<Path> withClock;
+    private Path withClock;
+    private GoPatchException whyNoClock;
 
     Executable(Program program, Builder builder) {
         this.program = program;
@@ -25,9 +27,22 @@ final class Executable {
         return file;
     }
 
-    /** A program in Go with a simulator's clock inside; empty if it is another, or cannot have one. */
-    synchronized Optional<Path> withClock() {
-        withClock = withClock == null ? builder.withClock(program) : withClock;
+    /**
+     * A Go program, built with the patched runtime.
+     *
+     * @throws GoPatchException if it cannot have that runtime
+     */
+    synchronized Path withClock() {
+        if (withClock == null && whyNoClock == null) {
+            try {
+                withClock = builder.withClock((Program.GoPackage) program);
+            } catch (GoPatchException e) {
+                whyNoClock = e;
+            }
+        }
+        if (whyNoClock != null) {
+            throw whyNoClock;
+        }
         return withClock;
     }
 }

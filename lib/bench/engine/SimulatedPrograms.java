@@ -15,8 +15,10 @@ import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.scripts.BuildException;
 import bench.scripts.Builder;
+import bench.scripts.GoPatchException;
 import bench.scripts.GoProgram;
 import bench.scripts.Misfit;
+import bench.scripts.Program;
 import bench.scripts.SourceFolder;
 import bench.scripts.StaticProgram;
 
@@ -62,10 +64,11 @@ final class SimulatedPrograms {
     /**
      * How to start a node.
      *
-     * @param library what gives it virtual time; null if it has a clock for that inside
-     * @param silence why it has not answered; null if it has. It may be wrong, or the simulator may
+     * @param library      what gives it virtual time; null if it has a clock for that inside
+     * @param silence      why it has not answered; null if it has. It may be wrong, or the simulator may
+     * @param whyUnpatched why a Go program has the library in place of the patched runtime; null for all others
      */
-    private record Fit(Launch launch, Path library, String silence) {
+    private record Fit(Launch launch, Path library, String silence, String whyUnpatched) {
 
         private boolean answers() {
             return silence == null;
@@ -91,14 +94,23 @@ final class SimulatedPrograms {
         return fit(request).library == null;
     }
 
-    /** Whether a program can live in virtual time on this machine. */
-    boolean suit(Request request) {
+    /** Why a program cannot live in virtual time on this machine; empty if it can. */
+    Optional<Misfit> misfit(Request request) {
         try {
             fit(request);
-            return true;
+            return Optional.empty();
         } catch (Misfit e) {
-            return false;
+            return Optional.of(e);
         }
+    }
+
+    /**
+     * Why a Go program runs with the preloaded library; empty if it has the patched runtime, or is not in Go.
+     *
+     * @throws Misfit if it cannot live in virtual time
+     */
+    Optional<String> whyUnpatched(Request request) {
+        return Optional.ofNullable(fit(request).whyUnpatched);
     }
 
     /**
@@ -115,15 +127,31 @@ final class SimulatedPrograms {
     }
 
     private synchronized Fit fit(Request request) {
-        Optional<Fit> withClock = request.launchWithClock().map(launch -> fitWithClock(launch, request.options()));
-        if (withClock.filter(Fit::answers).isPresent()) {
-            return withClock.get();
+        TestOptions options = request.options();
+        if (!(request.program() instanceof Program.GoPackage)) {
+            return remember(request.launch(builder), launch -> fit(launch, options, null));
+        }
+        Fit withClock;
+        try {
+            withClock = fitWithClock(request.launchWithClock(), options);
+        } catch (GoPatchException e) { // an error in the source ends the command here, in the ordinary build
+            return remember(request.launch(builder), launch -> fit(launch, options, e.getMessage()));
         }
         try { // what keeps a clock inside from working may not matter to a library
-            return remember(request.launch(builder), launch -> fit(launch, request.options()));
+            return withClock.answers() ? withClock
+                    : remember(request.launch(builder), launch -> fit(launch, options, whySilent(withClock)));
         } catch (Misfit e) {
-            return withClock.orElseThrow(() -> e);
+            return withClock;
         }
+    }
+
+    private static String whySilent(Fit withClock) {
+        return "with that runtime, it " + firstClause(withClock.silence);
+    }
+
+    /** What a node did, without the advice that follows in a {@link #silence}. */
+    static String firstClause(String silence) {
+        return silence.split("[:.] ")[0];
     }
 
     private Fit remember(Launch launch, Function<Launch, Fit> fitting) {
@@ -140,7 +168,7 @@ final class SimulatedPrograms {
     private Fit fitWithClock(Launch built, TestOptions options) {
         return remember(built, launch -> {
             TestRun.Breakdown broken = new Trial(launch, null).run(options, 1).broken();
-            return new Fit(launch, null, silence(broken, launch, null, options));
+            return new Fit(launch, null, silence(broken, launch, null, options), null);
         });
     }
 
@@ -152,17 +180,26 @@ final class SimulatedPrograms {
         return answers ? null : broken.reason();
     }
 
-    private Fit fit(Launch typed, TestOptions options) {
+    /** @param whySourceIsUnpatched why Go source cannot use the patched runtime; null if --bin names something else */
+    private Fit fit(Launch typed, TestOptions options, String whySourceIsUnpatched) {
         Launch launch = typed;
         String subject = "";
         for (int i = 0; i < MOST_TRIALS; i++) {
-            Optional<Fit> withClock = withClock(launch).map(again -> fitWithClock(again, options))
-                    .filter(Fit::answers);
-            if (withClock.isPresent()) {
-                return withClock.get();
+            String whyUnpatched = i == 0 ? whySourceIsUnpatched : null;
+            if (whyUnpatched == null && isPatchable(launch)) {
+                try {
+                    return rebuiltWithClock(launch, options);
+                } catch (GoPatchException e) {
+                    whyUnpatched = e.getMessage();
+                }
             }
-            Path library = builder.virtualTime();
-            launch = dynamic(launch, subject);
+            Path library;
+            try {
+                library = builder.virtualTime();
+                launch = dynamic(launch);
+            } catch (Misfit e) {
+                throw misfit(subject, whyUnpatched, e.getMessage());
+            }
             Trial trial = new Trial(launch, library);
             TestRun.Breakdown broken = trial.run(options, 1).broken();
             if (broken == null) {
@@ -170,53 +207,87 @@ final class SimulatedPrograms {
                 boolean isSame = direct.words().equals(launch.words());
                 boolean isSlower = isSame || isOwnScript(launch)
                         || new Trial(direct, library).run(options, 1).broken() != null;
-                return new Fit(isSlower ? launch : direct, library, null);
+                return new Fit(isSlower ? launch : direct, library, null,
+                        isSame ? whyUnpatched : whyStartedIsUnpatched(direct, whyUnpatched));
             } else if (!broken.isSimulators()) {
-                return new Fit(launch, library, silence(broken, launch, library, options));
+                return new Fit(launch, library, silence(broken, launch, library, options), whyUnpatched);
+            } else if (broken.reader().isEmpty()) {
+                throw misfit(subject, whyUnpatched, broken.reason());
             }
-            launch = broken.reader().orElseThrow(() -> new Misfit(broken.reason()));
+            launch = broken.reader().get();
             subject = "starts " + Path.of(launch.words().getFirst()).getFileName() + ", which ";
         }
         throw new Misfit("starts one program after the other");
     }
 
-    /** Builds a program in Go again, with a clock inside, if its source is still the same. */
-    private Optional<Launch> withClock(Launch launch) {
+    /** Joins the reasons why a program can use neither the patched runtime, if it is in Go, nor the library. */
+    private static Misfit misfit(String subject, String whyUnpatched, String whyNoLibrary) {
+        return new Misfit(subject + (whyUnpatched == null ? whyNoLibrary
+                : "cannot use the patched Go runtime: %s\nWithout that runtime, it %s".formatted(whyUnpatched,
+                        whyNoLibrary)));
+    }
+
+    /** The reason for the process that answers, if the command has started it; null if it is not in Go. */
+    private static String whyStartedIsUnpatched(Launch answering, String whyCommandIsUnpatched) {
+        return !isPatchable(answering) ? null : Objects.requireNonNullElse(whyCommandIsUnpatched,
+                "another program starts the node. Name the node's source, as in --bin ./cmd/node");
+    }
+
+    /** Whether Go has built the program. One with the race detector is meant for real time. */
+    private static boolean isPatchable(Launch launch) {
+        return goProgram(launch).filter(program -> !program.looksForRaces()).isPresent();
+    }
+
+    private static Optional<GoProgram> goProgram(Launch launch) {
         try {
-            return GoProgram.of(Path.of(launch.words().getFirst())).filter(GoProgram::isCurrent)
-                    .flatMap(program -> builder.withClock(program.program())).map(launch::of);
+            return GoProgram.of(Path.of(launch.words().getFirst()));
         } catch (IOException e) {
             return Optional.empty(); // it can be started and not read
         }
     }
 
     /**
+     * Builds a Go program again, with the patched runtime, and tries it.
+     *
+     * @throws GoPatchException if its source is not the same any more, or it does not build or answer
+     */
+    private Fit rebuiltWithClock(Launch launch, TestOptions options) {
+        GoProgram program = goProgram(launch).orElseThrow();
+        if (!program.isCurrent()) {
+            throw new GoPatchException(program.whyNotCurrent());
+        }
+        Fit fit = fitWithClock(launch.of(builder.withClock(program.program())), options);
+        if (!fit.answers()) {
+            throw new GoPatchException(whySilent(fit));
+        }
+        return fit;
+    }
+
+    /**
      * Builds a program in Go again, so that a library can be loaded into it, if its source is still the same.
      *
-     * @param subject what stands before the reason if that cannot be
+     * @throws Misfit if no library can be loaded into the program
      */
-    private Launch dynamic(Launch launch, String subject) {
+    private Launch dynamic(Launch launch) {
         try {
             Path file = Path.of(launch.words().getFirst());
             Optional<GoProgram> program = GoProgram.of(file);
             if (program.filter(GoProgram::looksForRaces).isPresent()) {
-                throw new Misfit(subject + "looks for data races, and virtual time has none: there, one thread runs at "
-                        + "a time");
+                throw new Misfit("looks for data races, and virtual time has none: there, one thread runs at a time");
             } else if (!StaticProgram.is(file)) {
                 return launch;
-            } else if (program.isEmpty()) {
-                throw new Misfit(subject + "is linked statically, and virtual time needs a program that loads "
-                        + "libraries: link it dynamically");
-            } else if (!program.get().isCurrent()) {
-                throw new Misfit(subject + program.get().advice());
+            } else if (program.filter(GoProgram::isCurrent).isEmpty()) {
+                throw new Misfit("is linked statically, and virtual time needs a program that loads libraries"
+                        + (program.isEmpty() ? ": link it dynamically" : ""));
             }
-            Path built = builder.executable(program.get().program());
+            Path built = builder.dynamicallyLinked(program.get().program());
             if (StaticProgram.is(built)) {
-                throw new Misfit(subject + "was built by Go without C: virtual time needs a C compiler, such as gcc");
+                throw new Misfit("is linked statically even with cgo, and virtual time needs a program that loads "
+                        + "libraries: check its -ldflags");
             }
             return launch.of(built);
         } catch (BuildException e) {
-            throw new Misfit(subject + "has to be built for virtual time, which fails: "
+            throw new Misfit("has to be built for virtual time, which fails: "
                     + e.getMessage().lines().findFirst().orElse(""));
         } catch (IOException e) {
             return launch; // it can be started and not read; the trial shows what it is

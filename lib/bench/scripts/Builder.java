@@ -51,10 +51,35 @@ public final class Builder {
                 ? cache.exclusively(() -> new GoBuild(cache).build(source)) : program.file();
     }
 
-    /** A program in Go with a simulator's clock inside; empty if it is another, or cannot have one. */
-    public Optional<Path> withClock(Program program) {
-        return program instanceof Program.GoPackage source
-                ? cache.exclusively(() -> new GoBuild(cache).buildWithClock(source)) : Optional.empty();
+    /**
+     * Builds a Go program with the patched runtime.
+     *
+     * @throws GoPatchException if it cannot have that runtime
+     */
+    public Path withClock(Program.GoPackage source) {
+        return cache.exclusively(() -> new GoBuild(cache).buildWithClock(source));
+    }
+
+    /**
+     * Builds a Go program so that a library can be preloaded into it.
+     *
+     * @throws Misfit if that fails
+     */
+    public Path dynamicallyLinked(Program.GoPackage source) {
+        return cache.exclusively(() -> new GoBuild(cache).buildDynamic(source));
+    }
+
+    public boolean hasGo() {
+        return Program.onPath(System.getenv(), "go").isPresent();
+    }
+
+    /**
+     * The version of the Go that this folder selects. Compiles nothing.
+     *
+     * @throws GoPatchException if programs cannot get the patched runtime from it
+     */
+    public String patchedGoVersion(Path folder) {
+        return cache.exclusively(() -> GoClock.onPath(cache).check(folder));
     }
 
     /** A script that moved to another folder, or is a copy from one, includes the helper by a wrong path. */
@@ -124,10 +149,9 @@ public final class Builder {
                 }
             }
         }
-        Optional<Path> go = Program.onPath(System.getenv(), "go");
-        if (go.isPresent()) {
+        if (hasGo()) {
             out.println("compiling Go's own library for virtual time");
-            cache.exclusively(() -> new GoClock(cache, go.get(), Map.of()).prepare(home));
+            prepareGo(home, out);
         }
         out.println("building the tests");
         prepare(home.resolve("tests/AllTests.java"));
@@ -142,6 +166,17 @@ public final class Builder {
                     .collect(Collectors.joining(", ")) + " (the reason is above). All other scripts are ready.");
         }
         return notBuilt;
+    }
+
+    private void prepareGo(Path folder, PrintStream out) {
+        try {
+            cache.exclusively(() -> {
+                GoClock.onPath(cache).prepare(folder);
+                return folder;
+            });
+        } catch (GoPatchException e) {
+            out.println("Go programs cannot use the patched runtime: " + e.getMessage());
+        }
     }
 
     /** JBang's information on the script; empty if the compiler in this process cannot build it. */

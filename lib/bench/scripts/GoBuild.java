@@ -1,7 +1,6 @@
 package bench.scripts;
 
 import module java.base;
-import bench.base.Children;
 import bench.base.ShownPath;
 
 /**
@@ -16,14 +15,32 @@ record GoBuild(Cache cache) {
     /** The file in {@code ./main.go:26:7: undefined: x}, relative to the folder where Go was started. */
     private static final Pattern PLACE = Pattern.compile("^\\S+\\.go(?=:\\d)");
 
-    /** The program, which is built only if its source has changed. */
+    /** Builds the program: dynamically linked if this machine can do that, or else as Go does by default. */
     Path build(Program.GoPackage source) throws IOException {
-        if (Program.onPath(System.getenv(), "go").isEmpty()) {
-            throw new BuildException(ShownPath.of(source.file()) + " is a program in Go, and there is no go on the "
-                    + "PATH to build it: https://go.dev/dl");
+        try {
+            return buildDynamic(source);
+        } catch (Misfit e) { // real time needs no library; the simulator calls buildDynamic, and reports the reason
+            GoCommand.Result result = go(command(source), source, List.of(), source.targets());
+            if (!result.isSuccess()) {
+                throw new BuildException(result.errors().lines().limit(LONGEST_COMPLAINT)
+                        .map(line -> PLACE.matcher(line).replaceFirst(place -> Matcher.quoteReplacement(
+                                ShownPath.of(source.folder().resolve(place.group()).normalize()).toString())))
+                        .collect(Collectors.joining("\n")));
+            }
+            return built(source);
+        }
+    }
+
+    /**
+     * Builds the program so that a library can be preloaded into it.
+     *
+     * @throws Misfit if that fails
+     */
+    Path buildDynamic(Program.GoPackage source) throws IOException {
+        if (!System.getProperty("os.name").equals("Linux")) { // on macOS, cgo may open a dialog to install a compiler
+            throw new Misfit("can load the library for virtual time only on Linux");
         }
         Path folder = folder(source);
-        Path node = folder.resolve(name(source));
         Path target = Path.of(source.targets().getFirst());
         boolean isFile = target.toString().endsWith(".go");
         Path added = isFile ? target.resolveSibling(ADDED) : target.resolve(ADDED);
@@ -34,31 +51,41 @@ record GoBuild(Cache cache) {
         if (isFile) {
             targets.add(added.toString());
         }
-        List<String> withOverlay = List.of("-overlay", overlay.toString());
-        Optional<String> complaint = go(source, Map.of("CGO_ENABLED", "1"), withOverlay, targets, node);
-        if (complaint.orElse("").contains("text file busy")) { // nodes of the last run are still ending
-            Files.delete(node);
-            complaint = go(source, Map.of("CGO_ENABLED", "1"), withOverlay, targets, node);
+        GoCommand.Result result = go(command(source).with("CGO_ENABLED", "1"), source,
+                List.of("-overlay", overlay.toString()), targets);
+        if (!result.isSuccess()) {
+            throw new Misfit("must be built with cgo to load the library for virtual time, and that fails: "
+                    + result.firstError());
         }
-        if (complaint.isPresent()) {
-            go(source, Map.of(), List.of(), source.targets(), node).ifPresent(said -> {
-                throw new BuildException(said.lines().limit(LONGEST_COMPLAINT)
-                        .map(line -> PLACE.matcher(line).replaceFirst(place -> Matcher.quoteReplacement(
-                                ShownPath.of(source.folder().resolve(place.group()).normalize()).toString())))
-                        .collect(Collectors.joining("\n")));
-            });
-        }
-        if (!Files.isExecutable(node)) {
-            throw new BuildException(ShownPath.of(source.file()) + " is no program: it has no package main");
-        }
-        return node;
+        return built(source);
     }
 
-    /** The program with a simulator's clock inside; empty if it needs C, does not compile, or this Go is not known. */
-    Optional<Path> buildWithClock(Program.GoPackage source) throws IOException {
-        Optional<Path> go = Program.onPath(System.getenv(), "go");
-        return go.isEmpty() ? Optional.empty() : new GoClock(cache, go.get(), Map.of())
+    /**
+     * Builds the program with the patched runtime.
+     *
+     * @throws GoPatchException if it cannot have that runtime
+     */
+    Path buildWithClock(Program.GoPackage source) throws IOException {
+        return GoClock.onPath(cache)
                 .build(source, Files.createDirectories(folder(source).resolve("clock")).resolve(name(source)));
+    }
+
+    private static GoCommand command(Program.GoPackage source) {
+        Path go = Program.onPath(System.getenv(), "go").orElseThrow(() -> new BuildException(
+                ShownPath.of(source.file()) + " is a program in Go, and there is no go on the PATH to build it: "
+                        + "https://go.dev/dl"));
+        return new GoCommand(go, source.folder(), Map.of());
+    }
+
+    private Path built(Program.GoPackage source) throws IOException {
+        if (!Files.isExecutable(node(source))) {
+            throw new BuildException(ShownPath.of(source.file()) + " is no program: it has no package main");
+        }
+        return node(source);
+    }
+
+    private Path node(Program.GoPackage source) throws IOException {
+        return folder(source).resolve(name(source));
     }
 
     private Path folder(Program.GoPackage source) throws IOException {
@@ -74,15 +101,18 @@ record GoBuild(Cache cache) {
         return "\"" + path.toString().replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
     }
 
-    /** Runs {@code go build}. Returns what it has said if it failed. */
-    private static Optional<String> go(Program.GoPackage source, Map<String, String> environment, List<String> more,
-                                       List<String> targets, Path node) throws IOException {
-        List<String> command = new ArrayList<>(List.of("go", "build", "-o", node.toString()));
+    /** Runs {@code go build}, which does nothing if the source has not changed. */
+    private GoCommand.Result go(GoCommand go, Program.GoPackage source, List<String> more, List<String> targets)
+            throws IOException {
+        List<String> command = new ArrayList<>(List.of("build", "-o", node(source).toString()));
         command.addAll(source.flags());
         command.addAll(more);
         command.addAll(targets);
-        ProcessBuilder builder = new ProcessBuilder(command).directory(source.folder().toFile());
-        builder.environment().putAll(environment);
-        return Children.complaint(builder);
+        GoCommand.Result result = go.run(command);
+        if (result.errors().contains("text file busy")) { // nodes of the last run are still ending
+            Files.delete(node(source));
+            return go.run(command);
+        }
+        return result;
     }
 }

@@ -69,19 +69,19 @@ public record GoProgram(String name, Path source, List<String> flags, boolean is
     }
 
     /** Its source and flags, to build it again. */
-    public Program program() {
+    public Program.GoPackage program() {
         Program.GoPackage found = GoSource.of(source, List.of()).orElseThrow();
         return new Program.GoPackage(found.file(), found.args(), found.folder(), found.targets(), flags);
     }
 
-    /** What to do with one that is linked statically, in words that go on after the program's name. */
-    public String advice() {
+    /** Why one that is not current cannot be built again, and what to do instead. */
+    public String whyNotCurrent() {
         String folder = source == null ? "FOLDER"
                 : (ShownPath.of(source).isAbsolute() ? "" : "./") + ShownPath.of(source);
         String bin = flags.isEmpty() ? folder : ShellWords.join(Stream.of(List.of("go", "run"), flags, List.of(folder))
                 .flatMap(List::stream).toList());
-        return "was built by Go without C, so virtual time cannot be loaded into it. Name its source instead, and "
-                + "maelstrom builds it: --bin " + ShellWords.join(List.of(bin))
+        return (source == null ? "its source was not found" : "its source has changed since it was built")
+                + ". Name its source instead, and maelstrom builds it: --bin " + ShellWords.join(List.of(bin))
                 + (source == null ? ", where FOLDER has the package " + name : "");
     }
 }

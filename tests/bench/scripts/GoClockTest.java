@@ -1,6 +1,5 @@
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -19,7 +18,6 @@ class GoClockTest {
 
     /** More of them, separated as in PATH: folders with bin/go. */
     private static final String MORE = "GO_VERSIONS";
-    private static final Pattern VERSION = Pattern.compile("go1\\.(\\d+)");
     private static final byte[] PROGRAM_FOR_MACOS = {(byte) 0xCF, (byte) 0xFA, (byte) 0xED, (byte) 0xFE};
 
     @TempDir
@@ -46,33 +44,13 @@ class GoClockTest {
         return List.copyOf(found);
     }
 
-    /** If this fails, a new Go has another text: add it to go_changes.txt for that version. */
-    @Test
-    void itsLibraryHasTheTextsThatChange() throws Exception {
-        for (Path go : installations()) {
-            Matcher version = VERSION.matcher(Files.readString(go.resolve("VERSION")));
-            assertTrue(version.find(), go::toString);
-            for (String system : GoOverlay.SYSTEMS) {
-                Map<String, String> files = new GoOverlay(Integer.parseInt(version.group(1)), system)
-                        .files(go.resolve("src"));
-                assertTrue(files.get("runtime/proc.go").contains("netpoll(virtualWait(delay))"), go::toString);
-                assertTrue(files.entrySet().stream().anyMatch(file -> file.getKey().contains("faststr")
-                        && file.getValue().contains("virtualWrite(")), go::toString);
-            }
-        }
+    private GoClock clock(Path go, Map<String, String> variables) {
+        Map<String, String> environment = new HashMap<>(variables);
+        environment.putAll(Map.of("GOROOT", go.toString(), "GOTOOLCHAIN", "local"));
+        return new GoClock(Cache.at(folder.resolve("cache")), go.resolve("bin/go"), environment);
     }
 
-    @Test
-    void aTextThatIsNotThereIsNamedWithItsFile() throws IOException {
-        Files.writeString(Files.createDirectory(folder.resolve("runtime")).resolve("proc.go"), "package runtime\n");
-        assertEquals("runtime/proc.go has this text 0 times, not once: netpoll(delay) // block",
-                assertThrows(GoOverlay.UnknownText.class, () -> new GoOverlay(26, "linux").files(folder))
-                        .getMessage());
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"arm64", "amd64"})
-    void aProgramIsBuiltForMacs(String processor) throws IOException {
+    private byte[] build(GoClock clock) throws IOException {
         Files.writeString(folder.resolve("main.go"), """
                 package main
 
@@ -81,12 +59,41 @@ class GoClockTest {
 
                 func main() { os.Stdout.WriteString(time.Now().String()) }
                 """);
+        Program.GoPackage source = new Program.GoPackage(folder, List.of(), folder, List.of("main.go"), List.of());
+        return Files.readAllBytes(clock.build(source, folder.resolve("node")));
+    }
+
+    /** If this fails, the message says what a new Go has changed: add a variant to go_changes.txt. */
+    @Test
+    void thePatchApplies() throws IOException {
         for (Path go : installations()) {
-            GoClock clock = new GoClock(Cache.at(folder.resolve("cache")), go.resolve("bin/go"), Map.of(
-                    "GOOS", "darwin", "GOARCH", processor, "GOROOT", go.toString(), "GOTOOLCHAIN", "local"));
-            Path program = clock.build(new Program.GoPackage(folder, List.of(), folder, List.of("main.go"), List.of()),
-                    folder.resolve("node")).orElseThrow(() -> new AssertionError(go + " cannot build it"));
-            assertArrayEquals(PROGRAM_FOR_MACOS, Arrays.copyOf(Files.readAllBytes(program), PROGRAM_FOR_MACOS.length));
+            for (String system : GoOverlay.SYSTEMS) {
+                String version = clock(go, Map.of("GOOS", system)).check(folder);
+                assertTrue(Files.readString(go.resolve("VERSION")).startsWith(version), version);
+            }
+        }
+    }
+
+    /** Go keeps the toolchains that it downloads below GOMODCACHE, and since 1.25 refuses to overlay files there. */
+    @Test
+    void aDownloadedToolchainGetsThePatchedRuntime() throws IOException {
+        Path modules = folder.resolve("modules");
+        Path toolchains = Files.createDirectories(modules.resolve("golang.org"));
+        for (Path go : installations()) {
+            Path downloaded = Files.createSymbolicLink(toolchains.resolve("toolchain@" + go.hashCode()), go);
+            String program = new String(build(clock(downloaded, Map.of("GOMODCACHE", modules.toString()))),
+                    StandardCharsets.ISO_8859_1);
+            assertTrue(program.contains("runtime.virtualAsk"), go::toString);
+            assertFalse(program.contains(downloaded + "/src"), go::toString);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"arm64", "amd64"})
+    void aProgramIsBuiltForMacs(String processor) throws IOException {
+        for (Path go : installations()) {
+            byte[] program = build(clock(go, Map.of("GOOS", "darwin", "GOARCH", processor)));
+            assertArrayEquals(PROGRAM_FOR_MACOS, Arrays.copyOf(program, PROGRAM_FOR_MACOS.length), go::toString);
         }
     }
 }

@@ -1,0 +1,50 @@
+package bench.scripts;
+
+import module java.base;
+import bench.base.Children;
+
+/**
+ * Runs the {@code go} command in a folder. The folder matters, because its {@code go.mod} can select another toolchain.
+ *
+ * @param environment variables in addition to this process's
+ */
+record GoCommand(Path go, Path folder, Map<String, String> environment) {
+
+    /** Lines that report progress, or name the package whose errors follow. */
+    private static final Pattern NO_ERROR = Pattern.compile("# .*|go: downloading .*|\\s*");
+
+    /** How the command ended, with its stdout and its stderr. */
+    record Result(boolean isSuccess, String out, String errors) {
+
+        String firstError() {
+            return errors.lines().filter(NO_ERROR.asMatchPredicate().negate()).findFirst()
+                    .orElse("go failed without a message").strip();
+        }
+    }
+
+    GoCommand with(String variable, String value) {
+        Map<String, String> more = new HashMap<>(environment);
+        more.put(variable, value);
+        return new GoCommand(go, folder, more);
+    }
+
+    Result run(List<String> arguments) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of(go.toString()), arguments.stream())
+                .toList()).directory(folder.toFile());
+        builder.environment().putAll(environment);
+        // Go prefers $PWD if it leads to the same folder. Through a link, paths in an overlay would then not match.
+        builder.environment().put("PWD", folder.toAbsolutePath().toString());
+        Process process = Children.start(builder);
+        FutureTask<byte[]> errors = new FutureTask<>(process.getErrorStream()::readAllBytes);
+        Thread.ofPlatform().daemon().start(errors);
+        try {
+            String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return new Result(Children.await(process) == 0, out, new String(errors.get(), StandardCharsets.UTF_8));
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
+    }
+}
