@@ -50,6 +50,17 @@ class KafkaTest extends ScriptPromise {
         assertEquals(List.of("n0 {'type': 'fetch', 'from': 2}"), node.sent(), "it asks for what follows");
     }
 
+    /** The checker accepts a follower that never shows anything, as long as some other node shows every message. */
+    @Test
+    void theLeaderSendsAFollowerTheRestOfItsLog() {
+        HandHeldNode leader = node("n0");
+        leader.receive("c1", "{'type': 'send', 'msg_id': 2, 'key': 'j', 'msg': 8}");
+        leader.receive("c1", "{'type': 'send', 'msg_id': 3, 'key': 'k', 'msg': 7}");
+        leader.sent();
+        leader.receive("n1", "{'type': 'fetch', 'from': 1}");
+        assertEquals(List.of("n1 {'type': 'fetched', 'from': 1, 'sends': [{'key': 'k', 'msg': 7}]}"), leader.sent());
+    }
+
     @Test
     void aFollowerPassesOnASendAndTheLeaderAppendsItOnce() {
         HandHeldNode follower = node("n1");
@@ -73,6 +84,34 @@ class KafkaTest extends ScriptPromise {
     @Test
     void committedOffsetsAreListedAndOnlyGrow() {
         assertCommittedOffsetsAreListedAndOnlyGrow(node("n0"));
+    }
+
+    @Test
+    void anOffsetCommittedOnAFollowerIsListedOnBothNodes() {
+        HandHeldNode leader = node("n0");
+        HandHeldNode follower = node("n1");
+        follower.receive("c1", "{'type': 'commit_offsets', 'msg_id': 2, 'offsets': {'k': 7}}");
+        deliver(follower, "n1", leader, "n0");
+        deliver(leader, "n0", follower, "n1");
+        assertEquals(List.of("c1 {'type': 'commit_offsets_ok', 'in_reply_to': 2}"), follower.sent());
+
+        String list = "{'type': 'list_committed_offsets', 'msg_id': 3, 'keys': ['k']}";
+        String listed = "c1 {'type': 'list_committed_offsets_ok', 'in_reply_to': 3, 'offsets': {'k': 7}}";
+        leader.receive("c1", list);
+        assertEquals(List.of(listed), leader.sent());
+        follower.receive("c1", list);
+        deliver(follower, "n1", leader, "n0");
+        deliver(leader, "n0", follower, "n1");
+        assertEquals(List.of(listed), follower.sent());
+    }
+
+    /** Delivers the one message that a node has sent, which must be addressed to the receiver. */
+    private static void deliver(HandHeldNode sender, String senderId, HandHeldNode receiver, String receiverId) {
+        List<String> sent = sender.sent();
+        assertEquals(1, sent.size(), sent::toString);
+        String[] destAndBody = sent.getFirst().split(" ", 2);
+        assertEquals(receiverId, destAndBody[0]);
+        receiver.receive(senderId, destAndBody[1]);
     }
 
     /** Maelstrom's client commits offsets, but never looks at those that are committed. */
