@@ -25,7 +25,7 @@ record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom, PrintStrea
         whyNoLibrary.ifPresentOrElse(
                 why -> limited("Other languages", "run in real time, because a program " + why,
                         Fallback.WITHOUT_SIMULATOR),
-                () -> works("Other languages", "simulated with the preloaded library"));
+                () -> works("Other languages", "simulated with the preloaded library " + builder.virtualTimeOrigin()));
         upstream();
     }
 

@@ -114,7 +114,12 @@ public final class Builder {
 
     /** The library that gives a program virtual time. */
     public Path virtualTime() {
-        return cache.exclusively(() -> new VirtualTime(cache).library());
+        return cache.exclusively(() -> new VirtualTime(cache).library()).file();
+    }
+
+    /** Where that library comes from, in words that follow "the library". */
+    public String virtualTimeOrigin() {
+        return cache.exclusively(() -> new VirtualTime(cache).library()).origin();
     }
 
     /** Puts it into a package. Returns the kinds of processors that it is for. */

@@ -29,12 +29,18 @@ record GoCommand(Path go, Path folder, Map<String, String> environment) {
     }
 
     Result run(List<String> arguments) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of(go.toString()), arguments.stream())
-                .toList()).directory(folder.toFile());
+        List<String> command = new ArrayList<>(List.of(go.toAbsolutePath().toString()));
+        command.addAll(arguments);
+        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().putAll(environment);
         // Go prefers $PWD if it leads to the same folder. Through a link, paths in an overlay would then not match.
         builder.environment().put("PWD", folder.toAbsolutePath().toString());
-        Process process = Children.start(builder);
+        Process process;
+        try {
+            process = Children.start(builder);
+        } catch (IOException e) {
+            return new Result(false, "", e.getMessage());
+        }
         FutureTask<byte[]> errors = new FutureTask<>(process.getErrorStream()::readAllBytes);
         Thread.ofPlatform().daemon().start(errors);
         try {

@@ -36,13 +36,17 @@ record VirtualTime(Cache cache) {
     /** A worker process leaves the warning to the command that has started it. */
     private static final AtomicBoolean HAS_WARNED = new AtomicBoolean(System.getenv("MAELSTROM_WORKER") != null);
 
+    /** @param origin where it comes from, in words that follow "the library" */
+    record Library(Path file, String origin) {
+    }
+
     /**
      * Returns the first library that builds, and loads into this machine's programs: that of a compiler, or else that
      * of the package.
      *
      * @throws Misfit if this machine cannot have it
      */
-    Path library() throws IOException {
+    Library library() throws IOException {
         if (!isLinux() || !CROSS_COMPILERS.containsKey(processor())) {
             throw new Misfit("runs in virtual time only on Linux, on x64 and arm64");
         }
@@ -104,7 +108,7 @@ record VirtualTime(Cache cache) {
      * @param origin where the library comes from, in words that follow "the library"
      * @throws Misfit with the loader's message if the test fails
      */
-    private static Path tested(Path library, String origin) throws IOException {
+    private static Library tested(Path library, String origin) throws IOException {
         for (Path program : SYSTEM_PROGRAMS) {
             if (Files.exists(program) && !StaticProgram.is(program)) {
                 String said = selfTest(library, program);
@@ -118,7 +122,7 @@ record VirtualTime(Cache cache) {
                 break;
             }
         }
-        return library;
+        return new Library(library, origin);
     }
 
     /** Returns what the library or the loader prints. */

@@ -126,7 +126,8 @@ class FallbackTest {
     void aCompilerThatFailsForCgoIsQuoted() throws IOException {
         assumeLibrary();
         useOldGo("export CC=no-such-compiler");
-        assertOnce(run(shell, 0, "test --bin node.go" + BRIEF), "Engine: live", OLD_GO, "no-such-compiler", NO_SEEDS);
+        assertOnce(run(shell, 0, "test --bin node.go" + BRIEF), "Engine: live", OLD_GO,
+                "C compiler \"no-such-compiler\"", NO_SEEDS);
     }
 
     @Test
@@ -190,7 +191,14 @@ class FallbackTest {
     void versionSaysWhatWorks() {
         assumeLibrary();
         Shell.assumeThereIs("go");
-        assertOnce(run(shell, 0, "version"), "✓ Java", "✓ Go", "with the patched runtime", "✓ Other languages");
+        assertOnce(run(shell, 0, "version"), "✓ Java", "✓ Go", "with the patched runtime", "✓ Other languages",
+                "the preloaded library that /");
+    }
+
+    @Test
+    void versionNamesAGoThatCannotBeStarted() throws IOException {
+        Files.writeString(Shell.program(TOOLS.resolve("go"), ""), "#!/no/such/interpreter\n");
+        assertOnce(run(shell, 0, "version"), "! Go", "go env failed");
     }
 
     @Test

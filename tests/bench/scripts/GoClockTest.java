@@ -83,6 +83,7 @@ class GoClockTest {
             Path downloaded = Files.createSymbolicLink(toolchains.resolve("toolchain@" + go.hashCode()), go);
             String program = new String(build(clock(downloaded, Map.of("GOMODCACHE", modules.toString()))),
                     StandardCharsets.ISO_8859_1);
+            Files.delete(downloaded); // JUnit warns about links that leave its folder
             assertTrue(program.contains("runtime.virtualAsk"), go::toString);
             assertFalse(program.contains(downloaded + "/src"), go::toString);
         }
