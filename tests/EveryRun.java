@@ -12,10 +12,10 @@
 //SOURCES ../lib/bench/**/*.java
 //RUNTIME_OPTIONS -Djdk.virtualThreadScheduler.parallelism=1 -Djdk.trackAllThreads=false -XX:+UseSerialGC
 
-import bench.engine.Player;
-import bench.hunt.Coverage;
-import bench.hunt.Exhaustive;
+import bench.engine.sim.Player;
 import bench.run.Simulator;
+import bench.search.exhaustive.Exhaustive;
+import bench.search.exhaustive.ExhaustiveResult;
 
 // Plays every run of the scenarios in tests/exhaustive in which messages are lost or late, up to the bound that each
 // names in its head, and prints a table. The command in a scenario's head plays one alone.
@@ -37,7 +37,7 @@ void main(String... args) throws Exception {
         Scripts scripts = Scripts.compile(List.of(scenario.script()), Files.createTempDirectory("every-run"));
         long startNanos = System.nanoTime();
         List<Player> players = Stream.generate(() -> scripts.player(scenario.scriptName())).limit(cores).toList();
-        Coverage result = new Exhaustive(players, Scripts.parse(scenario.scenario()),
+        ExhaustiveResult result = new Exhaustive(players, Scripts.parse(scenario.scenario()),
                 () -> false, _ -> { }).explore(bound(scenario));
         failed |= result.counterexample().isPresent();
         IO.println(String.format(Locale.ROOT, "| %s | %d | %s | %,d | %.1f | %s |", scenario, result.messages(),

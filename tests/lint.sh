@@ -1,7 +1,7 @@
 #!/bin/sh
 # Looks for mistakes, and prints each with its file and line: in shell scripts with shellcheck, in lib/ with javac's
-# warnings, and with Checkstyle in the Java files that are newer than the commit `old`. Git tells which those are, so a
-# file that was only moved since then stays out, and there is no list to keep.
+# warnings, and with Checkstyle in the Java files that are newer than the commit `old`. It follows each file through
+# the history, commit by commit, so an older file stays out however often it moves, and there is no list to keep.
 set -eu
 cd "$(dirname "$0")/.."
 # shellcheck source=SCRIPTDIR/../lib/bin/common.sh
@@ -47,9 +47,14 @@ if ! git cat-file -e "$old" 2>/dev/null; then
 fi
 # What earlier releases offered stays as it was.
 {
-  git diff --find-renames -l0 --diff-filter=A --name-only "$old" -- '*.java' ':!tests/released'
-  git ls-files --others --exclude-standard -- '*.java' ':!tests/released'
-} >"$work/new"
+  git log --reverse --topo-order --format= --find-renames -l0 --name-status "$old..HEAD" -- '*.java'
+  git diff --find-renames -l0 --name-status HEAD -- '*.java'
+  git ls-files --others --exclude-standard -- '*.java' | awk '{ print "A\t" $0 }'
+} | awk -F '\t' '
+  $1 == "A" { new[$2] = 1 }
+  $1 == "D" { delete new[$2] }
+  $1 ~ /^R/ && $2 in new { delete new[$2]; new[$3] = 1 }
+  END { for (file in new) if (file !~ /^tests\/released\//) print file }' >"$work/new"
 if [ -s "$work/new" ]; then
   tr '\n' '\0' <"$work/new" | xargs -0 lib/bin/jbang --quiet run --main com.puppycrawl.tools.checkstyle.Main \
     "$checkstyle" -c tests/checkstyle.xml >"$work/found" || mistakes=1

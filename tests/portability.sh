@@ -16,7 +16,7 @@ for program in clang busybox; do
 done
 
 if [ $# -eq 0 ]; then
-  set -- ExpectedOutputTest VirtualTimeTest PipeSizeTest OtherDebuggersTest LooksTest LocksTest
+  set -- ExpectedOutputTest ShimBuildTest PipeSizeTest OtherDebuggersTest CpuActivityProbeTest LocksTest
   export EXPECTED='directives|launchers|own_requests|programs|report'
 fi
 

@@ -37,4 +37,4 @@ jobs:
         with:
           go-version: stable
           cache: false
-      - run: lib/bin/jbang tests/AllTests.java GoProgramsTest GoClockTest
+      - run: lib/bin/jbang tests/AllTests.java GoProgramsTest PatchedGoBuildTest

@@ -4,17 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.Version;
-import bench.check.Ending;
-import bench.cli.Progress;
-import bench.engine.Reason;
-import bench.engine.Scenario;
-import bench.hunt.Comparison;
-import bench.hunt.Comparisons;
-import bench.hunt.Ledger;
-import bench.hunt.LedgerFile;
-import bench.hunt.Tally;
-import bench.record.Journal;
-import bench.story.StoredRun;
+import bench.check.Status;
+import bench.cli.compare.Comparison;
+import bench.cli.compare.ComparisonTable;
+import bench.cli.course.Progress;
+import bench.history.Journal;
+import bench.report.StoredRun;
+import bench.run.result.Reason;
+import bench.scenario.Scenario;
+import bench.search.seeds.Tally;
+import bench.search.soak.Ledger;
+import bench.search.soak.LedgerFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,7 +56,7 @@ class ReleasedFilesTest {
         assertEquals(List.of("8 is lost."), stories(runs.getFirst()));
         assertEquals(List.of("6 is lost."), stories(runs.getLast()));
         for (StoredRun run : runs) {
-            assertEquals(Optional.of(Ending.INVALID), run.ending());
+            assertEquals(Optional.of(Status.INVALID), run.ending());
             String page = Files.readString(run.report());
             assertTrue(page.contains("is lost."), "the stories are in the page");
         }
@@ -66,7 +66,7 @@ class ReleasedFilesTest {
     void runsOfTheFirstReleaseKeepTheirVerdicts() throws IOException {
         List<StoredRun> runs = runs(FIRST);
         assertEquals(1, runs.size());
-        assertEquals(Optional.of(Ending.INVALID), runs.getFirst().ending());
+        assertEquals(Optional.of(Status.INVALID), runs.getFirst().ending());
         assertTrue(runs.getFirst().read().facts().getFirst().value().contains("17"));
     }
 
@@ -113,9 +113,9 @@ class ReleasedFilesTest {
     void aComparisonKeepsItsRowAndMayLackReplays() throws IOException {
         Path file = Files.copy(SECOND.resolve("comparisons.jsonl"), folder.resolve("comparisons.jsonl"));
         assertEquals("invalid 2: lost 2",
-                Comparison.verdicts(new Comparisons(Optional.of(file)).all().getFirst().runs()));
+                Comparison.verdicts(new ComparisonTable(Optional.of(file)).all().getFirst().runs()));
         Files.writeString(file, Files.readString(file).replaceAll("\"replays\":\\[.*?\\}\\}\\],", ""));
-        assertEquals(List.of(), new Comparisons(Optional.of(file)).all().getFirst().replays());
+        assertEquals(List.of(), new ComparisonTable(Optional.of(file)).all().getFirst().replays());
     }
 
     // ---- progress ----

@@ -8,11 +8,11 @@
 //SOURCES ../../lib/Maelstrom.java ../../lib/bench/*.java ../../lib/bench/**/*.java
 //RUNTIME_OPTIONS -Djdk.virtualThreadScheduler.parallelism=1 -Djdk.trackAllThreads=false -XX:+UseSerialGC
 
-import bench.engine.CommandWriter;
-import bench.hunt.ShortIds;
-import bench.hunt.StressMix;
-import bench.hunt.StressRuns;
-import bench.scripts.ShellWords;
+import bench.program.ShellWords;
+import bench.scenario.CommandWriter;
+import bench.search.swarm.IdEntropyEstimator;
+import bench.search.swarm.SwarmOptions;
+import bench.search.swarm.SwarmRuns;
 
 // Gives right nodes an official run, and far more of the runs that follow it than a command has time for. None may
 // fail. For each that does, this prints the command that repeats it, and ends with 1.
@@ -32,14 +32,14 @@ void main(String... args) throws Exception {
 }
 
 boolean isAcquitted(NodeAtLevel node, int count) throws IOException, InterruptedException {
-    try (StressRuns runs = node.runs(player -> StressMix.of(node.test(), player))) {
+    try (SwarmRuns runs = node.runs(player -> SwarmOptions.of(node.test(), player))) {
         runs.prefer(List.of(node.test()));
-        StressRuns.Result result = runs.playUntil(soFar -> soFar.ran() >= count && runs.hasPlayedPreferred());
+        SwarmRuns.Result result = runs.playUntil(soFar -> soFar.ran() >= count && runs.hasPlayedPreferred());
         IO.println("| %s | %s | %d | %d |".formatted(node.file().normalize(), node.challenge().level(), result.ran(),
                 result.failures().size()));
         result.failures().forEach(failure -> IO.println(failure.reason() + ":  maelstrom " + ShellWords.join(
                 CommandWriter.write(failure.test(), true, List.of("--bin", node.file().toString()), List.of()))));
-        result.shortIds().filter(ShortIds::areProven).map(ShortIds::odds).ifPresent(IO::println);
+        result.shortIds().filter(IdEntropyEstimator::areProven).map(IdEntropyEstimator::odds).ifPresent(IO::println);
         return !result.convicts();
     }
 }

@@ -1,17 +1,18 @@
 import module java.base;
-import bench.engine.Catalogue.Challenge;
-import bench.engine.Catalogue;
+import bench.base.io.FileTree;
+import bench.base.shell.Words;
+import bench.cli.course.Catalogue.Challenge;
+import bench.cli.course.Catalogue;
+import bench.cli.course.OwnTest;
 import bench.engine.Engine.Request;
 import bench.engine.Engines;
-import bench.engine.OwnTest;
-import bench.engine.Player;
-import bench.hunt.StressMix;
-import bench.hunt.StressRuns;
-import bench.run.NodeConsole;
+import bench.engine.sim.Player;
+import bench.node.jvm.NodeConsole;
+import bench.program.Builder;
+import bench.program.Cache;
 import bench.run.TestOptions;
-import bench.scripts.Builder;
-import bench.scripts.Cache;
-import bench.scripts.Words;
+import bench.search.swarm.SwarmOptions;
+import bench.search.swarm.SwarmRuns;
 
 /**
  * A node, and a level that it plays: the one that a line {@code // level: 3c} names, or each level of the script that
@@ -26,7 +27,7 @@ record NodeAtLevel(Path file, Challenge challenge) {
         NodeConsole.install();
         try {
             Path cache = Files.createTempDirectory("nodes");
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> Cache.delete(cache)));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> FileTree.delete(cache)));
             return new Engines(new Builder(Cache.at(cache), Shell.home().resolve("lib/bin/jbang")), Optional.empty());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -58,13 +59,13 @@ record NodeAtLevel(Path file, Challenge challenge) {
     }
 
     /** Runs of a mix, on all cores. The node is built before they begin. */
-    StressRuns runs(Function<Player, StressMix> choice) throws IOException {
+    SwarmRuns runs(Function<Player, SwarmOptions> choice) throws IOException {
         Words words = new Words(challenge.isPlayedBy(Shell.home(), file) ? challenge.options()
                 : OwnTest.ofLevel(challenge, file));
         Request request = Request.of(file.toString(), ENGINES.builder(), words.args(), test());
         int cores = Runtime.getRuntime().availableProcessors();
         Queue<Player> players = Stream.generate(() -> ENGINES.sim().player(request)).limit(cores)
                 .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
-        return new StressRuns(cores, players::remove, choice);
+        return new SwarmRuns(cores, players::remove, choice);
     }
 }

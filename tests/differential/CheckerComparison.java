@@ -1,9 +1,9 @@
 import module java.base;
-import bench.hunt.Comparison.Judgement;
-import bench.record.Edn;
-import bench.record.Fields;
-import bench.record.Keyword;
-import bench.run.Judge;
+import bench.cli.compare.Comparison.Judgement;
+import bench.history.format.Edn;
+import bench.history.format.EdnMap;
+import bench.history.format.Keyword;
+import bench.run.result.Judge;
 
 /**
  * What Maelstrom's checkers and the bench's say of the same random histories.
@@ -60,7 +60,7 @@ record CheckerComparison(String workload, int histories, long invalid, long unkn
 
     /** The verdict, the anomalies and the figures of a checker. */
     private static String said(Map<?, ?> result) {
-        StringBuilder text = new StringBuilder(Judgement.of(new Fields(
+        StringBuilder text = new StringBuilder(Judgement.of(new EdnMap(
                 Keyword.map("stats", VALID, "availability", VALID, "workload", result))).toString());
         if (result.get(IS_VALID).equals(UNKNOWN)) {
             return text.toString(); // a checker that breaks has no figures

@@ -1,6 +1,6 @@
 import module java.base;
-import bench.record.History;
-import bench.record.Op;
+import bench.history.History;
+import bench.history.Op;
 
 /** Clients of a cluster, at most one operation each at a time. Some operations fail, and some end unknown. */
 final class FaultyClients {

@@ -1,5 +1,5 @@
 import module java.base;
-import bench.record.Keyword;
+import bench.history.format.Keyword;
 
 /** Two logs that now and then lose, hide, double, move or overwrite a message. */
 final class FaultyLogs implements FaultyClients.Cluster {

@@ -1,5 +1,5 @@
 import module java.base;
-import bench.record.Keyword;
+import bench.history.format.Keyword;
 
 /**
  * Registers or lists in one place. Most transactions run in one go. Others run in two halves, or on an old state; a few

@@ -1,9 +1,9 @@
 import module java.base;
 import bench.check.Verdict;
 import bench.check.elle.ConsistencyModels;
-import bench.record.History;
-import bench.run.Judge;
+import bench.history.History;
 import bench.run.TestOptions;
+import bench.run.result.Judge;
 
 /**
  * A random history of a workload, in which most operations are right.

@@ -2,7 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.check.Ending;
+import bench.check.Status;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -12,9 +12,9 @@ class RandomHistoryTest {
     @ParameterizedTest
     @MethodSource("workloads")
     void someAreValidAndSomeAreNot(String workload) {
-        Set<Ending> found = LongStream.rangeClosed(1, 200).mapToObj(seed -> RandomHistory.of(workload, seed))
+        Set<Status> found = LongStream.rangeClosed(1, 200).mapToObj(seed -> RandomHistory.of(workload, seed))
                 .map(random -> random.verdicts().get("workload").valid()).collect(Collectors.toSet());
-        assertTrue(found.containsAll(Set.of(Ending.VALID, Ending.INVALID)), found::toString);
+        assertTrue(found.containsAll(Set.of(Status.VALID, Status.INVALID)), found::toString);
     }
 
     @ParameterizedTest

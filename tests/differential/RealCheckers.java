@@ -1,6 +1,6 @@
 import module java.base;
-import bench.record.Edn;
-import bench.record.Keyword;
+import bench.history.format.Edn;
+import bench.history.format.Keyword;
 
 /** Maelstrom's own checkers, without Maelstrom's tests around them. */
 final class RealCheckers {

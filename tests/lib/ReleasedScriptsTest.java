@@ -2,7 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
-import bench.check.Ending;
+import bench.check.Status;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +40,7 @@ class ReleasedScriptsTest {
             String challenge = CHALLENGES.get(script.name());
             List<String> options = challenge == null ? script.options() : List.of(challenge.split(" "));
             Scripts.Run run = compiled.run(script.name(), options, 1);
-            if (run.ending() != Ending.VALID) {
+            if (run.ending() != Status.VALID) {
                 failed.put(script.name(), run.complaints());
             }
         }
@@ -56,7 +56,7 @@ class ReleasedScriptsTest {
         Scripts compiled = Scripts.compile(files, Files.createDirectory(folder.resolve("classes")));
         for (String name : List.of("echo", "unique_ids")) {
             Scripts.Run run = compiled.run(name, List.of(CHALLENGES.get(name).split(" ")), 1);
-            assertEquals(Ending.VALID, run.ending(), () -> run.complaints().toString());
+            assertEquals(Status.VALID, run.ending(), () -> run.complaints().toString());
         }
     }
 

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.record.Cut;
-import bench.record.Event;
-import bench.record.Op;
-import bench.record.Target;
+import bench.history.Event;
+import bench.history.FaultTarget;
+import bench.history.Op;
+import bench.history.Partition;
 import bench.run.Plan;
 import bench.workload.Workload.Invocation;
 import org.junit.jupiter.api.Tag;
@@ -366,9 +366,9 @@ class ReplicaTest {
         List<Plan.Call> calls = new ArrayList<>(IntStream.range(0, 250).mapToObj(i ->
                 call(i * 100, "n0", "broadcast", (long) i)).toList());
         calls.add(call(40_000, "n1", "read", null));
-        List<Plan.FaultChange> faults = List.of(change(0, "duplicate", true, Target.ALL),
-                change(1_000, "partition", true, Cut.parse("n0 | n1")),
-                change(HEALED, "partition", false, Target.ALL));
+        List<Plan.FaultChange> faults = List.of(change(0, "duplicate", true, FaultTarget.ALL),
+                change(1_000, "partition", true, Partition.parse("n0 | n1")),
+                change(HEALED, "partition", false, FaultTarget.ALL));
         long[] sent = {0, 0};
         List<Op> ops = Scripts.compile("hundreds", HUNDREDS, classes).run("hundreds",
                 Scripts.parse("hundreds", List.of("-w", "broadcast", "--nodes", "n0,n1", "--latency", "100"), 1)
@@ -387,7 +387,7 @@ class ReplicaTest {
         return new Plan.Call(millis * 1_000_000, node, 0, new Invocation(f, value));
     }
 
-    private static Plan.FaultChange change(long millis, String fault, boolean begins, Target target) {
+    private static Plan.FaultChange change(long millis, String fault, boolean begins, FaultTarget target) {
         return new Plan.FaultChange(millis * 1_000_000, fault, begins, target);
     }
 }

@@ -1,7 +1,7 @@
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import module java.base;
-import bench.base.Children;
+import bench.base.os.Children;
 import java.lang.ProcessBuilder.Redirect;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;

@@ -1,6 +1,6 @@
 import module java.base;
-import bench.check.Ending;
-import bench.engine.Catalogue;
+import bench.check.Status;
+import bench.cli.course.Catalogue;
 
 /**
  * Simulates mutants of scripts until a run fails. It is a process of its own, because a mutant may loop for ever or
@@ -77,7 +77,7 @@ final class Trial {
     }
 
     private static boolean isValid(Scripts.Run result) {
-        return result.outcome().broken() == null && result.ending() == Ending.VALID;
+        return result.outcome().broken() == null && result.ending() == Status.VALID;
     }
 
     /** Odd seeds are for the challenges as they are, even ones for their variants. */

@@ -1,5 +1,5 @@
 import module java.base;
-import bench.base.Children;
+import bench.base.os.Children;
 import java.lang.ProcessBuilder.Redirect;
 
 /** Has mutants tried in another process, and starts the next one when a mutant has ruined it. */

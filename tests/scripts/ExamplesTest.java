@@ -2,9 +2,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.check.Ending;
-import bench.record.Op;
-import bench.record.OpError;
+import bench.check.Status;
+import bench.history.Op;
+import bench.history.OpError;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,21 +53,21 @@ class ExamplesTest extends ScriptPromise {
 
     @Test
     void floodingLosesWhatAPartitionDrops() {
-        assertEquals(Ending.INVALID, run("flooding", BROADCAST + " --nemesis partition", 1).ending());
+        assertEquals(Status.INVALID, run("flooding", BROADCAST + " --nemesis partition", 1).ending());
     }
 
     /** It is the same node, but for the disk. */
     @Test
     void retryingAloneLosesWhatKilledNodesForget() {
         assertTrue(IntStream.rangeClosed(1, 10).anyMatch(seed ->
-                run("retry", BROADCAST + " --nemesis kill,partition", seed).ending() == Ending.INVALID));
+                run("retry", BROADCAST + " --nemesis kill,partition", seed).ending() == Status.INVALID));
     }
 
     @Test
     void theLuckyCounterPassesSomeRunsAndFailsOthers() {
-        List<Ending> verdicts = IntStream.rangeClosed(1, 10)
+        List<Status> verdicts = IntStream.rangeClosed(1, 10)
                 .mapToObj(seed -> run("lucky_counter", COUNTER, seed).ending()).toList();
-        assertTrue(verdicts.contains(Ending.VALID) && verdicts.contains(Ending.INVALID), verdicts::toString);
+        assertTrue(verdicts.contains(Status.VALID) && verdicts.contains(Status.INVALID), verdicts::toString);
     }
 
     @Test
@@ -76,7 +76,7 @@ class ExamplesTest extends ScriptPromise {
         double messages = 0;
         for (int seed = 1; seed <= RAFT_SEEDS; seed++) {
             Scripts.Run run = run("raft", RAFT, seed);
-            assertEquals(Ending.VALID, run.ending(), "seed " + seed + ": " + run.complaints());
+            assertEquals(Status.VALID, run.ending(), "seed " + seed + ": " + run.complaints());
             long requests = run.outcome().history().clientOps().filter(Op::isInvoke).count();
             answers += run.outcome().history().clientOps().filter(ExamplesTest::isAnswer).count() / (double) requests;
             messages += run.outcome().stats().serverMessagesPerOp(requests);

@@ -1,8 +1,8 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
-import bench.check.Ending;
-import bench.engine.Catalogue;
+import bench.check.Status;
+import bench.cli.course.Catalogue;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,6 +29,6 @@ class SweepTest extends ScriptPromise {
     @MethodSource("commands")
     void isValid(Command command) {
         Scripts.Run run = command.run(scripts, 1);
-        assertEquals(Ending.VALID, run.ending(), () -> run.complaints().toString());
+        assertEquals(Status.VALID, run.ending(), () -> run.complaints().toString());
     }
 }

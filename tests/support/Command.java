@@ -1,10 +1,10 @@
 import module java.base;
-import bench.engine.Catalogue;
-import bench.engine.CommandWriter;
-import bench.hunt.Variants;
-import bench.record.Journal;
+import bench.base.shell.Words;
+import bench.cli.course.Catalogue;
+import bench.history.Journal;
 import bench.run.TestOptions;
-import bench.scripts.Words;
+import bench.scenario.CommandWriter;
+import bench.search.seeds.Variants;
 
 /**
  * A test of a script.

@@ -1,5 +1,5 @@
 import module java.base;
-import bench.run.NodeConsole;
+import bench.node.jvm.NodeConsole;
 import tools.jackson.databind.json.JsonMapper;
 
 /**

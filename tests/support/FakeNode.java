@@ -1,12 +1,12 @@
 import module java.base;
-import bench.net.EventLoop;
+import bench.history.Journal;
 import bench.net.EventLoop.Clock;
+import bench.net.EventLoop;
 import bench.net.Message;
 import bench.net.Node;
-import bench.record.Journal;
-import bench.run.Judge;
 import bench.run.TestOptions;
 import bench.run.TestRun;
+import bench.run.result.Judge;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;

@@ -1,9 +1,9 @@
 import module java.base;
-import bench.record.Edn;
-import bench.record.History;
-import bench.record.Keyword;
-import bench.record.Op;
-import bench.record.OpError;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.OpError;
+import bench.history.format.Edn;
+import bench.history.format.Keyword;
 
 /**
  * Reads histories in a short notation: {@code 0 begin add 7 | 1 ok read [7] | 0 ok}. Each event is a process, how far

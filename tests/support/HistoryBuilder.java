@@ -1,8 +1,8 @@
 import module java.base;
-import bench.record.History;
-import bench.record.Op;
-import bench.record.Op.Type;
-import bench.record.OpError;
+import bench.history.History;
+import bench.history.Op.Type;
+import bench.history.Op;
+import bench.history.OpError;
 
 /** Writes a history by hand. Events are ten milliseconds apart and start at 0. */
 final class HistoryBuilder {

@@ -1,5 +1,5 @@
 import module java.base;
-import bench.engine.Scenario;
+import bench.scenario.Scenario;
 
 /**
  * A scenario that is kept with the tests. Its first line names the script that it is for.

@@ -1,5 +1,5 @@
 import module java.base;
-import bench.scripts.Cache;
+import bench.program.Cache;
 
 /**
  * The command {@code maelstrom} with the tests' classes, so that nothing is built or downloaded. It has a process of

@@ -1,15 +1,15 @@
 import module java.base;
-import bench.record.Cut;
-import bench.record.Event;
-import bench.record.Event.Cause;
-import bench.record.Event.State;
-import bench.record.Fields;
-import bench.record.JournalFile;
-import bench.record.Keyword;
-import bench.record.Op;
-import bench.record.Target;
-import bench.story.FinishedRun;
-import bench.story.Story;
+import bench.history.Event.Cause;
+import bench.history.Event.State;
+import bench.history.Event;
+import bench.history.FaultTarget;
+import bench.history.Op;
+import bench.history.Partition;
+import bench.history.format.EdnMap;
+import bench.history.format.JournalFile;
+import bench.history.format.Keyword;
+import bench.report.FinishedRun;
+import bench.report.explain.Story;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -38,7 +38,7 @@ final class ReportSample {
 
     private void tell(String text) {
         NODES.forEach(node -> at(0, new Event.NodeChange(node, State.STARTED, null)));
-        at(100, new Event.Fault("partition", true, Cut.of(List.of("one", Map.of("n2", List.of("n0", "n1"))))));
+        at(100, new Event.Fault("partition", true, Partition.of(List.of("one", Map.of("n2", List.of("n0", "n1"))))));
         operation(200, 0, Op.Type.INVOKE, "broadcast", 7);
         arrive(200, "c0", "n0", "{\"type\":\"broadcast\",\"message\":7,\"msg_id\":1}");
         arrive(201, "n0", "c0", "{\"type\":\"broadcast_ok\",\"in_reply_to\":1}");
@@ -49,7 +49,7 @@ final class ReportSample {
         String hostile = JsonMapper.shared().writeValueAsString(text);
         arrive(400, "n0", "n1", "{\"type\":" + hostile + ",\"say\":" + hostile + "," + hostile + ":[" + hostile + "]}");
         at(401, new Event.Log("n0", text));
-        at(500, new Event.Fault("partition", false, Target.ALL));
+        at(500, new Event.Fault("partition", false, FaultTarget.ALL));
         read(600, 1, List.of(7));
         read(700, 2, List.of());
         send(799, "n1", "n0", "{\"type\":\"gossip\"}");
@@ -93,8 +93,8 @@ final class ReportSample {
                 List.of("Send it again."), List.of(1, 5))));
     }
 
-    static Fields results() {
-        return new Fields(Keyword.map("valid?", false, "stats", Keyword.map("count", 4, "ok-count", 4),
+    static EdnMap results() {
+        return new EdnMap(Keyword.map("valid?", false, "stats", Keyword.map("count", 4, "ok-count", 4),
                 "net", Keyword.map("servers", Keyword.map("msgs-per-op", 0.8728606356968215)),
                 "workload", Keyword.map("stable-latencies", Map.of(0.5, 12, 1, 400))));
     }

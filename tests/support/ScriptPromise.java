@@ -1,10 +1,10 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
-import bench.check.Ending;
-import bench.engine.Catalogue;
-import bench.record.History;
-import bench.record.Journal;
+import bench.check.Status;
+import bench.cli.course.Catalogue;
+import bench.history.History;
+import bench.history.Journal;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
@@ -41,7 +41,7 @@ abstract class ScriptPromise {
         Command official = Command.of(Catalogue.named(Shell.home(), level).orElseThrow(), "--max-msgs-per-op",
                 mostMessages);
         Scripts.Run run = (args.length == 0 ? official : official.withArgs(List.of(args))).run(scripts, 2);
-        assertEquals(Ending.VALID, run.ending(), () -> run.complaints().toString());
+        assertEquals(Status.VALID, run.ending(), () -> run.complaints().toString());
     }
 
     /** Plays steps in the words of a scenario, one a line or between semicolons. */

@@ -2,22 +2,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.check.Ending;
+import bench.check.Status;
 import bench.check.Verdict;
-import bench.cli.TestCommand;
-import bench.engine.Disks;
-import bench.engine.Player;
-import bench.engine.Scenario;
-import bench.record.Event;
-import bench.record.Journal;
-import bench.run.Judge;
-import bench.run.Launch;
-import bench.run.NodeConsole;
-import bench.run.Script;
+import bench.cli.test.TestCommand;
+import bench.engine.sim.Player;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.node.LaunchSpec;
+import bench.node.NodeDisks;
+import bench.node.jvm.NodeConsole;
+import bench.node.jvm.Script;
 import bench.run.Simulator;
 import bench.run.TestOptions;
 import bench.run.TestRun.Observer;
 import bench.run.TestRun;
+import bench.run.result.Judge;
+import bench.scenario.Scenario;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -42,7 +42,7 @@ final class Scripts {
     /** The result of one simulated test. */
     record Run(TestRun.Outcome outcome, Map<String, Verdict> verdicts) {
 
-        Ending ending() {
+        Status ending() {
             return Judge.overall(verdicts);
         }
 
@@ -106,7 +106,7 @@ final class Scripts {
     void assertValid(String name, List<String> options, int seeds) {
         for (int seed = 1; seed <= seeds; seed++) {
             Run run = run(name, options, seed);
-            assertEquals(Ending.VALID, run.ending(), "seed " + seed + ": " + run.complaints());
+            assertEquals(Status.VALID, run.ending(), "seed " + seed + ": " + run.complaints());
         }
     }
 
@@ -159,7 +159,7 @@ final class Scripts {
 
     private Run run(String name, TestOptions options, List<String> args, Journal journal, Duration patience) {
         Script script = scripts.computeIfAbsent(name + args, _ -> new Script(classpath, name, args));
-        try (Disks disks = Disks.temporary()) {
+        try (NodeDisks disks = NodeDisks.temporary()) {
             TestRun.Outcome outcome = Simulator.run(options, script, disks::of, journal, Observer.NOBODY, patience);
             return new Run(outcome, Judge.judge(options, outcome));
         }
@@ -178,8 +178,8 @@ final class Scripts {
     /** The same for any program. */
     static Run runLive(List<String> command, List<String> options) {
         TestOptions parsed = parse(command.getLast(), options, 1);
-        Launch launch = new Launch(command, Path.of(System.getProperty("java.io.tmpdir")), System.getenv());
-        try (Disks disks = Disks.temporary()) {
+        LaunchSpec launch = new LaunchSpec(command, Path.of(System.getProperty("java.io.tmpdir")), System.getenv());
+        try (NodeDisks disks = NodeDisks.temporary()) {
             TestRun.Outcome outcome = startingAlone(observer ->
                     TestRun.live(parsed, launch, disks::of, Journal.NOBODY, observer).run());
             return new Run(outcome, Judge.judge(parsed, outcome));

@@ -1,7 +1,7 @@
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
-import bench.scripts.Cache;
+import bench.base.io.FileTree;
 
 /** Runs commands as a user would. */
 record Shell(Path folder, Map<String, String> environment) {
@@ -50,7 +50,7 @@ record Shell(Path folder, Map<String, String> environment) {
         private static Path make() {
             try {
                 Path folder = Files.createTempDirectory("archive");
-                Runtime.getRuntime().addShutdownHook(new Thread(() -> Cache.delete(folder)));
+                Runtime.getRuntime().addShutdownHook(new Thread(() -> FileTree.delete(folder)));
                 Path file = folder.resolve("tests.jsa");
                 Shell.in(folder).run("", System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC", "-XX:ArchiveClassesAtExit=" + file, "-Dbench.home=" + home(),

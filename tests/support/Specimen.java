@@ -1,12 +1,12 @@
 import module java.base;
+import bench.base.io.FileTree;
 import bench.check.Anomaly;
 import bench.check.Verdict;
-import bench.engine.Planner;
-import bench.record.Event;
-import bench.record.Fields;
-import bench.record.Journal;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.history.format.EdnMap;
 import bench.run.TestOptions;
-import bench.scripts.Cache;
+import bench.scenario.ScheduleRecorder;
 
 /**
  * A small script with the test that its opening comment asks for: {@code // test:} and options. Scripts in
@@ -28,7 +28,7 @@ record Specimen(Path file, List<String> options, String crime) {
         private static Scripts compile() {
             try {
                 Path classes = Files.createTempDirectory("specimens");
-                Runtime.getRuntime().addShutdownHook(new Thread(() -> Cache.delete(classes)));
+                Runtime.getRuntime().addShutdownHook(new Thread(() -> FileTree.delete(classes)));
                 return Scripts.compile(Stream.of("good", "broken").flatMap(folder -> in(folder).stream())
                         .map(Specimen::file).toList(), classes);
             } catch (IOException e) {
@@ -49,7 +49,7 @@ record Specimen(Path file, List<String> options, String crime) {
 
         /** The same run as a test with a plan. */
         TestOptions scenario() {
-            Planner planner = new Planner();
+            ScheduleRecorder planner = new ScheduleRecorder();
             replay(planner);
             return options.withPlan(planner.plan(options, run.outcome().history()));
         }
@@ -120,7 +120,7 @@ record Specimen(Path file, List<String> options, String crime) {
     /** The names of everything that a test's checkers found wrong. */
     static Set<String> crimes(Map<String, Verdict> verdicts) {
         Set<String> crimes = new TreeSet<>();
-        verdicts.forEach((checker, verdict) -> crimes.addAll(Anomaly.namesIn(checker, new Fields(verdict.toMap()))));
+        verdicts.forEach((checker, verdict) -> crimes.addAll(Anomaly.namesIn(checker, new EdnMap(verdict.toMap()))));
         return crimes;
     }
 }

@@ -1,5 +1,5 @@
 import module java.base;
-import bench.scripts.Cache;
+import bench.base.io.FileTree;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -32,7 +32,7 @@ final class Workplace implements BeforeEachCallback, AfterAllCallback {
     @Override
     public void beforeEach(ExtensionContext test) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            files.forEach(Cache::delete);
+            files.forEach(FileTree::delete);
         }
     }
 
@@ -42,7 +42,7 @@ final class Workplace implements BeforeEachCallback, AfterAllCallback {
             server.close();
         }
         OPEN.remove(folder);
-        Cache.delete(folder);
+        FileTree.delete(folder);
     }
 
     /** The process that runs a shell's commands; none if the shell's folder is no workplace. */

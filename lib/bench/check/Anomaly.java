@@ -1,9 +1,9 @@
 package bench.check;
 
 import module java.base;
-import bench.base.Resource;
-import bench.record.Fields;
-import bench.record.Keyword;
+import bench.base.io.Resource;
+import bench.history.format.EdnMap;
+import bench.history.format.Keyword;
 
 /**
  * What is known of an anomaly, besides how a checker finds it; {@code anomalies.txt} has all of them. Everybody who
@@ -81,9 +81,9 @@ public record Anomaly(String name, String noun, String meaning, List<String> hin
      * The names of an invalid checker's anomalies, from its entry in a {@code results.edn} of Jepsen's or of the bench:
      * Jepsen's if it has them, or what it counts or lists, or else its own name. None if it is valid.
      */
-    public static Set<String> namesIn(String checker, Fields entry) {
+    public static Set<String> namesIn(String checker, EdnMap entry) {
         Set<String> names = new TreeSet<>();
-        if (Ending.of(entry) == Ending.INVALID) {
+        if (Status.of(entry) == Status.INVALID) {
             entry.names().forEach(field -> names.addAll(names(field, entry.get(field))));
             if (names.isEmpty()) {
                 names.add(checker);

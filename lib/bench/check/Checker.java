@@ -1,6 +1,6 @@
 package bench.check;
 
-import bench.record.History;
+import bench.history.History;
 
 /** Judges a finished history. */
 @FunctionalInterface

@@ -1,10 +1,10 @@
 package bench.check;
 
 import module java.base;
-import bench.record.Json;
-import bench.record.Nouns;
-import bench.record.Op;
-import bench.record.OpError;
+import bench.base.text.Nouns;
+import bench.history.Op;
+import bench.history.OpError;
+import bench.history.format.Json;
 
 /** Formats values and errors for the messages of several checkers. */
 public final class Phrases {

@@ -1,11 +1,11 @@
 package bench.check;
 
 import module java.base;
-import bench.record.History;
-import bench.record.Json;
-import bench.record.Keyword;
-import bench.record.Nouns;
-import bench.record.Op;
+import bench.base.text.Nouns;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.format.Json;
+import bench.history.format.Keyword;
 
 /**
  * Checks a set that only grows by following each element through all reads. This is Jepsen's {@code set-full} for sets

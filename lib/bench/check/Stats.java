@@ -1,10 +1,10 @@
 package bench.check;
 
 import module java.base;
-import bench.record.History;
-import bench.record.Keyword;
-import bench.record.Nouns;
-import bench.record.Op;
+import bench.base.text.Nouns;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.format.Keyword;
 
 /** Jepsen's {@code stats}: how operations ended. Each kind must succeed once, unless it is exempt like a crash. */
 public record Stats(Set<String> exempt) implements Checker {

@@ -1,28 +1,28 @@
 package bench.check;
 
 import module java.base;
-import bench.record.Fields;
-import bench.record.Keyword;
+import bench.history.format.EdnMap;
+import bench.history.format.Keyword;
 
 /**
  * A checker's verdict on a history, with the entries of Jepsen's result map. The violations say what is wrong, or why
  * the verdict is unknown; if it is valid, only what Maelstrom does not judge.
  */
-public record Verdict(Ending valid, Map<Keyword, Object> details, List<Violation> violations) {
+public record Verdict(Status valid, Map<Keyword, Object> details, List<Violation> violations) {
 
     /** A history is valid if nothing is wrong with it. */
     public static Verdict of(Map<Keyword, Object> details, List<Violation> violations) {
-        return new Verdict(violations.isEmpty() ? Ending.VALID : Ending.INVALID, details, violations);
+        return new Verdict(violations.isEmpty() ? Status.VALID : Status.INVALID, details, violations);
     }
 
     /** The verdict on a history that cannot be judged, with the reason. */
     public static Verdict unknown(Map<Keyword, Object> details, String reason) {
-        return new Verdict(Ending.UNKNOWN, details, List.of(Violation.of("unknown", reason)));
+        return new Verdict(Status.UNKNOWN, details, List.of(Violation.of("unknown", reason)));
     }
 
     /** The details, to be read by name. */
-    public Fields fields() {
-        return new Fields(details);
+    public EdnMap fields() {
+        return new EdnMap(details);
     }
 
     public Verdict with(List<Violation> more) {

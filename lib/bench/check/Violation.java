@@ -1,9 +1,9 @@
 package bench.check;
 
 import module java.base;
-import bench.record.Json;
-import bench.record.Op;
-import bench.record.Times;
+import bench.base.text.Times;
+import bench.history.Op;
+import bench.history.format.Json;
 
 /**
  * One kind of violation of a history, shown by one case. What happened in the network meanwhile is not the checker's

@@ -1,19 +1,38 @@
 package bench.cli;
 
 import module java.base;
-import bench.base.Style;
-import bench.base.TextFile;
 import bench.base.Version;
-import bench.check.Ending;
-import bench.engine.Catalogue;
+import bench.base.io.LenientText;
+import bench.base.shell.Words;
+import bench.base.term.Style;
+import bench.check.Status;
+import bench.cli.compare.CompareCommand;
+import bench.cli.course.Catalogue;
+import bench.cli.course.ChallengeCommand;
+import bench.cli.course.HintCommand;
+import bench.cli.course.NewCommand;
+import bench.cli.help.CapabilitiesPrinter;
+import bench.cli.help.CompletionCommand;
+import bench.cli.help.HelpCommand;
+import bench.cli.options.Validation;
+import bench.cli.release.PackageCommand;
+import bench.cli.release.Prefetch;
+import bench.cli.runs.CleanCommand;
+import bench.cli.runs.ReportCommand;
+import bench.cli.runs.RunsCommand;
+import bench.cli.runs.ServeCommand;
+import bench.cli.scorecard.ScorecardCommand;
+import bench.cli.test.SeedsCommand;
+import bench.cli.test.SoakCommand;
+import bench.cli.test.TestCommand;
+import bench.cli.test.WhyCommand;
 import bench.engine.Engines;
-import bench.run.Store;
-import bench.scripts.BuildException;
-import bench.scripts.Builder;
-import bench.scripts.Cache;
-import bench.scripts.InstallException;
-import bench.scripts.RealMaelstrom;
-import bench.scripts.Words;
+import bench.engine.jepsen.RealMaelstrom;
+import bench.program.BuildException;
+import bench.program.Builder;
+import bench.program.Cache;
+import bench.program.InstallException;
+import bench.run.storage.Store;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,9 +57,9 @@ public final class Cli {
     private CommandSpec spec;
 
     /** The folder of the scripts, with {@code lib} and {@code devbox.json} in it. */
-    final Path home;
+    public final Path home;
 
-    final Engines engines;
+    public final Engines engines;
     private final Cache cache;
     private final Optional<Path> maelstrom;
 
@@ -60,7 +79,7 @@ public final class Cli {
                     .setUsageHelpWidth(100)
                     .setUsageHelpAutoWidth(Style.isTerminal())
                     .setParameterExceptionHandler((error, _) -> refuse(words, Validation.explain(error, words)))
-                    .setExecutionExceptionHandler((error, _, _) -> error instanceof Refusal
+                    .setExecutionExceptionHandler((error, _, _) -> error instanceof UsageException
                             ? refuse(words, error.getMessage()) : fail(error))
                     .execute(words);
         } catch (Exception e) {
@@ -70,23 +89,24 @@ public final class Cli {
 
     /** If there is a typographic character in the command, that is the reason for whatever else is wrong with it. */
     private static int refuse(String[] words, String why) {
-        return fail(Ending.REFUSED, TextFile.mistyped(new Words(List.of(words)).options()).orElse(why));
+        return fail(Status.REFUSED, LenientText.mistyped(new Words(List.of(words)).options()).orElse(why));
     }
 
     private static int fail(Exception error) {
         return switch (error) {
-            case BuildException _, Version.Newer _, TextFile.Unreadable _ -> fail(Ending.REFUSED, error.getMessage());
-            case InstallException _ -> fail(Ending.BROKEN, error.getMessage());
-            case IOException e -> fail(Ending.BROKEN, "maelstrom: " + Store.reason(e)); // no bug
+            case BuildException _, Version.Newer _, LenientText.Unreadable _ -> fail(Status.REFUSED,
+                    error.getMessage());
+            case InstallException _ -> fail(Status.BROKEN, error.getMessage());
+            case IOException e -> fail(Status.BROKEN, "maelstrom: " + Store.reason(e)); // no bug
             case UncheckedIOException e -> fail(e.getCause());
             default -> {
                 error.printStackTrace();
-                yield fail(Ending.BROKEN, "The bench itself failed: " + error);
+                yield fail(Status.BROKEN, "The bench itself failed: " + error);
             }
         };
     }
 
-    private static int fail(Ending ending, String message) {
+    private static int fail(Status ending, String message) {
         System.err.println(message);
         return ending.status();
     }
@@ -114,10 +134,10 @@ public final class Cli {
     @Command(description = {"Fetches and builds everything, so that every command works offline.",
         "A script of your own that does not build is named, and does not count as a failure."})
     int prefetch() throws IOException {
-        List<Path> notBuilt = engines.builder().prefetch(home, new RealMaelstrom(cache), System.out);
+        List<Path> notBuilt = new Prefetch(engines.builder(), new RealMaelstrom(cache), System.out).run(home);
         boolean hasAll = Catalogue.challenges(home).stream()
                 .noneMatch(challenge -> notBuilt.contains(home.resolve(challenge.script())));
-        return hasAll ? ExitCode.OK : Ending.REFUSED.status();
+        return hasAll ? ExitCode.OK : Status.REFUSED.status();
     }
 
     @Command(description = "Says which version this is, and how this machine can test nodes in each language.")

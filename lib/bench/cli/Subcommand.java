@@ -6,11 +6,11 @@ import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** What every subcommand of {@code maelstrom} knows. */
-abstract class Subcommand implements Callable<Integer> {
+public abstract class Subcommand implements Callable<Integer> {
 
     @ParentCommand
-    Cli cli;
+    public Cli cli;
 
     @Spec
-    CommandSpec spec;
+    public CommandSpec spec;
 }

@@ -1,27 +1,31 @@
 package bench.engine;
 
 import module java.base;
-import bench.base.ShutdownHook;
-import bench.base.StatusLine;
-import bench.check.Ending;
+import bench.base.io.FileTree;
+import bench.base.os.ShutdownHook;
+import bench.base.term.StatusLine;
+import bench.check.Status;
 import bench.check.Verdict;
 import bench.engine.Engine.Request;
-import bench.record.Fields;
-import bench.record.Journal;
-import bench.record.Recording;
-import bench.run.Judge;
-import bench.run.Logs.LogLimit;
-import bench.run.Logs.NetLog;
-import bench.run.Logs.NodeLogs;
-import bench.run.Store.StoredCommand;
-import bench.run.Store;
+import bench.history.Journal;
+import bench.history.Recording;
+import bench.history.format.EdnMap;
+import bench.node.NodeDisks;
+import bench.report.FinishedRun;
+import bench.report.StoredRun;
+import bench.report.console.Console;
+import bench.report.console.Summary;
+import bench.report.explain.Stories;
+import bench.report.explain.Story;
+import bench.report.explain.log.LastWords;
 import bench.run.TestOptions;
 import bench.run.TestRun;
-import bench.scripts.Cache;
-import bench.story.FinishedRun;
-import bench.story.StoredRun;
-import bench.story.Stories;
-import bench.story.Story;
+import bench.run.result.Judge;
+import bench.run.storage.RunLogs.LogLimit;
+import bench.run.storage.RunLogs.NetLog;
+import bench.run.storage.RunLogs.NodeLogs;
+import bench.run.storage.Store.StoredCommand;
+import bench.run.storage.Store;
 
 /** Runs a test on the embedded bench, from an empty store to the verdict. The engine decides how the nodes run. */
 final class EmbeddedRun {
@@ -67,7 +71,7 @@ final class EmbeddedRun {
             }
         } catch (TestRun.CalledOff e) {
             new StatusLine(terminal).clear();
-            Cache.delete(store.folder());
+            FileTree.delete(store.folder());
             throw e;
         }
     }
@@ -75,7 +79,7 @@ final class EmbeddedRun {
     private TestRun.Outcome play(Runner runner) throws IOException {
         Request.Prints prints = request.prints();
         try (NodeLogs logs = new NodeLogs(store, prints.stderr() ? out : null);
-                Disks disks = Disks.in(store.folder())) {
+                NodeDisks disks = NodeDisks.in(store.folder())) {
             List<Journal> listeners = new ArrayList<>(List.of(recording, logs));
             if (prints.netSend() || prints.netRecv()) {
                 listeners.add(new NetLog(out, prints.netSend(), prints.netRecv()));
@@ -91,17 +95,17 @@ final class EmbeddedRun {
         Stories stories = new Stories(options.workload(), outcome.history(), recording::replay);
         if (outcome.broken() != null) {
             String log = LastWords.end(Store.nodeLog(store.folder(), outcome.broken().node()));
-            FinishedRun run = new FinishedRun(options.workload(), test, Fields.NONE,
+            FinishedRun run = new FinishedRun(options.workload(), test, EdnMap.NONE,
                     List.of(stories.tell(outcome.broken(), LastWords.of(log))));
             report(run, stories);
             console.broken(outcome, log, stories.faults(), store.folder(), request.file());
             store.trouble().ifPresent(summary::note);
-            return new Engine.Result(Ending.BROKEN, Optional.of(run), Optional.of(store.folder()), Map.of(),
+            return new Engine.Result(Status.BROKEN, Optional.of(run), Optional.of(store.folder()), Map.of(),
                     outcome.broken().isSimulators(), "", Optional.empty());
         }
         Map<String, Verdict> verdicts = Judge.judge(options, outcome);
-        Fields results = Judge.results(verdicts, outcome.advice());
-        String warning = Judge.overall(verdicts) == Ending.VALID ? outcome.warning() : "";
+        EdnMap results = Judge.results(verdicts, outcome.advice());
+        String warning = Judge.overall(verdicts) == Status.VALID ? outcome.warning() : "";
         if (!warning.isEmpty()) {
             results = results.with(FinishedRun.WARNING, warning);
         }
@@ -114,7 +118,7 @@ final class EmbeddedRun {
         summary.print(outcome, verdicts, new Summary.Findings(run, stories, stories.tell(outcome.advice()),
                 stories.mistakes(), store.folder()), request.prints().goesOn());
         out.close(); // from now on, an interrupted run has a verdict
-        if (run.ending() == Ending.VALID) {
+        if (run.ending() == Status.VALID) {
             console.valid();
         }
         report(run, stories); // last, so that the verdict does not wait for it

@@ -1,18 +1,20 @@
 package bench.engine;
 
 import module java.base;
-import bench.check.Ending;
-import bench.run.Figures;
-import bench.run.Launch;
-import bench.run.Store.StoredCommand;
-import bench.run.Store;
+import bench.check.Status;
+import bench.node.LaunchSpec;
+import bench.program.Builder;
+import bench.program.ExecDiagnostics;
+import bench.program.Program;
+import bench.program.ShellWords;
+import bench.program.java.Build;
+import bench.report.FinishedRun;
 import bench.run.TestOptions;
-import bench.scripts.Build;
-import bench.scripts.Builder;
-import bench.scripts.Program;
-import bench.scripts.ShellWords;
-import bench.scripts.Startable;
-import bench.story.FinishedRun;
+import bench.run.result.Figures;
+import bench.run.storage.Store.StoredCommand;
+import bench.run.storage.Store;
+import bench.scenario.CommandWriter;
+import bench.scenario.Scenario;
 
 /** One way to run a test. */
 public interface Engine {
@@ -34,7 +36,7 @@ public interface Engine {
      * @param warning  what a valid run leaves open, in a few words, or why a valid run does not count; mostly empty
      * @param official what is left of the official run, if other runs decided the verdict
      */
-    record Result(Ending ending, Optional<FinishedRun> run, Optional<Path> store, Map<String, Integer> cases,
+    record Result(Status ending, Optional<FinishedRun> run, Optional<Path> store, Map<String, Integer> cases,
                   boolean gaveUp, String warning, Optional<Official> official) {
 
         /** The official run of a test: only its figures count, because other runs are shorter and harsher. */
@@ -44,12 +46,12 @@ public interface Engine {
             public static final Official STOPPED = new Official(Figures.NONE, Optional.empty());
         }
 
-        public Result(Ending ending, Optional<FinishedRun> run, Optional<Path> store, String warning) {
-            this(ending, run, store, Map.of(), false, ending == Ending.VALID ? warning : "", Optional.empty());
+        public Result(Status ending, Optional<FinishedRun> run, Optional<Path> store, String warning) {
+            this(ending, run, store, Map.of(), false, ending == Status.VALID ? warning : "", Optional.empty());
         }
 
         /** That of a test without a run that could be shown. */
-        public Result(Ending ending) {
+        public Result(Status ending) {
             this(ending, Optional.empty(), Optional.empty(), "");
         }
 
@@ -65,7 +67,7 @@ public interface Engine {
 
         /** The same run, whose verdict does not count, because the simulator cannot run this node. */
         Result givenUp() {
-            return new Result(Ending.BROKEN, run, store, Map.of(), true, "", official);
+            return new Result(Status.BROKEN, run, store, Map.of(), true, "", official);
         }
 
         /** The same verdict, which leaves this open. */
@@ -75,12 +77,12 @@ public interface Engine {
 
         /** The verdict on a node that is wrong although this run does not show it. */
         public Result refuted(String why) {
-            return new Result(Ending.INVALID, run, store, cases, gaveUp, why, official);
+            return new Result(Status.INVALID, run, store, cases, gaveUp, why, official);
         }
 
         /** Whether all is right, but a limit is exceeded. */
         public boolean onlyLimits() {
-            return ending == Ending.INVALID && run.filter(FinishedRun::onlyLimits).isPresent();
+            return ending == Status.INVALID && run.filter(FinishedRun::onlyLimits).isPresent();
         }
 
         public Figures figures() {
@@ -97,7 +99,8 @@ public interface Engine {
      * A request to run one test of what {@code --bin} names: a Java script has a build, anything else an executable,
      * and {@link Program#isCommand} tells a command. The arguments are those for every node.
      */
-    record Request(Program program, Executable executable, boolean isCommand, Optional<Build> build, List<String> args,
+    record Request(Program program, LazyBinaries executable, boolean isCommand, Optional<Build> build,
+                   List<String> args,
                    TestOptions options, Prints prints) {
 
         private static final String IN_FOLDER = "cd \"$1\" && shift && exec \"$@\"";
@@ -120,7 +123,7 @@ public interface Engine {
         /** Builds the program. */
         public static Request of(Program program, boolean isCommand, Builder builder, List<String> args,
                                  TestOptions options, Prints prints) {
-            return new Request(program, new Executable(program, builder), isCommand, builder.build(program),
+            return new Request(program, new LazyBinaries(program, builder), isCommand, builder.build(program),
                     Stream.concat(program.args().stream(), args.stream()).toList(), options, prints);
         }
 
@@ -150,29 +153,29 @@ public interface Engine {
         }
 
         /** An executable and its arguments, with which the real Maelstrom starts a node from any folder. */
-        List<String> program(Builder builder) {
+        public List<String> program(Builder builder) {
             List<String> words = started(builder);
             return !startsHere() ? words : Stream.concat(Stream.of("/bin/sh", "-c", IN_FOLDER, "sh",
                     Path.of("").toAbsolutePath().toString()), words.stream()).toList();
         }
 
         /** How our own engines start a node: like Maelstrom in a temporary folder, but a command where it was typed. */
-        Launch launch(Builder builder) {
+        public LaunchSpec launch(Builder builder) {
             return launch(started(builder));
         }
 
-        /** How the simulator starts a Go program with the patched runtime. See {@link Executable#withClock}. */
-        Launch launchWithClock() {
+        /** How the simulator starts a Go program with the patched runtime. See {@link LazyBinaries#withClock}. */
+        public LaunchSpec launchWithClock() {
             return launch(withArguments(List.of(executable.withClock().toString())));
         }
 
-        private Launch launch(List<String> words) {
-            return new Launch(words, startsHere() ? Path.of("").toAbsolutePath()
+        private LaunchSpec launch(List<String> words) {
+            return new LaunchSpec(words, startsHere() ? Path.of("").toAbsolutePath()
                     : Path.of(System.getProperty("java.io.tmpdir")), System.getenv());
         }
 
         private List<String> started(Builder builder) {
-            return withArguments(build.map(builder::launcher).map(Startable::words)
+            return withArguments(build.map(builder::launcher).map(ExecDiagnostics::words)
                     .orElseGet(() -> List.of(executable.file().toString())));
         }
 
@@ -185,7 +188,7 @@ public interface Engine {
         }
 
         /** Writes down, and returns, what this runs, and its scenario, if it plays one. */
-        StoredCommand writeTo(Store store, Engine engine) {
+        public StoredCommand writeTo(Store store, Engine engine) {
             // The words of a command stay together, so that it is one again.
             List<String> separate = startsHere() ? List.of() : args;
             String bin = !startsHere() ? file().toString() : ShellWords.join(Stream.concat(program.words().stream(),

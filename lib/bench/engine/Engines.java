@@ -1,23 +1,28 @@
 package bench.engine;
 
 import module java.base;
-import bench.check.Ending;
+import bench.base.shell.Words;
+import bench.check.Status;
 import bench.engine.Engine.Request;
-import bench.record.Journal;
+import bench.engine.jepsen.JepsenEngine;
+import bench.engine.jepsen.RealMaelstrom;
+import bench.engine.sim.Player;
+import bench.engine.sim.ProcessParityCheck;
+import bench.engine.sim.SimulationProbe;
+import bench.history.Journal;
+import bench.node.LaunchSpec;
+import bench.node.jvm.InJvmEligibility;
+import bench.node.jvm.JavaOptions;
+import bench.node.jvm.NodeConsole;
+import bench.node.jvm.Purity;
+import bench.node.jvm.Script;
+import bench.program.Builder;
+import bench.program.NotSimulatableException;
+import bench.program.java.Build;
+import bench.report.console.Summary;
 import bench.run.DebuggedRun;
-import bench.run.JavaOptions;
-import bench.run.Launch;
-import bench.run.NodeConsole;
-import bench.run.OwnProcess;
-import bench.run.Purity;
-import bench.run.Script;
 import bench.run.Simulator;
 import bench.run.TestRun;
-import bench.scripts.Build;
-import bench.scripts.Builder;
-import bench.scripts.Misfit;
-import bench.scripts.RealMaelstrom;
-import bench.scripts.Words;
 
 /**
  * The three engines, and the choice of the default one.
@@ -29,7 +34,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
     public static final List<String> NAMES = List.of("jepsen", "live", "sim");
 
     public Engines(Builder builder, Optional<Path> maelstrom) {
-        this(builder, new SimEngine(new SimulatedPrograms(builder), new FallbackPrinter()),
+        this(builder, new SimEngine(new SimulationProbe(builder), new FallbackPrinter()),
                 new LiveEngine(builder, _ -> { }, false),
                 new JepsenEngine(builder, maelstrom, new Summary(System.out)),
                 maelstrom.isPresent() && RealMaelstrom.needs(System.getenv()).isEmpty());
@@ -70,8 +75,8 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
                 return sim.refusalInJvm(request).flatMap(_ -> sim.whyNoProcesses(request));
             }
             return sim.programs.silence(request).map(why -> "%s %s in virtual time.".formatted(
-                    request.file().getFileName(), SimulatedPrograms.firstClause(why)));
-        } catch (Misfit e) {
+                    request.file().getFileName(), SimulationProbe.firstClause(why)));
+        } catch (NotSimulatableException e) {
             return Optional.of(describe(request, e));
         }
     }
@@ -81,7 +86,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
         return new LiveEngine(builder, _ -> { }, true);
     }
 
-    private static String describe(Request request, Misfit why) {
+    private static String describe(Request request, NotSimulatableException why) {
         return request.file().getFileName() + " " + why.getMessage();
     }
 
@@ -110,7 +115,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
 
         @Override
         public Result run(Request request) throws IOException {
-            Launch launch = request.launch(builder);
+            LaunchSpec launch = request.launch(builder);
             System.out.println("Engine: live (processes, in real time)");
             note.accept(System.out);
             return new EmbeddedRun(request, this, NodeConsole.benchOut()).run((disks, journal, console) -> {
@@ -122,7 +127,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
     }
 
     /** Runs nodes in virtual time: those of most scripts that use lib/Maelstrom.java share this JVM. */
-    public record SimEngine(SimulatedPrograms programs, FallbackPrinter fallbacks) implements Engine {
+    public record SimEngine(SimulationProbe programs, FallbackPrinter fallbacks) implements Engine {
 
         @Override
         public String name() {
@@ -135,7 +140,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
                 try {
                     player(request);
                     return Optional.empty();
-                } catch (Misfit e) {
+                } catch (NotSimulatableException e) {
                     return Optional.of(describe(request, e) + " (--engine live runs it in real time.)");
                 }
             }
@@ -187,7 +192,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
 
         private static List<String> obstacles(Request request) {
             Build build = request.build().orElseThrow();
-            return OwnProcess.reasons(build.classpath(), new JavaOptions(build.options()));
+            return InJvmEligibility.reasons(build.classpath(), new JavaOptions(build.options()));
         }
 
         /** Why it is no use to run this program thousands of times; empty if nothing speaks against it. */
@@ -228,7 +233,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
             Player player = player(request);
             PrintStream out = NodeConsole.benchOut();
             boolean canWait = request.prints().goesOn(); // then this run does not have the last word
-            ProcessCheck check = ProcessCheck.begin(programs.builder(), request, player.nodes());
+            ProcessParityCheck check = ProcessParityCheck.begin(programs.builder(), request, player.nodes());
             try {
                 Result result = new EmbeddedRun(request, this, out, watcher).run((disks, journal, console) -> {
                     TestRun.Outcome outcome = Simulator.run(request.options(), player.nodes(), disks,
@@ -238,7 +243,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
                 return Optional.of(canWait && result.ending().isJudged() && check.objects(out) ? result.givenUp()
                         : result);
             } catch (TestRun.CalledOff e) {
-                return check.objects(out) ? Optional.of(new Result(Ending.BROKEN).givenUp()) : Optional.empty();
+                return check.objects(out) ? Optional.of(new Result(Status.BROKEN).givenUp()) : Optional.empty();
             } finally {
                 check.close();
             }

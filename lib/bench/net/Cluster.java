@@ -1,9 +1,9 @@
 package bench.net;
 
 import module java.base;
+import bench.history.Event;
+import bench.history.Journal;
 import bench.net.Node.Load;
-import bench.record.Event;
-import bench.record.Journal;
 
 /**
  * The nodes of a test. As in Maelstrom, a node that prints a line that is not a message, or sends a message to nobody,

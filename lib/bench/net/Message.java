@@ -1,6 +1,6 @@
 package bench.net;
 
-import bench.record.Json;
+import bench.history.format.Json;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A message with its number. Its text is the body as JSON, made once for both the receiver and the journal. */

@@ -1,11 +1,12 @@
 package bench.net;
 
 import module java.base;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.history.Partition;
+import bench.history.format.Keyword;
 import bench.net.Node.Load;
-import bench.record.Cut;
-import bench.record.Event;
-import bench.record.Journal;
-import bench.record.Keyword;
+import bench.net.nemesis.Fates;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -21,7 +22,7 @@ public final class Network {
 
     private final EventLoop loop;
     private final Fates fates;
-    private final Hop hop;
+    private final DeliveryCost hop;
     private final Journal journal;
     private final Map<String, Inbox> inboxes = new LinkedHashMap<>();
     private final Map<String, Set<String>> cuts = new LinkedHashMap<>();
@@ -33,7 +34,7 @@ public final class Network {
     private long waitingCharacters;
     private long lastId;
 
-    public Network(EventLoop loop, Fates fates, Hop hop, Journal journal) {
+    public Network(EventLoop loop, Fates fates, DeliveryCost hop, Journal journal) {
         this.loop = loop;
         this.fates = fates;
         this.hop = hop;
@@ -125,7 +126,7 @@ public final class Network {
     }
 
     /** Drops messages as this cut says, besides those that it drops already. */
-    public void cut(Cut cut) {
+    public void cut(Partition cut) {
         cut.drops().forEach((dest, sources) -> cuts.computeIfAbsent(dest, _ -> new HashSet<>()).addAll(sources));
     }
 

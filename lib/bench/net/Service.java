@@ -1,8 +1,8 @@
 package bench.net;
 
 import module java.base;
-import bench.record.Edn;
-import bench.record.Json;
+import bench.history.format.Edn;
+import bench.history.format.Json;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.NullNode;

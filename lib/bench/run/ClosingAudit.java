@@ -1,11 +1,12 @@
 package bench.run;
 
 import module java.base;
-import bench.base.Printable;
+import bench.base.term.Printable;
+import bench.base.text.Nouns;
 import bench.check.Phrases;
 import bench.check.Verdict;
 import bench.net.EventLoop;
-import bench.record.Nouns;
+import bench.run.client.RpcClient;
 import bench.workload.ReplicaAudit;
 import bench.workload.Workload;
 import tools.jackson.databind.node.ObjectNode;

@@ -1,10 +1,12 @@
 package bench.run;
 
 import module java.base;
+import bench.history.Event;
+import bench.history.Journal;
 import bench.net.EventLoop;
 import bench.net.Node;
-import bench.record.Event;
-import bench.record.Journal;
+import bench.node.LaunchSpec;
+import bench.node.live.ProcessNode;
 
 /** A test of processes at which somebody looks with a debugger, and which may therefore stand still at any time. */
 public final class DebuggedRun {
@@ -13,7 +15,7 @@ public final class DebuggedRun {
     }
 
     /** The same as {@link TestRun#live}, but nothing times out, and what a debugger says on stdout is no message. */
-    public static TestRun of(TestOptions options, Launch launch, Function<String, Path> disks, Journal journal,
+    public static TestRun of(TestOptions options, LaunchSpec launch, Function<String, Path> disks, Journal journal,
                              TestRun.Observer observer) {
         EventLoop loop = new EventLoop(new EventLoop.Clock.Wall());
         BiConsumer<String, String> log = (node, line) -> journal.record(loop.now(), new Event.Log(node, line));

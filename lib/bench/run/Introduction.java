@@ -3,6 +3,8 @@ package bench.run;
 import module java.base;
 import bench.net.Cluster;
 import bench.net.Node;
+import bench.run.client.Conduct;
+import bench.run.client.RpcClient;
 import bench.workload.Workload;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;

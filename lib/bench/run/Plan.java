@@ -1,9 +1,9 @@
 package bench.run;
 
 import module java.base;
-import bench.check.Question;
-import bench.net.Fates.Mishap;
-import bench.record.Target;
+import bench.check.RequestExpectation;
+import bench.history.FaultTarget;
+import bench.net.nemesis.Fates.Mishap;
 import bench.workload.Workload.Invocation;
 
 /**
@@ -22,7 +22,7 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
     }
 
     /** A fault begins on this target, or ends. */
-    public record FaultChange(long nanos, String fault, boolean begins, Target target) {
+    public record FaultChange(long nanos, String fault, boolean begins, FaultTarget target) {
     }
 
     /** From here on, all that is random follows from another seed, and there are no more faults. */
@@ -30,7 +30,7 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
     }
 
     /** When the first operation or fault begins; 0 if there is none. */
-    long beginNanos() {
+    public long beginNanos() {
         return LongStream.concat(calls.stream().mapToLong(Call::nanos), faults.stream().mapToLong(FaultChange::nanos))
                 .min().orElse(0);
     }
@@ -42,7 +42,7 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
 
     /** Whether clients also ask what no workload does. */
     public boolean hasOwnRequests() {
-        return calls.stream().anyMatch(call -> call.invocation().f().equals(Question.REQUEST));
+        return calls.stream().anyMatch(call -> call.invocation().f().equals(RequestExpectation.REQUEST));
     }
 
     /** The same, but the final phase begins later. */

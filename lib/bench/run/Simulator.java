@@ -1,14 +1,19 @@
 package bench.run;
 
 import module java.base;
-import bench.base.ShutdownHook;
-import bench.check.Ending;
+import bench.base.os.ShutdownHook;
+import bench.check.Status;
+import bench.history.Event;
+import bench.history.Journal;
 import bench.net.EventLoop;
-import bench.net.Fates.Dice;
-import bench.net.Node;
-import bench.record.Event;
-import bench.record.Journal;
-import bench.run.TestRun.Breakdown;
+import bench.net.nemesis.Fates.Dice;
+import bench.node.NodeContext;
+import bench.node.NodeFactory;
+import bench.node.NodeFailure;
+import bench.node.SimulatedNode;
+import bench.node.SimulationAbortedException;
+import bench.node.jvm.NodeConsole;
+import bench.run.stress.Stress;
 import java.lang.management.ManagementFactory;
 import jdk.management.VirtualThreadSchedulerMXBean;
 
@@ -27,59 +32,6 @@ public final class Simulator {
 
     /** No event of a simulation takes so long, unless a node loops. */
     private static final Duration CARRIER_PATIENCE = Duration.ofMillis(500);
-
-    /**
-     * What is around a node.
-     *
-     * @param log    takes what the node logs or prints, one line at a time
-     * @param disk   makes the node's folder, unless it is there since an earlier start of the node
-     * @param stalls whether goroutines may stall, see {@link Stress}
-     */
-    public record Surroundings(EventLoop loop, String id, Node.Output output, Consumer<String> log, Dice random,
-                               Supplier<Path> disk, boolean stalls) {
-
-        public Surroundings with(Node.Output other) {
-            return new Surroundings(loop, id, other, log, random, disk, stalls);
-        }
-
-        public Surroundings with(Dice other) {
-            return new Surroundings(loop, id, output, log, other, disk, stalls);
-        }
-
-        public Surroundings withoutStalls() {
-            return new Surroundings(loop, id, output, log, random, disk, false);
-        }
-    }
-
-    /** Makes the nodes of a test. */
-    @FunctionalInterface
-    public interface NodeFactory {
-        SimulatedNode create(Surroundings around);
-
-        /** The simulator waits for its nodes on such a thread. Switching between virtual threads is cheap. */
-        default Thread.Builder thread() {
-            return Thread.ofVirtual();
-        }
-
-        /** Makes nodes of the same kind in another way. */
-        default NodeFactory madeBy(Function<Surroundings, SimulatedNode> maker) {
-            return of(maker, this::thread);
-        }
-
-        static NodeFactory of(Function<Surroundings, SimulatedNode> maker, Supplier<Thread.Builder> threads) {
-            return new NodeFactory() {
-                @Override
-                public SimulatedNode create(Surroundings around) {
-                    return maker.apply(around);
-                }
-
-                @Override
-                public Thread.Builder thread() {
-                    return threads.get();
-                }
-            };
-        }
-    }
 
     private Simulator() {
     }
@@ -113,7 +65,7 @@ public final class Simulator {
                 NodeConsole.benchOut().println("The test broke: a node has ended the whole bench, which runs all "
                         + "nodes. Let the node go on, or use --engine live");
                 NodeConsole.benchOut().flush();
-                Runtime.getRuntime().halt(Ending.BROKEN.status());
+                Runtime.getRuntime().halt(Status.BROKEN.status());
             }
         });
     }
@@ -145,9 +97,9 @@ public final class Simulator {
             Dice own = Dice.of(~options.seed(), id + " " + starts.merge(id, 1, Integer::sum));
             own.avoid(dice);
             dice.add(own);
-            SimulatedNode node = nodes.create(new Surroundings(loop, id, output,
+            SimulatedNode node = nodes.create(new NodeContext(loop, id, output,
                     line -> journal.record(loop.now(), new Event.Log(id, line)), own,
-                    () -> disks.apply(id), Stress.stalls(options)));
+                    () -> disks.apply(id), Stress.stalls(options), patience));
             dog.nodes.put(id, node); // instead of an earlier one of the same name
             node.start();
             return node;
@@ -155,7 +107,7 @@ public final class Simulator {
         FutureTask<TestRun.Outcome> run = new FutureTask<>(test::run);
         Thread simulator = nodes.thread().name("simulator").start(run);
         try {
-            Optional<Breakdown> stuck = dog.await(simulator);
+            Optional<NodeFailure> stuck = dog.await(simulator);
             if (stuck.isPresent()) {
                 replaceCarrier();
                 return test.abandon(stuck.get());
@@ -181,8 +133,8 @@ public final class Simulator {
     private static TestRun.Outcome outcome(FutureTask<TestRun.Outcome> ended, TestRun test) {
         if (ended.state() == Future.State.SUCCESS) {
             return ended.resultNow();
-        } else if (ended.exceptionNow() instanceof VirtualProcess.Misplaced misplaced) {
-            return test.abandon(misplaced.breakdown);
+        } else if (ended.exceptionNow() instanceof SimulationAbortedException aborted) {
+            return test.abandon(aborted.failure());
         }
         throw ended.exceptionNow() instanceof RuntimeException e ? e : new IllegalStateException(ended.exceptionNow());
     }
@@ -233,7 +185,7 @@ public final class Simulator {
             this.patience = patience;
         }
 
-        Optional<Breakdown> await(Thread simulator) throws InterruptedException {
+        Optional<NodeFailure> await(Thread simulator) throws InterruptedException {
             Duration tick = patience.compareTo(LONGEST_TICK) < 0 ? patience : LONGEST_TICK;
             Sight first = null;
             while (!simulator.join(tick)) {
@@ -242,7 +194,7 @@ public final class Simulator {
                     first = now;
                 } else if (now.time.minus(first.time).compareTo(patience) >= 0) {
                     nodes.get(now.node).kill(); // if it returns after all, it does nothing more
-                    return Optional.of(new Breakdown(now.node, reason(now), true, Optional.empty()));
+                    return Optional.of(new NodeFailure(now.node, reason(now), true, Optional.empty()));
                 }
             }
             return Optional.empty();

@@ -1,8 +1,9 @@
 package bench.run;
 
 import module java.base;
-import bench.net.Fates.Latency;
-import bench.workload.OwnRequests;
+import bench.net.nemesis.Fates.Latency;
+import bench.run.stress.Stress;
+import bench.workload.CustomRequests;
 import bench.workload.Workload.Settings;
 import bench.workload.Workload;
 import bench.workload.Workloads;
@@ -40,7 +41,7 @@ public record TestOptions(String workload, Settings settings, long timeLimitSeco
     public Workload newWorkload() {
         boolean isKnown = Workloads.names().contains(workload);
         return plan == null || isKnown && !plan.hasOwnRequests() ? Workloads.create(workload, settings)
-                : new OwnRequests(isKnown ? Optional.of(Workloads.create(workload, settings)) : Optional.empty());
+                : new CustomRequests(isKnown ? Optional.of(Workloads.create(workload, settings)) : Optional.empty());
     }
 
     /** The operations of this generator that the test has. */

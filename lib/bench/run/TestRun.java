@@ -2,18 +2,29 @@ package bench.run;
 
 import module java.base;
 import bench.check.Verdict;
+import bench.history.Event;
+import bench.history.History;
+import bench.history.Journal;
+import bench.history.Op;
 import bench.net.Cluster;
+import bench.net.DeliveryCost;
 import bench.net.EventLoop;
-import bench.net.Fates;
-import bench.net.Faults;
-import bench.net.Hop;
 import bench.net.Network;
 import bench.net.Node;
 import bench.net.Service;
-import bench.record.Event;
-import bench.record.History;
-import bench.record.Journal;
-import bench.record.Op;
+import bench.net.nemesis.Fates;
+import bench.net.nemesis.Faults;
+import bench.node.LaunchSpec;
+import bench.node.NodeFailure;
+import bench.node.live.ProcessNode;
+import bench.run.client.Conduct;
+import bench.run.client.Interpreter;
+import bench.run.client.RpcClient;
+import bench.run.result.Caveats;
+import bench.run.result.Judge;
+import bench.run.result.StuckKeys;
+import bench.run.stress.Stress;
+import bench.run.stress.TimerSendDetector;
 import bench.workload.ReplicaAudit;
 import bench.workload.Workload;
 import tools.jackson.databind.node.ObjectNode;
@@ -44,7 +55,7 @@ public final class TestRun {
     private final boolean isSimulated;
     private final Journal journal;
     private final Fates fates;
-    private final Hop hop;
+    private final DeliveryCost hop;
     private final Network network;
     private final Cluster cluster;
     private final RandomGenerator random;
@@ -65,7 +76,7 @@ public final class TestRun {
     private Network.Stats stats = Network.Stats.NONE;
     private Map<String, Verdict> auditVerdicts = Map.of();
     private boolean over;
-    private Breakdown broken;
+    private NodeFailure broken;
 
     /**
      * The result of a test. An audit counts for the verdict or is advice, like {@link Judge#advice}; misconduct and
@@ -73,29 +84,16 @@ public final class TestRun {
      */
     public record Outcome(History history, Network.Stats stats, List<Cluster.Warning> warnings,
                           List<Conduct.Misconduct> misconduct, Map<String, Verdict> audit, Map<String, Verdict> advice,
-                          List<String> notes, Breakdown broken) {
+                          List<String> notes, NodeFailure broken) {
 
         /** The same, but this node has broken the test. */
-        public Outcome brokenBy(Breakdown breakdown) {
+        public Outcome brokenBy(NodeFailure breakdown) {
             return new Outcome(history, stats, warnings, misconduct, audit, advice, notes, breakdown);
         }
 
         /** What a valid run leaves open, in a few words; mostly nothing. */
         public String warning() {
             return Judge.warning(!warnings.isEmpty(), advice);
-        }
-    }
-
-    /**
-     * A node's misbehaviour that ends a test at once.
-     *
-     * @param isSimulators whether the simulator gave up, so that the node may do better in real time
-     * @param reader       how to start the program that was the node in place of the one that we had started
-     */
-    public record Breakdown(String node, String reason, boolean isSimulators, Optional<Launch> reader) {
-
-        public Breakdown(String node, String reason) {
-            this(node, reason, false, Optional.empty());
         }
     }
 
@@ -135,9 +133,9 @@ public final class TestRun {
         this.random = seeds.split();
         this.journal = journal;
         this.fates = new Fates(options.latency(), seeds.nextLong());
-        this.hop = new Hop(isSimulated ? SIMULATED_HOP_NANOS : 0);
+        this.hop = new DeliveryCost(isSimulated ? SIMULATED_HOP_NANOS : 0);
         this.network = new Network(loop, fates, hop,
-                options.stress() ? Journal.all(List.of(journal, new TimerWatch(this::hurryClients))) : journal);
+                options.stress() ? Journal.all(List.of(journal, new TimerSendDetector(this::hurryClients))) : journal);
         this.cluster = new Cluster(loop, network, conduct.overhear(launcher, loop), journal, warning -> {
             warnings.add(warning);
             observer.warning(warning);
@@ -153,7 +151,7 @@ public final class TestRun {
      * @param launch how a node is started
      * @param disks  the folder of each node, by its name
      */
-    public static TestRun live(TestOptions options, Launch launch, Function<String, Path> disks, Journal journal,
+    public static TestRun live(TestOptions options, LaunchSpec launch, Function<String, Path> disks, Journal journal,
                                Observer observer) {
         EventLoop loop = new EventLoop(new EventLoop.Clock.Wall());
         Node.Launcher launcher = ProcessNode.launcher(loop, launch, disks,
@@ -197,7 +195,7 @@ public final class TestRun {
     }
 
     /** The partial result of a test that will never end because a node is stuck. */
-    Outcome abandon(Breakdown stuck) {
+    Outcome abandon(NodeFailure stuck) {
         noteCrash(stuck.node(), stuck.reason());
         broken = stuck;
         return outcome();
@@ -205,11 +203,11 @@ public final class TestRun {
 
     private Outcome outcome() {
         History history = recorder.history();
-        Notes.lateness(loop.lateness()).ifPresent(notes::add);
-        Notes.failures(history, workload.mayAlwaysFail()).ifPresent(notes::add);
-        Notes.finalReads(history).ifPresent(notes::add);
+        Caveats.lateness(loop.lateness()).ifPresent(notes::add);
+        Caveats.failures(history, workload.mayAlwaysFail()).ifPresent(notes::add);
+        Caveats.finalReads(history).ifPresent(notes::add);
         StuckKeys.note(history).ifPresent(notes::add);
-        notes.addAll(Notes.errorReplies(history, options));
+        notes.addAll(Caveats.errorReplies(history, options));
         return new Outcome(history, stats, warnings, conduct.kinds(), isSimulated ? auditVerdicts : Map.of(),
                 Judge.advice(history, options.settings(), isSimulated ? Map.of() : auditVerdicts),
                 List.copyOf(notes), broken);
@@ -274,7 +272,7 @@ public final class TestRun {
     /** Ends the test early. What is left of it says nothing about the nodes. */
     private void abort(String node, String reason) {
         if (broken == null) {
-            broken = new Breakdown(node, reason);
+            broken = new NodeFailure(node, reason);
             loop.stop();
         }
     }
@@ -390,7 +388,7 @@ public final class TestRun {
         loop.after(WATCH_NANOS, () -> {
             cluster.crashes().forEach(this::crashed);
             if (options.nemesis().contains("partition") && options.plan() == null) {
-                notes.add(Notes.partitions(recorder.history()));
+                notes.add(Caveats.partitions(recorder.history()));
             }
             ReplicaAudit audit = broken != null ? null : workload.audit(recorder.history());
             if (audit == null) {

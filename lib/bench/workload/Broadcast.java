@@ -15,7 +15,7 @@ public record Broadcast(Settings settings) implements Workload {
     /** Tells a node who its neighbours are. */
     @Override
     public ObjectNode setup() {
-        ObjectNode request = Action.request("topology");
+        ObjectNode request = ClientStep.request("topology");
         ObjectNode topology = request.putObject("topology");
         Topology.of(settings.topology(), settings.nodes()).forEach((node, neighbours) -> {
             ArrayNode array = topology.putArray(node);
@@ -41,12 +41,12 @@ public record Broadcast(Settings settings) implements Workload {
 
     @Override
     public Generator strictFinalGenerator() {
-        return new PoorestReadsLast(finalGenerator());
+        return new StrictFinalReads(finalGenerator());
     }
 
     @Override
     public Client client() {
-        return Client.ofNumbers("message", "messages", Action.Reply::list);
+        return Client.ofNumbers("message", "messages", ClientStep.Reply::list);
     }
 
     @Override

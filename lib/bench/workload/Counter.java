@@ -4,9 +4,9 @@ import module java.base;
 import bench.check.Checker;
 import bench.check.Verdict;
 import bench.check.Violation;
-import bench.record.History;
-import bench.record.Keyword;
-import bench.record.Op;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.format.Keyword;
 
 /**
  * A counter. Clients add up to five, read all the time, and once more at the end.
@@ -41,7 +41,7 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
 
     @Override
     public Client client() {
-        return Client.ofNumbers("delta", "value", Action.Reply::integer);
+        return Client.ofNumbers("delta", "value", ClientStep.Reply::integer);
     }
 
     @Override

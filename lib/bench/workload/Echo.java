@@ -5,11 +5,11 @@ import bench.check.Checker;
 import bench.check.Phrases;
 import bench.check.Verdict;
 import bench.check.Violation;
-import bench.record.Fields;
-import bench.record.History;
-import bench.record.Json;
-import bench.record.Keyword;
-import bench.record.Op;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.format.EdnMap;
+import bench.history.format.Json;
+import bench.history.format.Keyword;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Sends a text and expects it back. */
@@ -27,8 +27,9 @@ public record Echo(Settings settings) implements Workload {
 
     @Override
     public Client client() {
-        return invocation -> new Action.Ask(Action.request("echo").put("echo", (String) invocation.value()), "echo",
-                reply -> new Action.Done(byKeyword(reply.body())));
+        return invocation -> new ClientStep.Ask(ClientStep.request("echo").put("echo", (String) invocation.value()),
+                "echo",
+                reply -> new ClientStep.Done(byKeyword(reply.body())));
     }
 
     /** The whole body of the reply with keywords as field names, like in Maelstrom's history. */
@@ -71,6 +72,6 @@ public record Echo(Settings settings) implements Workload {
     }
 
     private static Object echoed(Op completion) {
-        return Fields.of(completion.value()).get("echo");
+        return EdnMap.of(completion.value()).get("echo");
     }
 }

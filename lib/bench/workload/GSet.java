@@ -24,12 +24,12 @@ public record GSet(Settings settings) implements Workload {
 
     @Override
     public Generator strictFinalGenerator() {
-        return new PoorestReadsLast(finalGenerator());
+        return new StrictFinalReads(finalGenerator());
     }
 
     @Override
     public Client client() {
-        return Client.ofNumbers("element", "value", Action.Reply::list);
+        return Client.ofNumbers("element", "value", ClientStep.Reply::list);
     }
 
     @Override

@@ -1,17 +1,17 @@
 package bench.workload;
 
 import module java.base;
-import bench.check.Access;
 import bench.check.Checker;
+import bench.check.KeyAccess;
 import bench.check.Phrases;
 import bench.check.elle.Mop;
 import bench.check.kafka.KafkaChecker;
-import bench.check.kafka.Transfer;
-import bench.check.kafka.Transfer.Message;
-import bench.record.Keyword;
-import bench.record.Op;
-import bench.workload.Action.Ask;
-import bench.workload.Action.Done;
+import bench.check.kafka.OpRecords.Message;
+import bench.check.kafka.OpRecords;
+import bench.history.Op;
+import bench.history.format.Keyword;
+import bench.workload.ClientStep.Ask;
+import bench.workload.ClientStep.Done;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -97,7 +97,7 @@ public final class Kafka implements Workload {
         private final Transactions.KeyPool keys = new Transactions.KeyPool(settings, random);
         private final Map<String, Long> unseenSends = new LinkedHashMap<>();
         private final Map<String, Long> polled = new LinkedHashMap<>();
-        private Access ahead = keys.next();
+        private KeyAccess ahead = keys.next();
         private long nextCrashNanos;
 
         private Work(double assignProbability) {
@@ -113,7 +113,7 @@ public final class Kafka implements Workload {
             if (random.nextDouble() < assignProbability) {
                 return new Invocation("assign", keysToAssign());
             }
-            Access access = ahead;
+            KeyAccess access = ahead;
             ahead = keys.next();
             return access.isWrite() ? new Invocation("send",
                     List.of(List.of(Keyword.of("send"), name(access), access.value()))) : POLL;
@@ -129,7 +129,7 @@ public final class Kafka implements Workload {
         }
 
         /** The name of a key: a string, because keys are names in a JSON object. */
-        private static String name(Access access) {
+        private static String name(KeyAccess access) {
             return access.key().toString();
         }
 
@@ -138,7 +138,7 @@ public final class Kafka implements Workload {
             if (!op.isOk()) {
                 return;
             }
-            Transfer transfer = Transfer.of(op);
+            OpRecords transfer = OpRecords.of(op);
             Map<String, Long> offsets = transfer.maxOffsets();
             Map<String, Long> onThisSide = transfer.isSend() ? unseenSends : polled;
             offsets.forEach((key, offset) -> {
@@ -195,7 +195,7 @@ public final class Kafka implements Workload {
         public void update(int thread, Op op) {
             if (op.isOk() && op.f().equals("poll")) {
                 Map<String, Long> targets = threads.get(thread).targets;
-                Transfer.of(op).maxOffsets().forEach((key, offset) -> {
+                OpRecords.of(op).maxOffsets().forEach((key, offset) -> {
                     if (offset >= targets.getOrDefault(key, -1L)) {
                         targets.remove(key);
                     }
@@ -216,30 +216,30 @@ public final class Kafka implements Workload {
         private Map<String, Long> nextOffsets = new LinkedHashMap<>();
 
         @Override
-        public Action invoke(Invocation invocation) {
+        public ClientStep invoke(Invocation invocation) {
             return switch (invocation.f()) {
-                case "assign" -> assign(Transfer.assignedKeys(invocation.value()),
+                case "assign" -> assign(OpRecords.assignedKeys(invocation.value()),
                         invocation.flags().contains(SEEK_TO_BEGINNING));
                 case "poll" -> poll();
                 case "send" -> send(Mop.all(invocation.value()).getFirst());
-                case "crash" -> new Action.Crash(); // the next process gets a new client without assigned keys
+                case "crash" -> new ClientStep.Crash(); // the next process gets a new client without assigned keys
                 default -> throw new IllegalArgumentException(invocation.f());
             };
         }
 
-        private Action assign(List<String> keys, boolean seekToBeginning) {
+        private ClientStep assign(List<String> keys, boolean seekToBeginning) {
             if (seekToBeginning) {
                 nextOffsets.clear();
                 return assigned(keys);
             }
-            ObjectNode request = Action.request("list_committed_offsets");
+            ObjectNode request = ClientStep.request("list_committed_offsets");
             keys.forEach(request.withArray("keys")::add);
             return new Ask(request, "offsets", reply -> {
                 // Maelstrom asks for the committed offsets, but then looks for them in the wrong place of the reply. So
                 // it only checks that they are well-formed.
                 if (!(reply.any() instanceof Map<?, ?> offsets)
                         || !offsets.values().stream().allMatch(Long.class::isInstance)) {
-                    throw new Action.MalformedReply("\"offsets\" must map each key to an offset, but it is "
+                    throw new ClientStep.MalformedReply("\"offsets\" must map each key to an offset, but it is "
                             + Phrases.brief(reply.any()));
                 }
                 return assigned(keys);
@@ -247,21 +247,22 @@ public final class Kafka implements Workload {
         }
 
         /** Keeps the offsets of keys that were assigned before, and begins the others from 0. */
-        private Action assigned(List<String> keys) {
+        private ClientStep assigned(List<String> keys) {
             Map<String, Long> assigned = new LinkedHashMap<>();
             keys.forEach(key -> assigned.put(key, nextOffsets.getOrDefault(key, 0L)));
             nextOffsets = assigned;
             return new Done(keys);
         }
 
-        private static Action send(Mop send) {
-            ObjectNode request = Action.request("send").put("key", (String) send.key()).put("msg", (Long) send.value());
+        private static ClientStep send(Mop send) {
+            ObjectNode request = ClientStep.request("send").put("key", (String) send.key())
+                    .put("msg", (Long) send.value());
             return new Ask(request, "offset", reply -> new Done(List.of(
                     new Mop(send.f(), send.key(), List.of(reply.integer(), send.value())).toList())));
         }
 
         /** Polls, and commits the result at once. The operation succeeds only if the commit succeeds too. */
-        private Action poll() {
+        private ClientStep poll() {
             return new Ask(withOffsets("poll", nextOffsets), "msgs", reply -> {
                 Map<String, List<Message>> messages = messages(reply.any());
                 Map<String, Long> polled = new LinkedHashMap<>();
@@ -272,13 +273,13 @@ public final class Kafka implements Workload {
                         polled.put(key, Math.max(highest, 0));
                     }
                 });
-                Done done = new Done(Transfer.valueOf(messages));
+                Done done = new Done(OpRecords.valueOf(messages));
                 return polled.isEmpty() ? done : new Ask(withOffsets("commit_offsets", polled), done);
             });
         }
 
         private static ObjectNode withOffsets(String type, Map<String, Long> offsets) {
-            ObjectNode request = Action.request(type);
+            ObjectNode request = ClientStep.request(type);
             ObjectNode byKey = request.putObject("offsets");
             offsets.forEach(byKey::put);
             return request;
@@ -287,7 +288,7 @@ public final class Kafka implements Workload {
         /** The messages of a poll. As in Maelstrom, null counts as no messages. */
         private static Map<String, List<Message>> messages(Object field) {
             if (!(field instanceof Map<?, ?> byKey)) {
-                throw new Action.MalformedReply("\"msgs\" must map each key to a list of pairs, but it is "
+                throw new ClientStep.MalformedReply("\"msgs\" must map each key to a list of pairs, but it is "
                         + Phrases.brief(field));
             }
             Map<String, List<Message>> messages = new LinkedHashMap<>();
@@ -295,7 +296,7 @@ public final class Kafka implements Workload {
                 List<Message> some = pairs == null ? List.of()
                         : pairs instanceof List<?> list ? list.stream().map(Message::of).toList() : null;
                 if (some == null || some.stream().anyMatch(message -> message.offset() == null)) {
-                    throw new Action.MalformedReply("\"msgs\" must have pairs [offset, message] for key " + key
+                    throw new ClientStep.MalformedReply("\"msgs\" must have pairs [offset, message] for key " + key
                             + ", but it has " + Phrases.brief(pairs));
                 }
                 messages.put((String) key, some);

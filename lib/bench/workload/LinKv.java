@@ -1,11 +1,11 @@
 package bench.workload;
 
 import module java.base;
+import bench.base.text.Nouns;
 import bench.check.Checker;
 import bench.check.linear.Linearizable;
 import bench.check.linear.RegisterCall;
-import bench.record.Nouns;
-import bench.record.Op;
+import bench.history.Op;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -105,14 +105,14 @@ public record LinKv(Settings settings) implements Workload {
     public Client client() {
         return invocation -> {
             RegisterCall call = RegisterCall.of(invocation.f(), invocation.value());
-            ObjectNode request = Action.request(call.f()).put("key", (Long) call.key());
-            Action done = new Action.Done(invocation.value());
+            ObjectNode request = ClientStep.request(call.f()).put("key", (Long) call.key());
+            ClientStep done = new ClientStep.Done(invocation.value());
             return switch (call.f()) {
-                case "read" -> new Action.Ask(request, "value", reply ->
-                        new Action.Done(pair(call.key(), reply.any())));
-                case "cas" -> new Action.Ask(request.put("from", (Long) call.found()).put("to", (Long) call.left()),
+                case "read" -> new ClientStep.Ask(request, "value", reply ->
+                        new ClientStep.Done(pair(call.key(), reply.any())));
+                case "cas" -> new ClientStep.Ask(request.put("from", (Long) call.found()).put("to", (Long) call.left()),
                         done);
-                default -> new Action.Ask(request.put("value", (Long) call.left()), done);
+                default -> new ClientStep.Ask(request.put("value", (Long) call.left()), done);
             };
         };
     }

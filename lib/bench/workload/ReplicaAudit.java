@@ -1,15 +1,15 @@
 package bench.workload;
 
 import module java.base;
-import bench.check.Access;
+import bench.check.KeyAccess;
 import bench.check.Phrases;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.elle.CausalConsistency;
-import bench.record.History;
-import bench.record.Json;
-import bench.record.Keyword;
-import bench.record.Op;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.format.Json;
+import bench.history.format.Keyword;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -36,7 +36,8 @@ public final class ReplicaAudit {
         this.history = history;
         this.models = models;
         this.stepsAtOnce = stepsAtOnce;
-        this.keys = history.invocations().flatMap(txn -> Access.of(history, txn).stream()).map(Access::key).distinct()
+        this.keys = history.invocations().flatMap(txn -> KeyAccess.of(history, txn).stream()).map(KeyAccess::key)
+                .distinct()
                 .toList();
     }
 
@@ -44,7 +45,7 @@ public final class ReplicaAudit {
     public List<ObjectNode> requests() {
         List<ObjectNode> requests = new ArrayList<>();
         for (int first = 0; first < keys.size(); first += stepsAtOnce) {
-            ObjectNode request = Action.request("txn");
+            ObjectNode request = ClientStep.request("txn");
             ArrayNode txn = request.putArray("txn");
             keys.subList(first, Math.min(first + stepsAtOnce, keys.size()))
                     .forEach(key -> txn.addArray().add("r").addPOJO(key).addNull());
@@ -90,7 +91,7 @@ public final class ReplicaAudit {
     }
 
     private boolean writes(Op txn, Object key, JsonNode value) {
-        return Access.of(history, txn).stream().anyMatch(access -> access.isWrite() && access.key().equals(key)
+        return KeyAccess.of(history, txn).stream().anyMatch(access -> access.isWrite() && access.key().equals(key)
                 && Json.write(access.value()).equals(value.toString()));
     }
 

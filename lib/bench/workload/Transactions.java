@@ -1,13 +1,13 @@
 package bench.workload;
 
 import module java.base;
-import bench.check.Access;
 import bench.check.Checker;
+import bench.check.KeyAccess;
 import bench.check.elle.ListAppend;
 import bench.check.elle.Mop;
 import bench.check.elle.RwRegister;
-import bench.record.History;
-import bench.record.Keyword;
+import bench.history.History;
+import bench.history.format.Keyword;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -38,7 +38,7 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
             int length = random.nextInt(1, settings.maxTxnLength() + 1);
             List<List<Object>> steps = new ArrayList<>(length);
             for (int i = 0; i < length; i++) {
-                Access access = keys.next();
+                KeyAccess access = keys.next();
                 steps.add(step(access.isWrite() ? write() : READ, access.key(), access.value()));
             }
             return new Invocation("txn", steps);
@@ -52,19 +52,19 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
 
     @Override
     public Client client() {
-        return invocation -> new Action.Ask(request(Mop.all(invocation.value())), "txn", reply ->
-                new Action.Done(reply.list().stream().map(step -> answered(step, reply)).toList()));
+        return invocation -> new ClientStep.Ask(request(Mop.all(invocation.value())), "txn", reply ->
+                new ClientStep.Done(reply.list().stream().map(step -> answered(step, reply)).toList()));
     }
 
     private static ObjectNode request(List<Mop> steps) {
-        ObjectNode request = Action.request("txn");
+        ObjectNode request = ClientStep.request("txn");
         ArrayNode txn = request.putArray("txn");
         steps.forEach(step -> txn.addArray().add(step.f().name()).add((Long) step.key()).add((Long) step.value()));
         return request;
     }
 
     /** Reads a step of the reply. Like Maelstrom, it does not check whether this step was requested. */
-    private List<Object> answered(Object step, Action.Reply reply) {
+    private List<Object> answered(Object step, ClientStep.Reply reply) {
         if (step instanceof List<?> parts && parts.size() == 3
                 && (READ.equals(parts.get(0)) && isReadable(parts.get(2)) || write().equals(parts.get(0)))) {
             return step((String) parts.get(0), parts.get(1), parts.get(2));
@@ -117,17 +117,17 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
         }
 
         /** A read, or a write of a value that the key never had. Both are equally likely, unless a key is used up. */
-        Access next() {
+        KeyAccess next() {
             while (true) {
                 boolean write = random.nextBoolean();
                 int index = randomIndex();
                 long key = keys.get(index);
                 if (!write) {
-                    return new Access(key, null, false);
+                    return new KeyAccess(key, null, false);
                 }
                 long value = writes.merge(key, 1L, Long::sum);
                 if (value <= maxWritesPerKey) {
-                    return new Access(key, value, true);
+                    return new KeyAccess(key, value, true);
                 }
                 writes.remove(key);
                 keys.set(index, nextKey++);

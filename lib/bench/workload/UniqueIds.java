@@ -4,10 +4,10 @@ import module java.base;
 import bench.check.Checker;
 import bench.check.Verdict;
 import bench.check.Violation;
-import bench.record.History;
-import bench.record.Json;
-import bench.record.Keyword;
-import bench.record.Op;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.format.Json;
+import bench.history.format.Keyword;
 
 /** Asks nodes for ids, which may be any values as long as no two are equal. */
 public record UniqueIds(Settings settings) implements Workload {
@@ -27,7 +27,7 @@ public record UniqueIds(Settings settings) implements Workload {
 
     @Override
     public Client client() {
-        return _ -> new Action.Ask(Action.request("generate"), "id", reply -> new Action.Done(reply.any()));
+        return _ -> new ClientStep.Ask(ClientStep.request("generate"), "id", reply -> new ClientStep.Done(reply.any()));
     }
 
     @Override

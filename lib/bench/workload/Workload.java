@@ -2,9 +2,9 @@ package bench.workload;
 
 import module java.base;
 import bench.check.Checker;
-import bench.net.Fates.Latency;
-import bench.record.History;
-import bench.record.Op;
+import bench.history.History;
+import bench.history.Op;
+import bench.net.nemesis.Fates.Latency;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -187,14 +187,15 @@ public interface Workload {
     /** Translates operations into requests to its node, and replies into results. */
     interface Client {
 
-        Action invoke(Invocation invocation);
+        ClientStep invoke(Invocation invocation);
 
         /** Sends a number in this field of a request, or reads what all numbers have come to. */
-        static Client ofNumbers(String field, String readField, Function<Action.Reply, Object> reader) {
+        static Client ofNumbers(String field, String readField, Function<ClientStep.Reply, Object> reader) {
             return invocation -> invocation.f().equals("read")
-                    ? new Action.Ask(Action.request("read"), readField, reply -> new Action.Done(reader.apply(reply)))
-                    : new Action.Ask(Action.request(invocation.f()).put(field, (Long) invocation.value()),
-                            new Action.Done(invocation.value()));
+                    ? new ClientStep.Ask(ClientStep.request("read"), readField, reply ->
+                    new ClientStep.Done(reader.apply(reply)))
+                    : new ClientStep.Ask(ClientStep.request(invocation.f()).put(field, (Long) invocation.value()),
+                            new ClientStep.Done(invocation.value()));
         }
     }
 }

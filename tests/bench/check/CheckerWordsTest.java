@@ -3,16 +3,16 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import module java.base;
 import bench.check.Anomaly;
-import bench.check.Ending;
 import bench.check.Phrases;
+import bench.check.Status;
 import bench.check.Verdict;
-import bench.check.Violation;
 import bench.check.Violation.Others;
-import bench.record.Edn;
-import bench.record.Fields;
-import bench.record.Keyword;
-import bench.record.Op;
-import bench.record.OpError;
+import bench.check.Violation;
+import bench.history.Op;
+import bench.history.OpError;
+import bench.history.format.Edn;
+import bench.history.format.EdnMap;
+import bench.history.format.Keyword;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,7 +65,7 @@ class CheckerWordsTest {
             """)
     void anomaliesHaveJepsensNamesOrThoseOfTheFieldOrTheCheckers(String entry, String names) {
         assertEquals(names == null ? Set.of() : Set.of(names.split(" ")),
-                Anomaly.namesIn("checker", Fields.of(Edn.read(entry))));
+                Anomaly.namesIn("checker", EdnMap.of(Edn.read(entry))));
     }
 
     private static String because(Object error) {
@@ -96,17 +96,17 @@ class CheckerWordsTest {
 
     @Test
     void theWorseOfTwoVerdictsCounts() {
-        assertEquals(Ending.INVALID, Ending.INVALID.and(Ending.UNKNOWN));
-        assertEquals(Ending.INVALID, Ending.UNKNOWN.and(Ending.INVALID));
-        assertEquals(Ending.UNKNOWN, Ending.VALID.and(Ending.UNKNOWN));
-        assertEquals(Ending.VALID, Ending.VALID.and(Ending.VALID));
+        assertEquals(Status.INVALID, Status.INVALID.and(Status.UNKNOWN));
+        assertEquals(Status.INVALID, Status.UNKNOWN.and(Status.INVALID));
+        assertEquals(Status.UNKNOWN, Status.VALID.and(Status.UNKNOWN));
+        assertEquals(Status.VALID, Status.VALID.and(Status.VALID));
     }
 
     @Test
     void anExitCodeNamesAnEnding() {
-        assertEquals(List.of(Ending.VALID, Ending.INVALID, Ending.UNKNOWN, Ending.REFUSED, Ending.BROKEN),
-                Stream.of(0, 1, 2, 254, 255).map(Ending::ofStatus).toList());
-        assertEquals(Ending.BROKEN, Ending.ofStatus(143), "a signal ended it");
+        assertEquals(List.of(Status.VALID, Status.INVALID, Status.UNKNOWN, Status.REFUSED, Status.BROKEN),
+                Stream.of(0, 1, 2, 254, 255).map(Status::ofStatus).toList());
+        assertEquals(Status.BROKEN, Status.ofStatus(143), "a signal ended it");
     }
 
     @Test

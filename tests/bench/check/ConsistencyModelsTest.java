@@ -2,7 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import module java.base;
-import bench.check.Ending;
+import bench.check.Status;
 import bench.check.elle.ConsistencyModels;
 import bench.check.elle.ListAppend;
 import bench.check.elle.RwRegister;
@@ -20,7 +20,7 @@ class ConsistencyModelsTest {
     private static final String WRITE_SKEW = "0 begin r x nil, w y 1 | 1 begin r y nil, w x 1 | 0 ok | 1 ok";
     private static final String STALE_READ = "0 ok w x 1 | 1 ok r x nil | 0 ok r x 1";
 
-    private static Ending judge(String history, String... models) {
+    private static Status judge(String history, String... models) {
         return new RwRegister(List.of(models)).check(Histories.of(history)).valid();
     }
 
@@ -60,17 +60,17 @@ class ConsistencyModelsTest {
     @Test
     void aModelIsHeldToWhatTheWeakerOnesForbid() {
         assertEquals(List.of(), ConsistencyModels.names().stream()
-                .filter(model -> judge(SERIAL, model) != Ending.VALID).toList());
+                .filter(model -> judge(SERIAL, model) != Status.VALID).toList());
         assertEquals(List.of("1SR", "PRAM", "causal", "linearizable", "monotonic-reads", "monotonic-writes",
                 "read-uncommitted", "read-your-writes", "sequential", "session-serializable",
                 "strong-read-uncommitted", "strong-session-read-uncommitted", "view-serializable",
                 "writes-follow-reads"), ConsistencyModels.names().stream()
-                        .filter(model -> judge(ABORTED_READ, model) == Ending.VALID).toList());
+                        .filter(model -> judge(ABORTED_READ, model) == Status.VALID).toList());
     }
 
     @Test
     void severalModelsMustAllHold() {
-        assertEquals(Ending.INVALID, judge(LOST_UPDATE, "read-committed", "update-atomic"));
-        assertEquals(Ending.VALID, judge(LOST_UPDATE, "read-committed"));
+        assertEquals(Status.INVALID, judge(LOST_UPDATE, "read-committed", "update-atomic"));
+        assertEquals(Status.VALID, judge(LOST_UPDATE, "read-committed"));
     }
 }

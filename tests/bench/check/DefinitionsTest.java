@@ -3,13 +3,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.check.Ending;
 import bench.check.SetFull;
+import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.linear.Linearizable;
-import bench.record.History;
-import bench.record.Keyword;
-import bench.record.Op;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.format.Keyword;
 import bench.workload.Counter;
 import org.junit.jupiter.api.Test;
 
@@ -72,24 +72,24 @@ class DefinitionsTest {
                     LongStream.rangeClosed((long) range.getFirst(), (long) range.getLast()).forEach(acceptable::add));
             assertEquals(sums, acceptable);
             assertEquals(sums.containsAll((List<?>) verdict.fields().get("final-reads")),
-                    verdict.valid() == Ending.VALID);
+                    verdict.valid() == Status.VALID);
         });
     }
 
     /** If there is no order, the proof has no order either, but would have one without any of its operations. */
     @Test
     void registersAreLinearizableIfAnOrderExplainsThem() {
-        List<Ending> endings = histories("lin-kv").map(history -> {
+        List<Status> endings = histories("lin-kv").map(history -> {
             Verdict verdict = new Linearizable().check(history);
             ((Map<?, ?>) verdict.fields().get("results")).forEach((key, result) -> assertEquals(
                     ((Map<?, ?>) result).get(Keyword.of("valid?")), hasOrder(history, history.invocations()
                             .filter(op -> ((List<?>) op.value()).getFirst().equals(key)).toList())));
-            if (verdict.valid() == Ending.INVALID) {
+            if (verdict.valid() == Status.INVALID) {
                 assertIsProof(history, verdict);
             }
             return verdict.valid();
         }).toList();
-        assertTrue(endings.stream().filter(Ending.INVALID::equals).count() > 300, "too few are invalid");
+        assertTrue(endings.stream().filter(Status.INVALID::equals).count() > 300, "too few are invalid");
     }
 
     private static void assertIsProof(History history, Verdict verdict) {

@@ -3,15 +3,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.Checker;
-import bench.check.Ending;
+import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.elle.CausalConsistency;
 import bench.check.elle.ListAppend;
 import bench.check.elle.RwRegister;
-import bench.record.History;
-import bench.record.Keyword;
-import bench.record.Op;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.format.Keyword;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,7 +55,7 @@ class ElleOracleTest {
             Chaos chaos = new Chaos(new Random(seed), lists);
             History history = chaos.history();
             Verdict verdict = checker.check(history);
-            boolean isRefused = verdict.valid() == Ending.INVALID
+            boolean isRefused = verdict.valid() == Status.INVALID
                     && !verdict.violations().getFirst().anomaly().equals(Violation.NOTHING_TO_JUDGE);
             boolean fits = DEFINITIONS.get(model).test(chaos.txns);
             if (fits || isExact) {

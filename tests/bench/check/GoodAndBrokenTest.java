@@ -2,7 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.check.Ending;
+import bench.check.Status;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -31,7 +31,7 @@ class GoodAndBrokenTest {
         for (int seed = 1; seed <= SEEDS_TO_ACQUIT; seed++) {
             Scripts.Run run = Specimen.compiled().run(good.name(), good.options(), seed);
             assertEquals(List.of(), run.complaints(), "seed " + seed);
-            assertEquals(Ending.VALID, run.ending(), "seed " + seed);
+            assertEquals(Status.VALID, run.ending(), "seed " + seed);
         }
     }
 }

@@ -3,9 +3,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.kafka.KafkaChecker;
-import bench.record.History;
-import bench.record.Keyword;
-import bench.record.Op;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.format.Keyword;
 import org.junit.jupiter.api.Test;
 
 /** Compares the checker with the plain definitions of the anomalies, on small histories of very faulty logs. */

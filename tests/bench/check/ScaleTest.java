@@ -2,20 +2,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
 import bench.check.Checker;
-import bench.check.Ending;
 import bench.check.SetFull;
+import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.elle.CausalConsistency;
 import bench.check.elle.ListAppend;
 import bench.check.elle.RwRegister;
 import bench.check.linear.Linearizable;
-import bench.net.Fates.Latency;
-import bench.record.History;
-import bench.record.Keyword;
+import bench.history.History;
+import bench.history.format.Keyword;
+import bench.net.nemesis.Fates.Latency;
 import bench.workload.Counter;
 import bench.workload.Transactions;
-import bench.workload.Workload;
 import bench.workload.Workload.Settings;
+import bench.workload.Workload;
 import org.junit.jupiter.api.Test;
 
 /** Long histories can be judged, with many anomalies or with none. */
@@ -24,7 +24,7 @@ class ScaleTest {
     private static final int TXNS = 100_000;
     private static final int PROCESSES = 10;
 
-    private static void assertJudged(Ending expected, Checker checker, History history) {
+    private static void assertJudged(Status expected, Checker checker, History history) {
         assertEquals(expected, checker.check(history).valid());
     }
 
@@ -76,11 +76,11 @@ class ScaleTest {
     @Test
     void aHundredThousandTransactions() {
         Checker registers = new RwRegister(List.of("strict-serializable"));
-        assertJudged(Ending.VALID, registers, transactions(false, 0));
+        assertJudged(Status.VALID, registers, transactions(false, 0));
         History stale = transactions(false, 100);
-        assertJudged(Ending.INVALID, registers, stale);
-        assertJudged(Ending.INVALID, new CausalConsistency(), stale);
-        assertJudged(Ending.INVALID, new ListAppend(List.of("strict-serializable")), transactions(true, 100));
+        assertJudged(Status.INVALID, registers, stale);
+        assertJudged(Status.INVALID, new CausalConsistency(), stale);
+        assertJudged(Status.INVALID, new ListAppend(List.of("strict-serializable")), transactions(true, 100));
     }
 
     /**
@@ -110,12 +110,12 @@ class ScaleTest {
         for (int i = 0; i < elements.size(); i++) {
             history.done(0, "add", elements.get(i)).read(1, elements.subList(0, i)).read(2, elements.subList(0, i + 1));
         }
-        assertJudged(Ending.VALID, new SetFull("add"), history.history());
+        assertJudged(Status.VALID, new SetFull("add"), history.history());
     }
 
     @Test
     void aHundredThousandAdditionsHalfOfThemUndecided() {
-        assertJudged(Ending.VALID, Counter::check, Histories.of("""
+        assertJudged(Status.VALID, Counter::check, Histories.of("""
                 (1..50000) {} ok add -3 | (50001..75000) {} info add 4 | (75001..100000) {} info add -5
                 0 ok read -150000 :final?"""));
     }
@@ -132,6 +132,6 @@ class ScaleTest {
                     .invoke(2, "write", value).invoke(3, "write", List.of("x", 7)).invoke(4, "write", value)
                     .ok(3).ok(4).ok(2).ok(1).ok(0, value);
         }
-        assertJudged(Ending.VALID, new Linearizable(), history.history());
+        assertJudged(Status.VALID, new Linearizable(), history.history());
     }
 }

@@ -1,6 +1,6 @@
 import module java.base;
 import bench.check.Checker;
-import bench.check.Keeping;
+import bench.check.DurabilityChecker;
 import bench.check.SetFull;
 import bench.check.Stats;
 import bench.check.Verdict;
@@ -10,9 +10,9 @@ import bench.check.elle.ListAppend;
 import bench.check.elle.RwRegister;
 import bench.check.kafka.KafkaChecker;
 import bench.check.linear.Linearizable;
-import bench.record.Edn;
-import bench.record.History;
-import bench.record.Op;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.format.Edn;
 import bench.workload.Counter;
 import bench.workload.Echo;
 import bench.workload.UniqueIds;
@@ -104,8 +104,9 @@ class VerdictsTest {
             case "echo" -> Echo::check;
             case "stats" -> new Stats(Set.copyOf(words));
             case "availability" -> Stats.availability(words.isEmpty() ? null : Double.valueOf(argument));
-            case "memory" -> history -> Verdict.of(Map.of(), Stream.of(Keeping.leftOver(history),
-                    Keeping.forgotten(history), Keeping.nothingRead(history)).flatMap(Optional::stream).toList());
+            case "memory" -> history -> Verdict.of(Map.of(), Stream.of(DurabilityChecker.leftOver(history),
+                    DurabilityChecker.forgotten(history), DurabilityChecker.nothingRead(history))
+                    .flatMap(Optional::stream).toList());
             default -> throw new IllegalArgumentException("no checker: " + name);
         };
     }

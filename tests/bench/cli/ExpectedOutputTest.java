@@ -1,8 +1,8 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
+import bench.base.shell.Words;
 import bench.run.Simulator;
-import bench.scripts.Words;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
-import bench.scripts.Cache;
+import bench.base.io.FileTree;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ class FallbackTest {
 
     @AfterAll
     static void deleteTools() {
-        Cache.delete(TOOLS);
+        FileTree.delete(TOOLS);
     }
 
     /** Puts a go on the PATH that runs these lines first. They can call the real one as $go. */

@@ -2,16 +2,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.net.EventLoop;
+import bench.history.Journal;
+import bench.net.DeliveryCost;
 import bench.net.EventLoop.Clock;
 import bench.net.EventLoop.Lateness;
-import bench.net.Fates;
-import bench.net.Fates.Latency;
-import bench.net.Hop;
+import bench.net.EventLoop;
 import bench.net.Message;
-import bench.net.Network;
 import bench.net.Network.Receiver;
-import bench.record.Journal;
+import bench.net.Network;
+import bench.net.nemesis.Fates.Latency;
+import bench.net.nemesis.Fates;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -53,7 +53,7 @@ class LatenessTest {
         List<Long> due = new ArrayList<>();
         lateLoop(loop -> {
             Fates fates = new Fates(new Latency(Latency.Distribution.CONSTANT, 100), 1);
-            Network network = new Network(loop, fates, new Hop(0), Journal.NOBODY);
+            Network network = new Network(loop, fates, new DeliveryCost(0), Journal.NOBODY);
             network.add("n0", new Receiver() {
                 @Override
                 public void expect(Message message, long dueNanos) {

@@ -1,20 +1,20 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
-import bench.net.EventLoop;
+import bench.history.Event;
+import bench.history.Partition;
+import bench.history.format.Edn;
+import bench.history.format.Keyword;
+import bench.net.DeliveryCost;
 import bench.net.EventLoop.Clock;
-import bench.net.Fates;
-import bench.net.Fates.Latency;
-import bench.net.Fates.Latency.Distribution;
-import bench.net.Fates.Mishap;
-import bench.net.Hop;
+import bench.net.EventLoop;
 import bench.net.Message;
-import bench.net.Network;
 import bench.net.Network.Receiver;
-import bench.record.Cut;
-import bench.record.Edn;
-import bench.record.Event;
-import bench.record.Keyword;
+import bench.net.Network;
+import bench.net.nemesis.Fates.Latency.Distribution;
+import bench.net.nemesis.Fates.Latency;
+import bench.net.nemesis.Fates.Mishap;
+import bench.net.nemesis.Fates;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +31,7 @@ class NetworkTest {
     private final List<String> sent = new ArrayList<>();
     private final List<String> arrivals = new ArrayList<>();
     private final List<String> losses = new ArrayList<>();
-    private final Hop hop = new Hop(HOP_NANOS);
+    private final DeliveryCost hop = new DeliveryCost(HOP_NANOS);
     private final Network network = new Network(loop, fates, hop, (nanos, event) -> {
         if (event instanceof Event.Lost(long id, _, _, Event.Cause why)) {
             losses.add("%s %s %.1f".formatted(sent.get((int) id), why, (double) nanos / MILLI));
@@ -52,7 +52,7 @@ class NetworkTest {
                     sent.add(words[4]);
                     network.send(words[2], words[3], JsonNodeFactory.instance.objectNode().put("text", words[4]));
                 }
-                case "cut" -> network.cut(new Cut("", Map.of(words[3], Set.of(words[2]))));
+                case "cut" -> network.cut(new Partition("", Map.of(words[3], Set.of(words[2]))));
                 case "heal" -> network.heal();
                 case "kill" -> network.silence(words[2]);
                 case "start" -> start(words[2]);

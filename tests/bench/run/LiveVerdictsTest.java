@@ -2,7 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.check.Ending;
+import bench.check.Status;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,7 +53,7 @@ class LiveVerdictsTest {
         }
         Scripts.Run run = runs.get(specimen.toString()).get();
         if (specimen.crime().isEmpty()) {
-            assertEquals(Ending.VALID, run.ending(), () -> run.complaints().toString());
+            assertEquals(Status.VALID, run.ending(), () -> run.complaints().toString());
         } else {
             Set<String> crimes = Specimen.crimes(run.verdicts());
             assertTrue(crimes.contains(specimen.crime()), () -> crimes + ", " + run.complaints());

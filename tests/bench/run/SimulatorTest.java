@@ -4,19 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.net.EventLoop;
+import bench.history.Event;
+import bench.history.Op;
+import bench.history.format.Edn;
 import bench.net.EventLoop.Clock;
-import bench.net.Fates.Dice;
+import bench.net.EventLoop;
 import bench.net.Message;
-import bench.record.Edn;
-import bench.record.Event;
-import bench.record.Op;
-import bench.run.JavaOptions;
-import bench.run.Purity;
-import bench.run.Script;
-import bench.run.SimulatedNode;
+import bench.net.nemesis.Fates.Dice;
+import bench.node.NodeContext;
+import bench.node.SimulatedNode;
+import bench.node.jvm.JavaOptions;
+import bench.node.jvm.Purity;
+import bench.node.jvm.Script;
 import bench.run.Simulator;
-import bench.run.Simulator.Surroundings;
 import bench.run.TestRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -456,7 +456,8 @@ class SimulatorTest {
         List<String> said = new ArrayList<>();
         Script script = new Script(List.of(folder), "pausing", List.of());
         SimulatedNode node = script.create(
-                new Surroundings(loop, "n0", _ -> { }, said::add, Dice.of(1, "n0"), () -> folder, false));
+                new NodeContext(loop, "n0", _ -> { }, said::add, Dice.of(1, "n0"), () -> folder, false,
+                Duration.ofSeconds(10)));
         node.start();
         node.receive(message("""
                 {"type": "init", "msg_id": 1, "node_id": "n0", "node_ids": ["n0"]}"""));

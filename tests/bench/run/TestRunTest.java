@@ -3,10 +3,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.engine.Scenario;
-import bench.record.Event;
-import bench.record.Journal;
-import bench.run.TestRun;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.node.NodeFailure;
+import bench.scenario.Scenario;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +26,7 @@ class TestRunTest {
                     }
                     return (_, _) -> { };
                 });
-        assertEquals(new TestRun.Breakdown("n0", "cannot be started: Text file busy (does the interpreter in its first "
+        assertEquals(new NodeFailure("n0", "cannot be started: Text file busy (does the interpreter in its first "
                 + "line exist?)"), run.outcome().broken());
     }
 
@@ -80,7 +80,7 @@ class TestRunTest {
                 changes.put(change.state(), nanos);
             }
         }, () -> (node, _) -> node.print("ready"));
-        assertEquals(new TestRun.Breakdown("n0", "did not answer topology: what it printed was not an answer"),
+        assertEquals(new NodeFailure("n0", "did not answer topology: what it printed was not an answer"),
                 run.outcome().broken());
         assertTrue(changes.get(Event.State.KILLED) - changes.get(Event.State.DEAF) < 3_000_000_000L,
                 changes.toString());

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.check.Ending;
-import bench.net.Fates.Latency;
-import bench.record.History;
-import bench.record.Keyword;
-import bench.record.Op;
+import bench.check.Status;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.format.Keyword;
+import bench.net.nemesis.Fates.Latency;
 import bench.workload.Kafka;
 import bench.workload.Workload.Generator;
 import bench.workload.Workload.Settings;
@@ -60,7 +60,7 @@ class KafkaWorkloadTest {
         Scripts.Run run = Scripts.compile(List.of(tests.resolve("good/" + script + ".java"),
                 tests.resolve("broken/Logs.java")), classes).run(script, List.of("-w", "kafka", "--node-count", "2",
                         "--concurrency", "2n", "--rate", "1000", "--time-limit", "2", "--max-writes-per-key", "1"), 1);
-        assertEquals(Ending.VALID, run.ending(), run.complaints()::toString);
+        assertEquals(Status.VALID, run.ending(), run.complaints()::toString);
         assertEquals(4, run.outcome().history().clientOps().filter(op -> op.error() != null).count());
     }
 

@@ -2,11 +2,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.check.Ending;
+import bench.check.Status;
 import bench.check.Verdict;
-import bench.net.Fates.Latency;
-import bench.record.History;
-import bench.record.Op;
+import bench.history.History;
+import bench.history.Op;
+import bench.net.nemesis.Fates.Latency;
 import bench.workload.ReplicaAudit;
 import bench.workload.Transactions;
 import bench.workload.Workload.Settings;
@@ -33,7 +33,7 @@ class ReplicaAuditTest {
     void aNodeThatDidNotAnswerIsLeftOut() {
         Map<String, List<ObjectNode>> replies = replies("n0", reply(1, 2), "n1", reply(1, 2));
         replies.put("n2", Collections.singletonList(null));
-        assertEquals(Ending.VALID, audit("read-committed", 4).judge(replies).get("replicas").valid());
+        assertEquals(Status.VALID, audit("read-committed", 4).judge(replies).get("replicas").valid());
     }
 
     /** The node is correct: fly.io's page on 6c tells people to abort with error 30. */
@@ -42,8 +42,8 @@ class ReplicaAuditTest {
         String test = "-w txn-rw-register --node-count 1 --concurrency 2n --rate 100 --time-limit 5 "
                 + "--consistency-models read-committed";
         int[] count = new int[1];
-        assertEquals(Ending.VALID, FakeNode.run(test, () -> register(steps -> count[0]++ % 3 == 0)).ending());
-        assertEquals(Ending.VALID, FakeNode.run(test, () -> register(steps -> steps > 4)).ending());
+        assertEquals(Status.VALID, FakeNode.run(test, () -> register(steps -> count[0]++ % 3 == 0)).ending());
+        assertEquals(Status.VALID, FakeNode.run(test, () -> register(steps -> steps > 4)).ending());
         count[0] = 0;
         Scripts.Run deaf = FakeNode.run(test, () -> (node, message) -> {
             if (count[0]++ == 200) {
@@ -51,7 +51,7 @@ class ReplicaAuditTest {
             }
             register(steps -> false).on(node, message);
         });
-        assertEquals(Ending.VALID, deaf.ending(), () -> deaf.complaints().toString());
+        assertEquals(Status.VALID, deaf.ending(), () -> deaf.complaints().toString());
         String note = deaf.outcome().notes().getFirst();
         assertTrue(note.startsWith("n0 did not answer "), note);
     }
@@ -69,7 +69,7 @@ class ReplicaAuditTest {
 
     @Test
     void replicasThatReadTheSameAreEqual() {
-        assertEquals(Ending.VALID, replicas("n0", reply(1, null), "n1", reply(1, null)).valid());
+        assertEquals(Status.VALID, replicas("n0", reply(1, null), "n1", reply(1, null)).valid());
     }
 
     @Test

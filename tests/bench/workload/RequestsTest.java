@@ -3,10 +3,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import module java.base;
-import bench.net.Fates.Latency;
-import bench.record.Edn;
-import bench.workload.Action;
-import bench.workload.Action.MalformedReply;
+import bench.history.format.Edn;
+import bench.net.nemesis.Fates.Latency;
+import bench.workload.ClientStep.MalformedReply;
+import bench.workload.ClientStep;
 import bench.workload.Workload.Client;
 import bench.workload.Workload.Invocation;
 import bench.workload.Workload.Settings;
@@ -30,12 +30,12 @@ class RequestsTest {
         String[] words = operation.split(" ", 2);
         Iterator<String> next = List.of(replies).iterator();
         List<String> events = new ArrayList<>();
-        Action action = client.invoke(new Invocation(words[0], Edn.read(words[1])));
-        while (action instanceof Action.Ask ask) {
+        ClientStep action = client.invoke(new Invocation(words[0], Edn.read(words[1])));
+        while (action instanceof ClientStep.Ask ask) {
             events.add(ask.request().toString().replace('"', '\''));
             action = ask.take((ObjectNode) JsonMapper.shared().readTree(next.next().replace('\'', '"')));
         }
-        events.add(Edn.write(((Action.Done) action).value()).replace('"', '\''));
+        events.add(Edn.write(((ClientStep.Done) action).value()).replace('"', '\''));
         return String.join(" ", events);
     }
 
@@ -78,7 +78,7 @@ class RequestsTest {
         assertEquals("{'type':'poll','offsets':{'7':2,'9':0}} [[:poll {}]]", perform(client, "poll nil", nothing));
         perform(client, "assign [\"9\" \"8\"]", committed);
         assertEquals("{'type':'poll','offsets':{'9':0,'8':0}} [[:poll {}]]", perform(client, "poll nil", nothing));
-        assertInstanceOf(Action.Crash.class, client.invoke(new Invocation("crash", null)));
+        assertInstanceOf(ClientStep.Crash.class, client.invoke(new Invocation("crash", null)));
     }
 
     @ParameterizedTest

@@ -2,8 +2,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.record.Journal;
-import bench.record.Op;
+import bench.history.Journal;
+import bench.history.Op;
 import org.junit.jupiter.api.Test;
 
 /** Maelstrom heeds only the last read of a set. Under stress, that is the read of a node that lacks a value. */

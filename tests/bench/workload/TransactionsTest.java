@@ -3,12 +3,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.net.Fates.Latency;
-import bench.record.Keyword;
+import bench.history.format.Keyword;
+import bench.net.nemesis.Fates.Latency;
 import bench.workload.Transactions;
-import bench.workload.Workload;
 import bench.workload.Workload.Generator;
 import bench.workload.Workload.Settings;
+import bench.workload.Workload;
 import org.junit.jupiter.api.Test;
 
 /** The transactions that clients ask for. */

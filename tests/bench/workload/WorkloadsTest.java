@@ -5,19 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.net.Fates.Latency;
-import bench.record.Op;
-import bench.workload.Broadcast;
+import bench.history.Op;
+import bench.net.nemesis.Fates.Latency;
 import bench.workload.Broadcast.Topology;
+import bench.workload.Broadcast;
 import bench.workload.Counter;
 import bench.workload.Echo;
 import bench.workload.GSet;
 import bench.workload.LinKv;
 import bench.workload.UniqueIds;
-import bench.workload.Workload;
 import bench.workload.Workload.Generator;
 import bench.workload.Workload.Invocation;
 import bench.workload.Workload.Settings;
+import bench.workload.Workload;
 import org.junit.jupiter.api.Test;
 
 /** What clients ask in each workload, and how errors end their operations. */

@@ -3,9 +3,9 @@ package bench.check.elle;
 import module java.base;
 import bench.check.Checker;
 import bench.check.Verdict;
-import bench.record.History;
-import bench.record.Json;
-import bench.record.Keyword;
+import bench.history.History;
+import bench.history.format.Json;
+import bench.history.format.Keyword;
 
 /**
  * Judges whether transactions over registers are causally consistent, atomic and convergent. They are if one order of

@@ -2,7 +2,7 @@ package bench.check.elle;
 
 import module java.base;
 import bench.check.elle.Findings.Argument;
-import bench.record.Json;
+import bench.history.format.Json;
 
 /** Explains how a history breaks causal consistency: who knew which write, through whom, and what it read anyway. */
 record CausalProof(List<Txn> txns, CausalConsistency.WriteReads reads, Graph causes) {

@@ -1,7 +1,7 @@
 package bench.check.elle;
 
 import module java.base;
-import bench.base.Resource;
+import bench.base.io.Resource;
 import bench.check.Anomaly;
 
 /**

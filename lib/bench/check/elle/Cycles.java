@@ -1,14 +1,14 @@
 package bench.check.elle;
 
 import module java.base;
+import bench.base.text.Times;
 import bench.check.Anomaly;
 import bench.check.elle.CycleSearch.CycleType;
 import bench.check.elle.CycleSearch.Level;
 import bench.check.elle.Graph.Dependency;
-import bench.record.History;
-import bench.record.Keyword;
-import bench.record.Op;
-import bench.record.Times;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.format.Keyword;
 
 /**
  * Finds and explains the cycles of a graph of transactions, one component at a time, the worst kinds first. The data

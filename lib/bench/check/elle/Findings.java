@@ -2,12 +2,12 @@ package bench.check.elle;
 
 import module java.base;
 import bench.check.Anomaly;
-import bench.check.Ending;
+import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.elle.CycleSearch.Level;
-import bench.record.Keyword;
-import bench.record.Op;
+import bench.history.Op;
+import bench.history.format.Keyword;
 
 /** Collects the anomalies of one history, with a few examples of each, and draws the verdict from them. */
 final class Findings {
@@ -64,8 +64,8 @@ final class Findings {
         Set<String> forbidden = ConsistencyModels.forbidden(models);
         Set<String> reported = new TreeSet<>(counts.keySet());
         reported.removeIf(anomaly -> !forbidden.contains(anomaly) && !anomaly.equals(Violation.NOTHING_TO_JUDGE));
-        Ending ifAny = reported.stream().anyMatch(forbidden::contains) ? Ending.INVALID : Ending.UNKNOWN;
-        Ending valid = reported.isEmpty() ? Ending.VALID : ifAny;
+        Status ifAny = reported.stream().anyMatch(forbidden::contains) ? Status.INVALID : Status.UNKNOWN;
+        Status valid = reported.isEmpty() ? Status.VALID : ifAny;
         reported.removeAll(impliedExistence(reported));
         if (reported.isEmpty()) {
             return new Verdict(valid, Keyword.map("anomaly-types", List.of()), List.of());

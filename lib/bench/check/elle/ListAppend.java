@@ -5,9 +5,9 @@ import bench.check.Checker;
 import bench.check.Phrases;
 import bench.check.Verdict;
 import bench.check.elle.Txn.Version;
-import bench.record.History;
-import bench.record.Json;
-import bench.record.Keyword;
+import bench.history.History;
+import bench.history.format.Json;
+import bench.history.format.Keyword;
 
 /**
  * Judges transactions that read lists and append to them, like Elle's list-append checker. Every element is appended to

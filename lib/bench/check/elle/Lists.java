@@ -4,7 +4,7 @@ import module java.base;
 import bench.check.ClojureSets;
 import bench.check.elle.Cycles.Dependencies;
 import bench.check.elle.Graph.Dependency;
-import bench.record.Json;
+import bench.history.format.Json;
 
 /**
  * Derives the order of versions of lists that only grow. A read shows the order of all versions before it, so the

@@ -1,7 +1,7 @@
 package bench.check.elle;
 
 import module java.base;
-import bench.record.Keyword;
+import bench.history.format.Keyword;
 
 /**
  * One step of a transaction, such as {@code [:w x 3]}; Elle's name is short for micro-operation. The value is null for

@@ -2,13 +2,13 @@ package bench.check.elle;
 
 import module java.base;
 import bench.check.Checker;
-import bench.check.Ending;
 import bench.check.Phrases;
+import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.elle.Graph.Dependency;
-import bench.record.History;
-import bench.record.Json;
-import bench.record.Keyword;
+import bench.history.History;
+import bench.history.format.Json;
+import bench.history.format.Keyword;
 
 /**
  * Judges transactions that read and write registers, like Elle's rw-register checker with Maelstrom's options. Every
@@ -39,7 +39,7 @@ public record RwRegister(List<String> models) implements Checker {
         registers.findCyclicVersions(findings);
         new Cycles(models, history, txns, registers, findings).find();
         Verdict ofElle = findings.verdict(models);
-        Verdict verdict = ofElle.valid() == Ending.UNKNOWN ? Verdict.of(ofElle.details(), ofElle.violations()) : ofElle;
+        Verdict verdict = ofElle.valid() == Status.UNKNOWN ? Verdict.of(ofElle.details(), ofElle.violations()) : ofElle;
         return verdict.with(TxnAnomalies.otherSteps(txns));
     }
 

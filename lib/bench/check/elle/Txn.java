@@ -3,8 +3,8 @@ package bench.check.elle;
 import module java.base;
 import bench.check.Phrases;
 import bench.check.Violation.Clients;
-import bench.record.History;
-import bench.record.Op;
+import bench.history.History;
+import bench.history.Op;
 
 /**
  * One transaction of a history, numbered in the order in which they began. Its completion is the invocation if it never

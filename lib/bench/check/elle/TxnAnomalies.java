@@ -3,8 +3,8 @@ package bench.check.elle;
 import module java.base;
 import bench.check.Violation;
 import bench.check.elle.Txn.Version;
-import bench.record.Json;
-import bench.record.Op;
+import bench.history.Op;
+import bench.history.format.Json;
 
 /** The anomalies of transactions that are found in the same way whether they read registers or lists. */
 final class TxnAnomalies {

@@ -2,23 +2,23 @@ package bench.check.kafka;
 
 import module java.base;
 import bench.check.ClojureSets;
-import bench.check.kafka.Transfer.Message;
-import bench.record.History;
-import bench.record.Op;
+import bench.check.kafka.OpRecords.Message;
+import bench.history.History;
+import bench.history.Op;
 
 /** What all checks share: what each operation sent or polled, and the log of each key. */
 final class Evidence {
 
     final History history;
     /** How operations ended, in the order of the history: completions, and invocations that never completed. */
-    final List<Transfer> ends;
+    final List<OpRecords> ends;
     final Map<String, KeyLog> logs = new LinkedHashMap<>();
     /** The keys that successful polls named, even without a message. */
     final Set<String> polledKeys = new LinkedHashSet<>();
 
     Evidence(History history) {
         this.history = history;
-        this.ends = history.clientOps().filter(op -> history.completionOf(op) == op).map(Transfer::of).toList();
+        this.ends = history.clientOps().filter(op -> history.completionOf(op) == op).map(OpRecords::of).toList();
         forEachMessage((key, message, end) -> {
             if (message.hasPlace()) {
                 log(key).place(message, end.op());
@@ -38,7 +38,7 @@ final class Evidence {
     /** Takes a message with its key and with the operation that sent or polled it. */
     interface Visitor {
 
-        void visit(String key, Message message, Transfer end);
+        void visit(String key, Message message, OpRecords end);
     }
 
     void forEachMessage(Visitor visitor) {
@@ -51,7 +51,7 @@ final class Evidence {
     }
 
     /** The successful sends and polls. */
-    List<Transfer> transfers() {
+    List<OpRecords> transfers() {
         return ends.stream().filter(end -> end.op().isOk() && !end.op().f().equals("assign")).toList();
     }
 
@@ -59,7 +59,7 @@ final class Evidence {
     Optional<String> keyInOneLog(Message message) {
         List<Long> offsets = new ArrayList<>();
         Map<Message, String> keys = new HashMap<>();
-        transfers().stream().filter(Transfer::isSend).forEach(end -> end.messages().forEach((key, sent) -> {
+        transfers().stream().filter(OpRecords::isSend).forEach(end -> end.messages().forEach((key, sent) -> {
             offsets.add(sent.getFirst().offset());
             keys.put(sent.getFirst(), key);
         }));

@@ -7,11 +7,11 @@ import bench.check.Checker;
 import bench.check.Phrases;
 import bench.check.Verdict;
 import bench.check.Violation;
-import bench.check.kafka.Transfer.Message;
-import bench.record.History;
-import bench.record.Json;
-import bench.record.Keyword;
-import bench.record.Op;
+import bench.check.kafka.OpRecords.Message;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.format.Json;
+import bench.history.format.Keyword;
 
 /**
  * Judges the logs of a test by the rules of Jepsen's kafka workload: acknowledged messages are polled, everyone sees
@@ -41,12 +41,12 @@ public final class KafkaChecker implements Checker {
             return Verdict.unknown(Keyword.map("error", obstacle.get()), obstacle.get());
         }
         SortedMap<String, Finding> findings = new TreeMap<>();
-        Stream.of(Messages.lostWrites(evidence), Messages.inconsistent(evidence), Messages.duplicate(evidence),
-                        Messages.tooEarly(evidence), new MessageOrder(evidence).anomalies())
+        Stream.of(LogChecker.lostWrites(evidence), LogChecker.inconsistent(evidence), LogChecker.duplicate(evidence),
+                        LogChecker.tooEarly(evidence), new OffsetOrderChecker(evidence).anomalies())
                 .flatMap(List::stream)
                 .collect(Collectors.groupingBy(Case::type))
                 .forEach((type, cases) -> findings.put(type, finding(cases)));
-        SortedMap<String, SequencedSet<Object>> unseen = Messages.unseen(evidence);
+        SortedMap<String, SequencedSet<Object>> unseen = LogChecker.unseen(evidence);
         if (!unseen.isEmpty()) {
             findings.put("unseen", finding(evidence, unseen));
         }
@@ -68,7 +68,7 @@ public final class KafkaChecker implements Checker {
 
     /** The reason why a history cannot be judged. Jepsen's checker breaks on these, and the test ends as unknown. */
     private static Optional<String> obstacle(Evidence evidence) {
-        for (Transfer end : evidence.ends) {
+        for (OpRecords end : evidence.ends) {
             for (var offset : end.maxOffsets().entrySet()) {
                 if (offset.getValue() > HIGHEST_OFFSET) {
                     return Optional.of("Key %s has offset %d. With offsets that high, Maelstrom runs out of memory."
@@ -155,14 +155,14 @@ public final class KafkaChecker implements Checker {
         static RealtimeLag worst(Evidence evidence) {
             RealtimeLag worst = new RealtimeLag(0, null, null, -1); // any poll replaces this, even one without a lag
             Map<Integer, Map<String, Long>> offsetsByProcess = new HashMap<>();
-            for (Transfer end : evidence.ends) {
+            for (OpRecords end : evidence.ends) {
                 Op op = end.op();
                 if (!op.isOk() || end.isSend()) {
                     continue;
                 }
                 Map<String, Long> offsets = offsetsByProcess.computeIfAbsent(op.process(), _ -> new LinkedHashMap<>());
                 if (op.f().equals("assign")) {
-                    offsetsByProcess.put(op.process(), assigned(offsets, Transfer.assignedKeys(op.value())));
+                    offsetsByProcess.put(op.process(), assigned(offsets, OpRecords.assignedKeys(op.value())));
                 } else {
                     end.maxOffsets().forEach((key, offset) -> offsets.merge(key, offset, Math::max));
                     long began = evidence.history.invocationOf(op).time();

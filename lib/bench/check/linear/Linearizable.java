@@ -1,18 +1,18 @@
 package bench.check.linear;
 
 import module java.base;
+import bench.base.text.Nouns;
+import bench.base.text.Times;
 import bench.check.Checker;
-import bench.check.Ending;
+import bench.check.Status;
 import bench.check.Verdict;
-import bench.check.Violation;
 import bench.check.Violation.Clients;
+import bench.check.Violation;
 import bench.check.linear.RegisterSearch.Finding;
-import bench.record.History;
-import bench.record.Json;
-import bench.record.Keyword;
-import bench.record.Nouns;
-import bench.record.Op;
-import bench.record.Times;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.format.Json;
+import bench.history.format.Keyword;
 
 /**
  * Checks that each key is a linearizable register. There must be one order of its operations in which every operation
@@ -44,18 +44,18 @@ public record Linearizable(long budget) implements Checker {
         }
         Map<Object, Object> results = new LinkedHashMap<>();
         findings.forEach((key, finding) -> results.put(key, details(finding)));
-        List<Object> failures = those(Ending.INVALID, findings);
+        List<Object> failures = those(Status.INVALID, findings);
         Map<Keyword, Object> details = Keyword.map("results", results, "failures", failures);
         if (!failures.isEmpty()) {
             Object key = failures.getFirst();
             return Verdict.of(details, List.of(violation(history, byKey.get(key), findings.get(key), failures)));
         }
-        return those(Ending.UNKNOWN, findings).stream().findFirst()
-                .map(key -> new Verdict(Ending.UNKNOWN, details, List.of(tooHard(key, findings.get(key).stuckAt()))))
+        return those(Status.UNKNOWN, findings).stream().findFirst()
+                .map(key -> new Verdict(Status.UNKNOWN, details, List.of(tooHard(key, findings.get(key).stuckAt()))))
                 .orElse(Verdict.of(details, List.of()));
     }
 
-    private static List<Object> those(Ending ending, Map<Object, Finding> findings) {
+    private static List<Object> those(Status ending, Map<Object, Finding> findings) {
         return findings.keySet().stream().filter(key -> findings.get(key).valid() == ending).toList();
     }
 
@@ -146,7 +146,7 @@ public record Linearizable(long budget) implements Checker {
                     .filter(op -> op.index() <= whole.stuckAt().index())
                     .sorted(Comparator.comparing(Op::index)).toList();
             Finding trial = new RegisterSearch(history, events, BUDGET).run();
-            if (trial.valid() == Ending.INVALID) {
+            if (trial.valid() == Status.INVALID) {
                 calls = rest;
                 finding = trial;
             }

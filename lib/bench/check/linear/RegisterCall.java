@@ -1,8 +1,8 @@
 package bench.check.linear;
 
 import module java.base;
-import bench.record.History;
-import bench.record.Op;
+import bench.history.History;
+import bench.history.Op;
 
 /**
  * An operation on one of several registers: the value that it must find there, and the one that it leaves there; null

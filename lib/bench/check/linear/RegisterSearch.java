@@ -1,9 +1,9 @@
 package bench.check.linear;
 
 import module java.base;
-import bench.check.Ending;
-import bench.record.History;
-import bench.record.Op;
+import bench.check.Status;
+import bench.history.History;
+import bench.history.Op;
 
 /**
  * Searches for an order of the operations on one register, by just-in-time linearization (Lowe, Testing for
@@ -33,7 +33,7 @@ final class RegisterSearch {
      * How the search ended: at which operation it was stuck or gave up (null if valid), which one had ended before it,
      * and the values that the register can hold at that point.
      */
-    record Finding(Ending valid, Op stuckAt, Op previous, List<Object> values) {}
+    record Finding(Status valid, Op stuckAt, Op previous, List<Object> values) {}
 
     /** A possible value of the register, and the open operations that have taken effect in that case. */
     private record Situation(Object value, long done) {
@@ -82,7 +82,7 @@ final class RegisterSearch {
                 previous = op;
             }
         }
-        return new Finding(Ending.VALID, null, null, List.of());
+        return new Finding(Status.VALID, null, null, List.of());
     }
 
     /** Failed operations did not happen, reads that never ended saw nothing, and a read of null is always allowed. */
@@ -180,7 +180,7 @@ final class RegisterSearch {
     }
 
     private static Finding unknown(Op op, Op previous) {
-        return new Finding(Ending.UNKNOWN, op, previous, List.of());
+        return new Finding(Status.UNKNOWN, op, previous, List.of());
     }
 
     private Finding stuck(Op op, Op previous, List<Situation> reached) {
@@ -193,6 +193,6 @@ final class RegisterSearch {
                 }
             }
         }
-        return new Finding(Ending.INVALID, op, previous, new ArrayList<>(values));
+        return new Finding(Status.INVALID, op, previous, new ArrayList<>(values));
     }
 }

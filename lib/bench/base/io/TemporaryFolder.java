@@ -1,0 +1,59 @@
+package bench.base.io;
+
+import module java.base;
+import bench.base.os.Children;
+import bench.base.os.ShutdownHook;
+
+/**
+ * A private folder that is deleted when it is closed, or when the JVM ends before that. The clean-up is registered
+ * before the folder exists, so there is no moment at which a signal leaves it behind.
+ */
+public final class TemporaryFolder implements AutoCloseable {
+
+    private static final FileAttribute<?> OWNER_ONLY =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+
+    private final Path path;
+    private final Lock creation = new ReentrantLock();
+    private final ShutdownHook hook;
+
+    private TemporaryFolder(Path path) {
+        this.path = path;
+        this.hook = Children.afterKillingAll(this::deleteAtExit); // a child may still be writing to the folder
+    }
+
+    /** Creates one in the system's temporary directory. */
+    public static TemporaryFolder create(String prefix) throws IOException {
+        return create(Path.of(System.getProperty("java.io.tmpdir")), prefix);
+    }
+
+    /** Creates one in {@code parent}. Its name is the prefix and a random part of fixed length. */
+    public static TemporaryFolder create(Path parent, String prefix) throws IOException {
+        TemporaryFolder folder = new TemporaryFolder(parent.resolve(prefix + UUID.randomUUID()));
+        folder.creation.lock();
+        try {
+            Files.createDirectory(folder.path, OWNER_ONLY);
+            return folder;
+        } catch (IOException e) {
+            folder.hook.close();
+            throw e;
+        } finally {
+            folder.creation.unlock();
+        }
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    private void deleteAtExit() {
+        creation.lock(); // never unlocked: a folder that does not exist yet must not be created any more
+        FileTree.delete(path);
+    }
+
+    @Override
+    public void close() {
+        FileTree.delete(path);
+        hook.close();
+    }
+}

@@ -1,0 +1,2 @@
+/** Files: reading what users have saved, writing atomically, temporary folders, and the bench's own resources. */
+package bench.base.io;

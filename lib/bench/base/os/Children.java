@@ -1,0 +1,150 @@
+package bench.base.os;
+
+import module java.base;
+
+/** Starts processes that must not outlive the bench, however it ends. Neither must anything that they have started. */
+public final class Children {
+
+    /** Each child has it in its environment, and so do all it starts: they are found even without their parent. */
+    private static final String MARK = "MAELSTROM_CHILD_MARK";
+
+    /** What the marks of all children begin with. */
+    private static final String BENCH = UUID.randomUUID().toString();
+
+    /** A child that forks on and on can start new processes while the old ones are killed. */
+    private static final int MOST_ROUNDS = 100;
+
+    private static final Duration FOREVER = Duration.ofDays(10_000);
+
+    /** A process that is asked to end may first end those that it has started. */
+    private static final Duration FAREWELL = Duration.ofSeconds(5);
+
+    /** The mark of each child that has been neither killed nor awaited. */
+    private static final Map<Process, String> MARKS = new ConcurrentHashMap<>();
+    private static final Lock STARTS = new ReentrantLock();
+
+    private static volatile boolean ending;
+
+    static {
+        ShutdownHook.of(Children::end);
+    }
+
+    private static synchronized void end() {
+        if (ending) {
+            return;
+        }
+        ending = true;
+        STARTS.lock(); // and never unlocks it: from now on, none starts
+        List<Process> running = List.copyOf(MARKS.keySet());
+        if (!running.isEmpty()) {
+            kill(running, BENCH);
+            CompletableFuture.allOf(running.stream().map(Process::onExit).toArray(CompletableFuture[]::new))
+                    .completeOnTimeout(null, FAREWELL.toMillis(), TimeUnit.MILLISECONDS).join();
+        }
+    }
+
+    /** A shutdown hook that runs only when all children are dead, and no new one can start. */
+    public static ShutdownHook afterKillingAll(Runnable action) {
+        return ShutdownHook.of(() -> {
+            end();
+            action.run();
+        });
+    }
+
+    /** Whether the bench itself is ending. Processes that die are then expected. */
+    public static boolean ending() {
+        return ending;
+    }
+
+    private Children() {
+    }
+
+    /** Starts a process. Kill or await it, even if it ends by itself: it may leave others behind. */
+    public static Process start(ProcessBuilder builder) throws IOException {
+        String mark = BENCH + " " + UUID.randomUUID();
+        builder.environment().put(MARK, mark);
+        STARTS.lock();
+        try {
+            Process process = builder.start();
+            MARKS.put(process, mark);
+            return process;
+        } finally {
+            STARTS.unlock();
+        }
+    }
+
+    /** Waits for the end of a process, and returns its status; an interrupt kills it. */
+    public static int await(Process process) throws InterruptedException {
+        return await(process, FOREVER).orElseThrow();
+    }
+
+    /** The same, but after this time the process is asked to end, and then killed. Then there is no status. */
+    public static OptionalInt await(Process process, Duration patience) throws InterruptedException {
+        try {
+            if (process.waitFor(patience)) {
+                ShutdownHook.haltIfEnding(); // the status would be that of our own kill, or of the same Ctrl-C
+                MARKS.remove(process);
+                return OptionalInt.of(process.exitValue());
+            }
+            process.destroy();
+            process.waitFor(FAREWELL);
+            kill(process);
+            return OptionalInt.empty();
+        } catch (InterruptedException e) {
+            kill(process);
+            throw e;
+        }
+    }
+
+    /** Runs a program to its end. Returns what it has said if it failed; empty if it succeeded. */
+    public static Optional<String> complaint(ProcessBuilder builder) throws IOException {
+        Process process = start(builder.redirectErrorStream(true));
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        int status = process.onExit().join().exitValue();
+        MARKS.remove(process);
+        return Optional.of(said).filter(_ -> status != 0);
+    }
+
+    /** Kills a process and all that it has started. */
+    public static void kill(Process process) {
+        kill(List.of(process), MARKS.get(process));
+        MARKS.remove(process);
+    }
+
+    /** Kills a process that has started no other: this is much faster. */
+    public static void killAlone(Process process) {
+        process.destroyForcibly();
+        MARKS.remove(process);
+    }
+
+    private static void kill(Collection<Process> processes, String mark) {
+        Set<ProcessHandle> killed = new HashSet<>();
+        List<ProcessHandle> family = family(processes, mark);
+        for (int round = 0; round < MOST_ROUNDS && !killed.containsAll(family); round++) {
+            family.forEach(ProcessHandle::destroyForcibly);
+            killed.addAll(family);
+            family = family(processes, mark);
+        }
+    }
+
+    /** A process and all that it has started. Those that have left the process's tree are found on Linux only. */
+    public static List<ProcessHandle> family(Process process) {
+        return family(List.of(process), MARKS.get(process));
+    }
+
+    /** @param mark what the environments of all of them contain; null if that is not known any more */
+    private static List<ProcessHandle> family(Collection<Process> processes, String mark) {
+        return Stream.of(processes.stream().map(Process::toHandle), processes.stream().flatMap(Process::descendants),
+                        ProcessHandle.allProcesses().filter(each -> mark != null && environment(each).contains(mark)))
+                .flatMap(some -> some).distinct().toList();
+    }
+
+    /** The environment of a process; empty if it has ended, belongs to somebody else, or this is not Linux. */
+    private static String environment(ProcessHandle process) {
+        try {
+            return Files.readString(Path.of("/proc/" + process.pid() + "/environ"), StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Processes and signals. Start every process through {@link Children}, so that it cannot outlive the bench. */
+package bench.base.os;

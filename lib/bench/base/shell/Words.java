@@ -1,0 +1,106 @@
+package bench.base.shell;
+
+import module java.base;
+
+/** The words after {@code maelstrom test}, as typed by the user. */
+public record Words(List<String> all) {
+
+    private static final String END_OF_OPTIONS = "--";
+
+    /** What people paste in front of a command: a prompt, and the program. */
+    private static final Pattern PROGRAM = Pattern.compile(
+            "^(?:.*\\bmaelstrom\\s+(?=(?:test|why)\\s+-)|(?:[$%>]\\s+)?(?:(?:\\S*/)?maelstrom\\s+)?)");
+    private static final Pattern COMMAND = Pattern.compile("(?i:test)|(?:\\w+\\s+)?--?\\w.*");
+    private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|\\\\'|\\S)+");
+    private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'|\\\\(')");
+
+    /** The words of a command in a file, or of a line of it that may go on behind a backslash. */
+    public static List<String> pasted(String line) {
+        return WORD.matcher(PROGRAM.matcher(line).replaceFirst("").replaceFirst("\\s*\\\\$", "")).results()
+                .map(word -> QUOTED.matcher(word.group()).replaceAll("$1$2$3")).toList();
+    }
+
+    /** The options in a command that was pasted whole: without prompt, {@code maelstrom test}, and program. */
+    public static List<String> options(List<String> command) {
+        int first = 0;
+        while (first < command.size() && command.get(first).matches("[$%>]|(.*/)?maelstrom|(?i:test|why)")) {
+            first++;
+        }
+        return new Words(command.subList(first, command.size())).without("--bin").all();
+    }
+
+    /** Whether a line is the beginning of a command, and no prose. */
+    public static boolean isCommand(String line) {
+        return COMMAND.matcher(PROGRAM.matcher(line).replaceFirst("")).matches();
+    }
+
+    /** The same with these options in front. Typed options override them. */
+    public Words after(List<String> defaults) {
+        Words before = new Words(defaults);
+        return joined(List.of(before.options(), options(), all.contains(END_OF_OPTIONS) ? rest() : before.rest()));
+    }
+
+    /** The same with more words in front. */
+    public Words startingWith(String... first) {
+        return joined(List.of(List.of(first), all));
+    }
+
+    /** The same with more options, which override the earlier ones. */
+    public Words with(List<String> more) {
+        return joined(List.of(options(), more, rest()));
+    }
+
+    private static Words joined(List<List<String>> parts) {
+        return new Words(parts.stream().flatMap(List::stream).toList());
+    }
+
+    /** The same without an option that has a value. */
+    public Words without(String option) {
+        return without(Set.of(option), _ -> true);
+    }
+
+    public Words without(Set<String> options, Predicate<String> takesValue) {
+        List<String> words = new ArrayList<>();
+        Iterator<String> typed = options().iterator();
+        while (typed.hasNext()) {
+            String word = typed.next();
+            if (!options.contains(word.replaceFirst("=.*", ""))) {
+                words.add(word);
+            } else if (!word.contains("=") && takesValue.test(word) && typed.hasNext()) {
+                typed.next();
+            }
+        }
+        return joined(List.of(words, rest()));
+    }
+
+    /** The value of an option; empty if it is not there. */
+    public Optional<String> value(String option) {
+        return options().stream().dropWhile(word -> !word.equals(option)).skip(1).findFirst();
+    }
+
+    /** What stands in front of a word: an option without a value, or a value. */
+    public String before(String word) {
+        int at = options().indexOf(word);
+        return at < 1 ? "" : all.get(at - 1).replaceFirst("^-.*=", "");
+    }
+
+    /** The words before {@code --}. */
+    public List<String> options() {
+        int end = all.indexOf(END_OF_OPTIONS);
+        return end < 0 ? all : all.subList(0, end);
+    }
+
+    /** The words after {@code --}: the arguments of nodes. */
+    public List<String> args() {
+        return rest().stream().skip(1).toList();
+    }
+
+    private List<String> rest() {
+        return all.subList(options().size(), all.size());
+    }
+
+    /** What Maelstrom's own command line says of a value that breaks a rule. */
+    public static String invalid(String option, Object value, String rule) {
+        return "Failed to validate \"%s %s\": %s".formatted(option, value, rule);
+    }
+}

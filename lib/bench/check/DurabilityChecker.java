@@ -1,0 +1,132 @@
+package bench.check;
+
+import module java.base;
+import bench.base.text.Nouns;
+import bench.base.text.Times;
+import bench.check.linear.RegisterCall;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.OpError;
+import bench.history.format.Json;
+
+/**
+ * Notices that nodes do not keep what they should, or keep more. Maelstrom takes a read that fails for one that says
+ * nothing, and does not ask where the elements of a set come from.
+ */
+public final class DurabilityChecker {
+
+    private static final int NO_SUCH_KEY = 20;
+
+    /** A right node in a short run may miss a value a few times, such as while it waits for another node. */
+    private static final int FEWEST_MISSES = 5;
+
+    private DurabilityChecker() {
+    }
+
+    /** Finds keys of registers that were written, and gone later; nothing in a workload deletes a key. */
+    public static Optional<Violation> forgotten(History history) {
+        Map<Object, Op> written = new HashMap<>();
+        Map<Op, Op> begun = new HashMap<>(); // for an operation that is under way, the last write before it
+        Map<Object, List<Op>> gone = new LinkedHashMap<>();
+        history.clientOps().filter(op -> RegisterCall.isOne(history.invocationOf(op))).forEach(op -> {
+            Object key = RegisterCall.of(history.invocationOf(op)).key();
+            if (op.isInvoke()) {
+                begun.put(op, written.get(key));
+                return;
+            }
+            Op before = begun.remove(history.invocationOf(op));
+            if (before != null && foundNothing(history, op)) {
+                gone.putIfAbsent(key, List.of(before, op));
+            } else if (op.isOk() && !op.f().equals("read")) {
+                written.put(key, op);
+            }
+        });
+        return gone.entrySet().stream().findFirst().map(first -> new Violation("forgotten-key",
+                List.of(first.getKey()), first.getValue(), clients -> List.of(
+                        "Key %s is gone: %s wrote it at %s, and %s did not find it at %s.".formatted(
+                                Json.write(first.getKey()),
+                                clients.of(first.getValue().getFirst()),
+                                Times.seconds(first.getValue().getFirst().time()),
+                                clients.of(first.getValue().getLast()),
+                                Times.seconds(first.getValue().getLast().time()))),
+                Violation.Others.after(List.copyOf(gone.keySet()), "key")));
+    }
+
+    private static boolean foundNothing(History history, Op end) {
+        return end.error() instanceof OpError.Reply(int code, _) && code == NO_SUCH_KEY
+                || end.isOk() && end.f().equals("read") && RegisterCall.of(end).found() == null;
+    }
+
+    /** Finds the first read of more than clients had written until then. */
+    public static Optional<Violation> leftOver(History history) {
+        Map<Object, Integer> begun = new HashMap<>();
+        for (Op op : history.clientOps().toList()) {
+            if (op.isInvoke()) {
+                KeyAccess.of(history, op).stream().filter(KeyAccess::isWrite)
+                        .forEach(access -> begun.merge(access.key(), 1, Integer::sum));
+            } else if (op.isOk()) {
+                Optional<KeyAccess> early = KeyAccess.of(history, op).stream().filter(access -> !access.isWrite()
+                        && access.hasMoreThan(begun.getOrDefault(access.key(), 0))).findFirst();
+                if (early.isPresent()) {
+                    return early.map(access -> leftOver(op, access, begun.getOrDefault(access.key(), 0)));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Violation leftOver(Op op, KeyAccess access, int begun) {
+        return new Violation("left-over", List.of(access.key(), access.value()), List.of(op), clients -> List.of(
+                "%s read %s%s at %s, but until then clients had written %s there.".formatted(clients.of(op),
+                        access.value() instanceof Collection<?> items ? Nouns.count(items.size(), "value")
+                                : Json.write(access.value()),
+                        access.key().equals(KeyAccess.ONLY_KEY) ? "" : " from key " + Json.write(access.key()),
+                        Times.seconds(op.time()), begun == 0 ? "nothing" : "only " + begun)));
+    }
+
+    /**
+     * Finds that no transaction ever read what another one wrote. Maelstrom finds such a run valid under weak models,
+     * because nobody ever saw a wrong value. Yet a store that stores nothing looks just like this.
+     */
+    public static Optional<Violation> nothingRead(History history) {
+        if (!history.invocations().allMatch(op -> op.f().equals("txn"))) {
+            return Optional.empty();
+        }
+        Set<List<Object>> known = history.invocations().flatMap(op -> KeyAccess.of(history, op).stream())
+                .filter(KeyAccess::isWrite).map(access -> Arrays.asList(access.key(), access.value()))
+                .collect(Collectors.toSet());
+        Map<List<Object>, Integer> written = new HashMap<>(); // by process and key, when a write was first acknowledged
+        int writes = 0;
+        int misses = 0;
+        boolean ownWritesRead = false;
+        boolean othersRead = false;
+        for (Op begin : history.invocations().toList()) {
+            Op end = history.completionOf(begin);
+            Set<Object> own = new HashSet<>();
+            for (KeyAccess access : end.isOk() ? KeyAccess.of(history, end) : List.<KeyAccess>of()) {
+                boolean isEmpty = switch (access.value()) {
+                    case null -> true;
+                    case List<?> list -> list.isEmpty();
+                    case Object value -> !known.contains(Arrays.asList(access.key(), value));
+                };
+                othersRead |= isEmpty && access.value() != null && !(access.value() instanceof List<?>);
+                if (access.isWrite()) {
+                    own.add(access.key());
+                    writes++;
+                } else if (own.contains(access.key())) {
+                    ownWritesRead |= !isEmpty;
+                } else if (!isEmpty) {
+                    return Optional.empty();
+                } else if (written.getOrDefault(Arrays.asList(begin.process(), access.key()), Integer.MAX_VALUE)
+                        < begin.index()) {
+                    misses++;
+                }
+            }
+            own.forEach(key -> written.putIfAbsent(Arrays.asList(begin.process(), key), end.index()));
+        }
+        return misses < FEWEST_MISSES ? Optional.empty() : Optional.of(Violation.of("nothing-read",
+                "No read ever returned a value%s, though %s acknowledged.".formatted(
+                        ownWritesRead ? " from an earlier transaction" : othersRead ? " that a client had written" : "",
+                        Nouns.count(writes, "write") + (writes == 1 ? " was" : " were"))));
+    }
+}

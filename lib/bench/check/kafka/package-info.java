@@ -1,0 +1,2 @@
+/** Checks Kafka-style logs. Begin with {@link KafkaChecker}. */
+package bench.check.kafka;

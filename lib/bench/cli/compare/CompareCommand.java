@@ -1,0 +1,197 @@
+package bench.cli.compare;
+
+import static bench.cli.UsageException.require;
+import static bench.cli.UsageException.requireRange;
+
+import module java.base;
+import bench.base.shell.Words;
+import bench.check.Status;
+import bench.cli.Subcommand;
+import bench.cli.compare.Comparison.Judgement;
+import bench.cli.course.Catalogue.Challenge;
+import bench.cli.course.Catalogue;
+import bench.cli.course.OwnTest;
+import bench.cli.print.TestResult;
+import bench.cli.test.TestCommand;
+import bench.cli.test.TestProcess;
+import bench.engine.Engine.Request;
+import bench.engine.Fallback;
+import bench.engine.jepsen.JepsenHistory;
+import bench.engine.jepsen.JepsenJournal;
+import bench.engine.sim.Player;
+import bench.history.Journal;
+import bench.program.BuildException;
+import bench.program.Program;
+import bench.program.ShellWords;
+import bench.run.Plan;
+import bench.run.TestOptions;
+import bench.run.result.Judge;
+import bench.scenario.Steps;
+import java.lang.management.ManagementFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code maelstrom compare}: compares the bench with the real Maelstrom. */
+@Command(name = "compare", sortOptions = false, description = "Runs nodes on the real Maelstrom and on the bench, and "
+        + "prints what both say as a table in Markdown, the disagreements first.")
+public final class CompareCommand extends Subcommand {
+
+    private static final int MOST_RUNS = 10_000;
+
+    /** A single run may be luck. */
+    private static final int SIM_RUNS = 20;
+
+    /** Fewer than on sim, because each takes as long as the test says. */
+    private static final int LIVE_RUNS = 3;
+
+    /** Replays differ only in what nodes and services draw, and in the order of what happens at the same moment. */
+    private static final int REPLAYS = 5;
+
+    @Parameters(paramLabel = "FILE|DIR", description = "Nodes: scripts of challenges, or files that have a "
+            + "'// test:' line with the options of their test. By default, the scripts of all challenges.")
+    private List<Path> files = new ArrayList<>();
+
+    @Option(names = "--engine", paramLabel = "ENGINE", completionCandidates = OfTheBench.class,
+            description = "sim or live; by default sim for nodes that it can run.")
+    private String engine;
+
+    @Option(names = "--runs", paramLabel = "N", description = "How often the bench runs each node; Maelstrom runs it "
+            + "once. Default: 20 times on sim, with the seeds 1 to 20, and 3 times on live.")
+    private Integer runs;
+
+    @Option(names = "--resume", paramLabel = "FILE", description = "Keeps each comparison in FILE as soon as it is "
+            + "made. Nodes that are already in FILE are not run again.")
+    private Path resume;
+
+    /** A node, named as it was given, and its test: the options, and after {@code --} the node's arguments. */
+    private record Subject(String name, Path file, Words test) {
+
+        String options() {
+            return String.join(" ", test.all());
+        }
+    }
+
+    static final class OfTheBench extends ArrayList<String> {
+        OfTheBench() {
+            super(List.of("sim", "live"));
+        }
+    }
+
+    /** Invalid if the two disagree on a node. */
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        require(cli.engines.haveMaelstrom(), "maelstrom compare needs the real Maelstrom, which is not "
+                + "installed; maelstrom install fetches it");
+        require(engine == null || new OfTheBench().contains(engine), "--engine", engine,
+                "Must be sim or live, to be compared with the real Maelstrom");
+        requireRange("--runs", runs == null ? 1 : runs, 1, MOST_RUNS);
+        ComparisonTable done = new ComparisonTable(Optional.ofNullable(resume));
+        for (Subject subject : subjects()) {
+            if (!done.has(subject.name(), subject.options())) {
+                Comparison comparison = compare(subject);
+                done.add(comparison);
+                System.err.println(ComparisonTable.line(comparison));
+            }
+        }
+        done.print(System.out);
+        return (done.all().stream().allMatch(Comparison::isAgreed) ? Status.VALID : Status.INVALID).status();
+    }
+
+    private List<Subject> subjects() throws IOException {
+        List<Subject> subjects = new ArrayList<>();
+        if (files.isEmpty()) {
+            for (Challenge challenge : Catalogue.challenges(cli.home)) {
+                subjects.add(subject(challenge, Path.of(challenge.script()), cli.home.resolve(challenge.script())));
+            }
+        }
+        for (Path given : files) {
+            int before = subjects.size();
+            for (Path file : Files.isDirectory(given) ? Program.allIn(given) : List.of(given)) {
+                subjects.addAll(subjects(file));
+            }
+            require(subjects.size() > before, given + " does not say how it is tested. A node "
+                    + "says that in a line such as: // test: -w broadcast --node-count 5");
+        }
+        return subjects;
+    }
+
+    /** The challenges that a script plays, or what its {@code // test:} line says; none if it says nothing. */
+    private List<Subject> subjects(Path given) throws IOException {
+        Path file = Program.parse(given.toString(), Path.of("").toAbsolutePath()).file();
+        List<Subject> subjects = Catalogue.challenges(cli.home).stream()
+                .filter(challenge -> challenge.isPlayedBy(cli.home, file))
+                .map(challenge -> subject(challenge, given, file)).toList();
+        return !subjects.isEmpty() ? subjects : OwnTest.of(cli.home, List.of(file)).stream()
+                .map(own -> new Subject(given.toString(), file, new Words(own.options()))).toList();
+    }
+
+    private static Subject subject(Challenge challenge, Path shown, Path file) {
+        return new Subject(shown + " (" + challenge.level() + ")", file, new Words(challenge.options()));
+    }
+
+    /** Runs a node on the real Maelstrom and on the bench, and collects both judgements. */
+    private Comparison compare(Subject subject) throws IOException, InterruptedException {
+        TestOptions options = TestCommand.parse(subject.test().all());
+        Request request = Request.of(ShellWords.join(List.of(subject.file().toString())), cli.engines.builder(),
+                subject.test().args(), options);
+        Optional<String> refusal = cli.engines.sim().refusal(request);
+        String quickest = refusal.isEmpty() ? "sim" : "live";
+        String chosen = engine != null ? engine : quickest;
+        if (chosen.equals("sim") && !quickest.equals("sim")) {
+            throw new BuildException(subject.name() + " cannot run on sim; without --engine, it runs on live");
+        } else if (chosen.equals("sim")) {
+            cli.engines.sim().printFallback(request, System.err);
+        } else if (engine == null) {
+            cli.engines.fallbacks().print(Fallback.toRealTime(refusal.orElseThrow()), System.err);
+        }
+        TestResult judged = test(subject, "jepsen");
+        double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
+        Judgement judge = judgement(judged);
+        Optional<Path> store = judged.store().filter(_ -> judge.verdict().isJudged());
+        Judgement sameHistory = store.isPresent() ? ofHistory(options, store.get()) : null;
+        List<Judgement> own = new ArrayList<>();
+        List<Judgement> replays = List.of();
+        if (chosen.equals("sim")) {
+            Player player = cli.engines.sim().player(request);
+            own = play(player, options, runs == null ? SIM_RUNS : runs);
+            replays = store.isPresent() ? play(player, options.withPlan(plan(options, store.get())), REPLAYS) : replays;
+        } else {
+            for (int run = 1; run <= (runs == null ? LIVE_RUNS : runs); run++) {
+                own.add(judgement(test(subject, "live")));
+            }
+        }
+        return new Comparison(subject.name(), subject.options(), judge, sameHistory, chosen, own, replays,
+                LocalDate.now().toString(), load);
+    }
+
+    private TestResult test(Subject subject, String engine) throws IOException, InterruptedException {
+        Words words = subject.test().startingWith("test", "--bin", subject.file().toString())
+                .with(List.of("--engine", engine));
+        return TestProcess.run(cli.home, Path.of(""), words, TestProcess.FOREVER, subject.options(), subject.name());
+    }
+
+    private static Judgement judgement(TestResult run) {
+        return !run.results().isEmpty() ? Judgement.of(run.results())
+                : Judgement.withoutResults(run.ending() == Status.REFUSED ? Status.REFUSED : Status.BROKEN);
+    }
+
+    private static Judgement ofHistory(TestOptions options, Path store) throws IOException {
+        return Judgement.of(Judge.results(Judge.judge(options, JepsenHistory.read(store.resolve("history.edn"))),
+                Map.of()));
+    }
+
+    /** The operations and the partitions of a run of Maelstrom. */
+    private static Plan plan(TestOptions options, Path store) throws IOException {
+        Steps recorded = new Steps();
+        JepsenJournal.replay(store, options.settings(), recorded);
+        return recorded.plan(options, JepsenHistory.read(store.resolve("history.edn")));
+    }
+
+    private static List<Judgement> play(Player player, TestOptions options, int seeds) {
+        return IntStream.rangeClosed(1, seeds)
+                .mapToObj(seed -> player.play(options.withSeed(seed), Journal.NOBODY))
+                .map(run -> run.outcome().broken() != null ? Judgement.withoutResults(Status.BROKEN)
+                        : Judgement.of(Judge.results(run.verdicts(), Map.of()))).toList();
+    }
+}

@@ -1,0 +1,164 @@
+package bench.cli.course;
+
+import module java.base;
+import bench.base.io.LenientText;
+import bench.base.shell.Words;
+import bench.base.term.ShownPath;
+import bench.program.BuildException;
+import bench.program.ShellWords;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The commands of the challenges, as {@code devbox.json} has them. */
+public final class Catalogue {
+
+    /** Their last level. The ones behind it are ours. */
+    public static final String LAST_OF_FLY_IO = "6c";
+
+    private static final String FILE = "devbox.json";
+    private static final String TEST = "maelstrom test ";
+    private static final Pattern TYPED_TEST = Pattern.compile("(?:.*[\\s/])?maelstrom\\s+test\\s+");
+
+    /** Where devbox puts the words that follow {@code devbox run NAME --}. */
+    private static final String MORE_WORDS = " \"$@\"";
+
+    /** The levels, by the names that their tests have in {@code devbox.json}. */
+    private static final Map<String, String> LEVELS = new LinkedHashMap<>();
+
+    static {
+        String[] names = {"1 echo", "2 unique-ids", "3a broadcast-single-node", "3b broadcast-multi-node",
+            "3c broadcast-fault-tolerant", "3d broadcast-efficient-1", "3e broadcast-efficient-2",
+            "4 grow-only-counter", "5a kafka-single-node", "5b kafka-multi-node", "5c kafka-efficient",
+            "6a txn-single-node", "6b txn-read-uncommitted", "6c txn-read-committed",
+            "7a registers-single-node", "7b registers-multi-node", "7c registers-fault-tolerant",
+            "7d registers-durable", "8 broadcast-durable", "9 txn-strict-serializable"};
+        Stream.of(names).map(name -> name.split(" ")).forEach(pair -> LEVELS.put(pair[1], pair[0]));
+    }
+
+    /** JSON with what devbox allows there: comments, and a comma behind the last item. */
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_TRAILING_COMMA).build();
+
+    private Catalogue() {
+    }
+
+    /** A test: its level, such as {@code 3d}, or nothing for somebody's own; its name; and its command line. */
+    public record Challenge(String level, String name, String command) {
+
+        /** Whether it is one of the Gossip Glomers. The others are for those who have finished these. */
+        public boolean isFlyIos() {
+            return level.compareTo(LAST_OF_FLY_IO) <= 0;
+        }
+
+        public String workload() {
+            return words().value("-w").orElseThrow();
+        }
+
+        /** What follows {@code maelstrom test}. */
+        Words words() {
+            return new Words(ShellWords.split(FILE + ", " + name, command.substring(TEST.length())));
+        }
+
+        /** The script that plays it, such as {@code broadcast.java}. */
+        public String script() {
+            String bin = words().value("--bin").orElseThrow();
+            return bin.substring(bin.lastIndexOf(' ') + 1);
+        }
+
+        public boolean isPlayedBy(Path home, Path file) {
+            try {
+                return Files.isSameFile(file, home.resolve(script()));
+            } catch (IOException e) {
+                return false; // one of them does not exist
+            }
+        }
+
+        public List<String> options() {
+            return words().without("--bin").all();
+        }
+
+        /** Whether it names a workload and a program, and does without a shell. */
+        private boolean isComplete() {
+            try {
+                return words().all().containsAll(List.of("-w", "--bin"));
+            } catch (BuildException e) {
+                return false;
+            }
+        }
+    }
+
+    /** All scripts of devbox.json, by their names, as they are without further words. */
+    public static Map<String, String> commands(Path home) {
+        Path file = home.resolve(FILE);
+        String text = "";
+        try {
+            text = LenientText.read(file);
+            Map<String, String> commands = new LinkedHashMap<>();
+            JSON.readTree(text).at("/shell/scripts").properties().forEach(script ->
+                    commands.put(script.getKey(), command(script.getValue())));
+            return commands;
+        } catch (JacksonException e) {
+            throw new LenientText.Unreadable(ShownPath.of(file), text, e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A script may be a list of lines, which a shell runs one after the other. */
+    private static String command(JsonNode script) {
+        Stream<JsonNode> lines = script.isArray() ? script.valueStream() : Stream.of(script);
+        return lines.map(line -> line.asString().replace(MORE_WORDS, "").strip()).collect(Collectors.joining("\n"));
+    }
+
+    /** The tests of fly.io's levels, in their order: what people must pass to have finished. */
+    public static List<Challenge> challenges(Path home) {
+        return levels(home).stream().filter(Challenge::isFlyIos).toList();
+    }
+
+    /** The same, and then those of the levels beyond. */
+    public static List<Challenge> levels(Path home) {
+        List<Challenge> challenges = tests(home).stream().filter(test -> !test.level().isEmpty())
+                .sorted(Comparator.comparing(Challenge::level)).toList();
+        if (challenges.isEmpty()) {
+            throw new LenientText.Unreadable(ShownPath.of(home.resolve(FILE)), 0, "it has no test of a level, such as "
+                    + LEVELS.keySet().iterator().next() + ": git checkout " + FILE + " brings them back");
+        }
+        return challenges;
+    }
+
+    /** These, and behind them the tests that somebody has added to devbox.json. */
+    static List<Challenge> tests(Path home) {
+        return commands(home).entrySet().stream()
+                .flatMap(script -> Stream.of(script.getValue().split("\\s*(?:\\R|&&|;)\\s*"))
+                        .map(line -> TYPED_TEST.matcher(line).replaceFirst(TEST))
+                        .filter(line -> line.startsWith(TEST)).limit(1)
+                        .map(line -> new Challenge(LEVELS.getOrDefault(script.getKey(), ""), script.getKey(), line)))
+                .filter(test -> !test.level().isEmpty() || test.isComplete())
+                .sorted(Comparator.comparing(test -> test.level().isEmpty())).toList();
+    }
+
+    /** The challenge of a level, such as {@code 3d}, or of a name, such as {@code broadcast-efficient-1}. */
+    public static Optional<Challenge> named(Path home, String word) {
+        String level = word.replaceAll("(?i)^(challenge|level)\\b|\\W", ""); // fly.io writes Challenge #3a
+        return levels(home).stream()
+                .filter(challenge -> challenge.level().equalsIgnoreCase(level) || challenge.name().equals(word))
+                .findFirst();
+    }
+
+    /**
+     * The challenge that a file is named after, in any language: the last one that fly.io does not measure, because its
+     * limits are a goal to choose, not the first thing to fail. Without one, it is a test of somebody's own.
+     */
+    static Optional<Challenge> ofFile(Path home, Path file) {
+        return tests(home).stream()
+                .filter(challenge -> stem(challenge.script()).equals(stem(file.getFileName().toString())))
+                .filter(challenge -> !challenge.command().contains(" --max-"))
+                .reduce((first, last) -> last.level().isEmpty() && !first.level().isEmpty() ? first : last);
+    }
+
+    private static String stem(String fileName) {
+        return fileName.replaceFirst("\\.\\w+$", "");
+    }
+}

@@ -1,0 +1,80 @@
+package bench.cli.course;
+
+import static bench.cli.UsageException.require;
+
+import module java.base;
+import bench.base.shell.Words;
+import bench.cli.course.Catalogue.Challenge;
+import bench.cli.help.CompletionCommand;
+import bench.cli.test.TestCommand;
+import bench.program.Program;
+import bench.program.ShellWords;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Parameters;
+
+/** {@code maelstrom challenge}: fly.io's official test of a level, on any script. */
+@Command(name = "challenge", sortOptions = false, customSynopsis = "maelstrom challenge [LEVEL [FILE [OPTIONS]]]",
+        description = {"Runs fly.io's official test of a level on a script.",
+            "Without a script, says what the level asks for. Without a level, lists the levels, and says which of "
+                    + "them have been passed here. Takes the options of 'test'."})
+public final class ChallengeCommand extends TestCommand {
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "LEVEL",
+            completionCandidates = CompletionCommand.OfLevels.class,
+            description = "A level such as 3d or broadcast-efficient-1.")
+    private String word;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "A script or any executable.")
+    private String file;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (word == null) {
+            new Levels(cli.home).print(System.out);
+            return ExitCode.OK;
+        }
+        boolean isLevel = Catalogue.named(cli.home, word).isPresent(); // a program echo may be one, too
+        require(isLevel || !Files.isRegularFile(Path.of(word)), "The level comes first: maelstrom challenge 3c "
+                + ShellWords.join(List.of(word)));
+        Challenge challenge = Levels.require(word, cli.home);
+        if (typed().all().size() == 1) {
+            new Levels(cli.home).print(System.out, challenge);
+            return ExitCode.OK;
+        }
+        List<String> more = new ArrayList<>(typed().without("--bin").all());
+        more.remove(word);
+        args.removeFirst();
+        if (bin == null) {
+            require(file != null, "The script comes right after the level: maelstrom challenge " + challenge.level()
+                    + " my_script.java " + more.getFirst());
+            bin = file;
+            more.remove(file);
+            args.removeFirst();
+        }
+        announce(challenge);
+        Path script = Path.of(Program.isCommand(bin) ? bin.substring(bin.lastIndexOf(' ') + 1) : bin);
+        List<String> official = challenge.isPlayedBy(cli.home, script) ? challenge.options()
+                : OwnTest.ofLevel(challenge, script);
+        add("level " + challenge.level(), official);
+        typed = new Words(more).after(official).startingWith("--bin", bin);
+        return super.call();
+    }
+
+    /** Says what the test is. With other options it is another one, except for the seed. */
+    private void announce(Challenge challenge) {
+        PrintStream out = hunt.shard != null ? System.err : System.out; // a part prints one line of JSON on stdout
+        Optional<String> change = spec.commandLine().getParseResult().matchedOptions().stream()
+                .map(OptionSpec::longestName).filter(spec.mixins().get("test").optionsMap()::containsKey)
+                .filter(option -> !option.equals("--seed")).findFirst();
+        if (change.isPresent()) {
+            out.println("Level " + challenge.level() + " with changes: " + change.get()
+                    + " is not part of it, so this run does not count as passed.");
+            return;
+        }
+        level = challenge.level();
+        out.println("Level " + level + ": maelstrom test "
+                + String.join(" ", new Words(challenge.options()).options()));
+    }
+}

@@ -1,0 +1,143 @@
+package bench.cli.course;
+
+import module java.base;
+import bench.base.io.Resource;
+import bench.base.shell.Words;
+import bench.base.term.LineWrapper;
+import bench.base.term.Style;
+import bench.base.text.Misspelling;
+import bench.cli.UsageException;
+import bench.run.result.Figures;
+
+/** The levels: what each asks, hints for it, and which of them the scripts of this folder have passed. */
+public final class Levels {
+
+    /** Below the title of a level. */
+    private static final int INDENT = 6;
+
+    private final Path home;
+    private final Path here = Path.of("").toAbsolutePath();
+    private final Progress progress = Progress.in(here);
+
+    public Levels(Path home) {
+        this.home = home;
+    }
+
+    /** All of them, in at most 100 columns. Those who have finished fly.io's are done, whatever comes after. */
+    void print(PrintStream out) throws IOException {
+        List<Catalogue.Challenge> all = Catalogue.levels(home);
+        List<Catalogue.Challenge> flyIos = Catalogue.challenges(home);
+        for (Catalogue.Challenge challenge : all) {
+            if (all.indexOf(challenge) == flyIos.size()) {
+                out.println("\nFly.io's challenges end here. The road goes on:");
+            }
+            Lesson lesson = Lesson.of(challenge.level());
+            Progress.Pass pass = progress.passed().get(challenge.level());
+            String line = LineWrapper.fitted("%s %-3s %-30s %s".formatted(sign(pass), challenge.level(),
+                    lesson.title(), lesson.asks()), INDENT);
+            out.println(pass == null ? line : styled(pass, line));
+            if (pass != null) {
+                out.println("      " + describe(pass));
+            }
+        }
+        long passed = passed(flyIos);
+        long beyond = passed(all) - passed;
+        Optional<String> next = all.stream().map(Catalogue.Challenge::level)
+                .filter(level -> !progress.passed().containsKey(level)).findFirst();
+        out.printf("%n%d of %d are passed in this folder%s.%s%s%n", passed, flyIos.size(),
+                beyond == 0 ? "" : ", and " + beyond + " beyond", passed < flyIos.size() ? "" : " Well done.",
+                next.map(level -> " Next: maelstrom challenge " + level).orElse(""));
+    }
+
+    private long passed(List<Catalogue.Challenge> levels) {
+        return levels.stream().filter(each -> progress.passed().containsKey(each.level())).count();
+    }
+
+    /** One of them: what it asks, the official test, and how to go about it. */
+    public void print(PrintStream out, Catalogue.Challenge challenge) {
+        Lesson lesson = Lesson.of(challenge.level());
+        out.println("Level " + challenge.level() + ", " + lesson.title() + ": " + lesson.asks());
+        Progress.Pass pass = progress.passed().get(challenge.level());
+        if (pass != null) {
+            out.println(styled(pass, sign(pass) + " " + describe(pass)));
+        }
+        String script = challenge.isFlyIos() ? challenge.script() : challenge.workload().replace('-', '_') + ".java";
+        out.println("\nThe official test: maelstrom test " + String.join(" ",
+                new Words(challenge.options()).options()));
+        out.println("Begin a script:    maelstrom new my_" + script + " -w " + challenge.workload());
+        out.println("Run the test:      maelstrom challenge " + challenge.level() + " my_" + script);
+        out.println("What clients ask:  maelstrom help " + challenge.workload());
+        out.println("A hint:            maelstrom hint " + challenge.level());
+    }
+
+    private static String sign(Progress.Pass pass) {
+        return pass == null ? " " : pass.warning() == null ? "✓" : "!";
+    }
+
+    private static String styled(Progress.Pass pass, String line) {
+        return pass.warning() == null ? Style.good(line) : Style.doubtful(line);
+    }
+
+    private String describe(Progress.Pass pass) {
+        List<String> words = new ArrayList<>(List.of("%s passed on %s (%s)".formatted(
+                Path.of(pass.file()).getFileName(), pass.at().substring(0, 10), pass.engine())));
+        Optional.ofNullable(pass.warning()).ifPresent(warning -> words.add("warning: " + warning));
+        if (pass.msgsPerOp() != null && pass.msgsPerOp() > 0) {
+            words.add(Figures.digits(pass.msgsPerOp()) + " messages an operation");
+        }
+        if (pass.maxMillis() != null && pass.maxMillis() > 0) {
+            words.add("median " + Figures.digits(pass.medianMillis()) + " ms, at most "
+                    + Figures.digits(pass.maxMillis()) + " ms");
+        }
+        if (hasChanged(pass)) {
+            words.add("changed since");
+        }
+        return String.join("; ", words);
+    }
+
+    private boolean hasChanged(Progress.Pass pass) {
+        try {
+            return Files.getLastModifiedTime(here.resolve(pass.file())).toInstant()
+                    .isAfter(LocalDateTime.parse(pass.at()).plusSeconds(1).atZone(ZoneId.systemDefault()).toInstant());
+        } catch (IOException e) {
+            return false; // the file is gone; the pass remains
+        }
+    }
+
+    /** The level that somebody has typed. If there is none, names those it stands for, the nearest, or all. */
+    public static Catalogue.Challenge require(String word, Path home) throws IOException {
+        Optional<Catalogue.Challenge> level = Catalogue.named(home, word);
+        if (level.isPresent()) {
+            return level.get();
+        }
+        List<Catalogue.Challenge> all = Catalogue.levels(home);
+        Optional<String> nearest = Misspelling.nearest(word, all.stream().map(Catalogue.Challenge::name).toList());
+        String parts = levels(all.stream().filter(each -> each.level().matches("\\Q" + word + "\\E\\D")
+                || each.workload().equals(word)));
+        throw new UsageException(!parts.isEmpty() ? "The levels of " + word + " are " + parts
+                : "There is no level " + word + "; " + nearest.map(name -> "did you mean " + name + "?")
+                        .orElse("there are " + levels(all.stream())));
+    }
+
+    private static String levels(Stream<Catalogue.Challenge> challenges) {
+        return challenges.map(Catalogue.Challenge::level).collect(Collectors.joining(", "));
+    }
+
+    /** What a learner is told about a level, from {@code levels.txt}. None of the hints is a solution. */
+    public record Lesson(String level, String title, String asks, List<String> hints) {
+
+        public static Lesson of(String level) {
+            return Stream.of(Resource.text("bench/cli/course/levels.txt").split("\n\n"))
+                    .filter(section -> section.startsWith(level + " ")).findFirst().map(Lesson::parse).orElseThrow();
+        }
+
+        /** A head, a line that is indented, and a paragraph after a hyphen for each hint. */
+        private static Lesson parse(String section) {
+            String[] parts = section.stripTrailing().split("\n- ");
+            String[] head = parts[0].split("[ \n]+", 2);
+            String[] titleAndAsks = head[1].split("\n +");
+            return new Lesson(head[0], titleAndAsks[0], titleAndAsks[1],
+                    Stream.of(parts).skip(1).map(hint -> hint.replaceAll("\n +", "\n")).toList());
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package bench.cli.course;
+
+import module java.base;
+import bench.base.io.AtomicFile;
+import bench.base.io.Resource;
+import bench.base.term.ShownPath;
+import bench.cli.Subcommand;
+import bench.cli.UsageException;
+import bench.cli.help.CompletionCommand;
+import bench.cli.help.WorkloadPage;
+import bench.program.ShellWords;
+import bench.run.storage.Store;
+import bench.workload.Workloads;
+import javax.lang.model.SourceVersion;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code maelstrom new}: writes a script to start from. */
+@Command(name = "new", description = "Writes a script with a workload's messages and a TODO for each.")
+public final class NewCommand extends Subcommand {
+
+    @Parameters(paramLabel = "FILE", description = "The script to write: a name that ends with .java, .py, .js or .go.")
+    private Path file;
+
+    @Option(names = {"-w", "--workload"}, paramLabel = "NAME",
+            completionCandidates = CompletionCommand.OfWorkloads.class,
+            description = "Which workload it is for. By default the one that its name contains.")
+    private String workload;
+
+    private static final String HELPER = "lib/Maelstrom.java";
+
+    @Override
+    public Integer call() throws IOException {
+        Path folder = file.toAbsolutePath().getParent();
+        if (folder == null || !Files.isDirectory(folder)) {
+            throw new UsageException("There is no folder " + folder);
+        }
+        WorkloadPage page = page();
+        Path own = cli.home.toRealPath().resolve(HELPER);
+        Path helper = folder.toRealPath().startsWith(cli.home.toRealPath()) ? own : folder.toRealPath().resolve(HELPER);
+        boolean lacksHelper = file.toString().endsWith(".java") && Files.notExists(helper);
+        try {
+            new Starter(file, page, helper).write();
+            if (lacksHelper) {
+                bringHelper(own, helper);
+            }
+        } catch (FileAlreadyExistsException e) {
+            throw new UsageException(ShownPath.of(Path.of(e.getFile())) + " already exists, and is left as it is");
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage());
+        } catch (IOException e) {
+            throw new IOException(file + " cannot be written: " + Store.reason(e));
+        }
+        System.out.println(file + " is written. It runs as it is, but answers each request with an error: TODO.");
+        if (lacksHelper) {
+            System.out.println("The helper that it includes is in " + ShownPath.of(helper.getParent())
+                    + "; keep both together.");
+        }
+        System.out.println();
+        String typed = ShellWords.join(List.of(file.toString()));
+        System.out.println("Test it:           maelstrom test --bin " + typed);
+        System.out.println("What clients ask:  maelstrom help " + page.workload());
+        Catalogue.levels(cli.home).stream().filter(challenge -> challenge.workload().equals(page.workload()))
+                .findFirst().ifPresent(challenge -> System.out.println("Its first level:   maelstrom challenge "
+                        + challenge.level() + " " + typed));
+        return ExitCode.OK;
+    }
+
+    /** A script elsewhere gets its own helper, so that its folder can be committed and works on another machine. */
+    private void bringHelper(Path from, Path helper) throws IOException {
+        try {
+            Files.createDirectories(helper.getParent());
+            AtomicFile.write(helper, Files.readAllBytes(from));
+        } catch (IOException e) {
+            Files.delete(file); // so that this command can be repeated
+            throw e;
+        }
+    }
+
+    private WorkloadPage page() throws IOException {
+        String name = workload != null ? workload : OwnTest.workloadInName(cli.home, file).orElseThrow(() ->
+                new UsageException("Which workload is it for? For example: maelstrom new %s -w broadcast (there are %s)"
+                        .formatted(ShellWords.join(List.of(file.toString())), String.join(", ", Workloads.names()))));
+        return WorkloadPage.of(name).orElseThrow(() -> new UsageException("There is no workload " + name
+                + "; there are "
+                + String.join(", ", Workloads.names())));
+    }
+
+    /** A script with the messages of a workload, which answers each with TODO. Its name says in which language. */
+    public record Starter(Path file, WorkloadPage page, Path helper) {
+
+        private static final String FOLDER = "bench/cli/course/starters/";
+
+        /** What stands once in a template, and in a script for each request. */
+        private static final Pattern HANDLER = Pattern.compile("(?s)\\{handler}\n(.*)\\{end}\n");
+
+        /** Writes the script, unless there is a file, or its name will not do: then says which one would. */
+        public void write() throws IOException {
+            String text = switch (name().substring(name().lastIndexOf('.') + 1)) {
+                case "java" -> java();
+                case "py" -> filled("node.py", "# ", "");
+                case "js" -> filled("node.js", "// ", "");
+                case "go" -> filled("node.go", "// ", "body");
+                default -> throw new IllegalArgumentException(file.getFileName() + ": there are starters in .java, "
+                        + ".py, .js and .go only. For another language, see: maelstrom help protocol");
+            };
+            AtomicFile.create(file, text);
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+
+        private String name() {
+            return file.getFileName().toString();
+        }
+
+        private String java() throws IOException {
+            String script = Resource.text(FOLDER + "node.java.qute");
+            for (Map.Entry<String, String> part : javaParts(page).entrySet()) {
+                script = script.replace("{" + part.getKey() + "}", part.getValue());
+            }
+            String className = name().replaceFirst("\\.java$", "");
+            checkClassName(className, script);
+            Path folder = file.toAbsolutePath().getParent().toRealPath();
+            return script.replace("{baseName}", className).replace("{helper}", folder.relativize(helper).toString());
+        }
+
+        /** What fills the template for Java. It is JBang's, too, which has these parts in its catalogue. */
+        public static Map<String, String> javaParts(WorkloadPage page) {
+            return Map.of("title", page.title(), "workload", page.workload(),
+                    "test", page.hint().map(level -> "// A hint:       maelstrom hint " + level + "\n").orElse("")
+                            + "//\n" + each(page.test(), "\n", line -> "// test: " + line),
+                    "records", each(page.exchanges(), "\n", exchange ->
+                            "record %s {}\nrecord %s {}".formatted(exchange.asked(), exchange.answered())),
+                    "handlers", each(page.exchanges(), "\n\n", Starter::javaHandler),
+                    "routes", each(page.exchanges(), "\n", exchange ->
+                            "        node.on(%s.class, this::%s);".formatted(exchange.className(), exchange.method())));
+        }
+
+        private static String javaHandler(WorkloadPage.Exchange exchange) {
+            return """
+                    /** %s */
+                    %sOk %s(%2$s request) {
+                        %s;
+                    }""".formatted((exchange.isToDo() ? "TODO: " : "") + exchange.task(), exchange.className(),
+                            exchange.method(), exchange.isToDo() ? "throw todo()"
+                                    : "return new " + exchange.className() + "Ok()");
+        }
+
+        private static <T> String each(List<T> items, String separator, Function<T, String> text) {
+            return items.stream().map(text).collect(Collectors.joining(separator));
+        }
+
+        /** A Java script is a class that is named like its file. */
+        private static void checkClassName(String name, String template) {
+            boolean isName = SourceVersion.isName(name) && !name.contains(".");
+            boolean isTaken = isName && Character.isUpperCase(name.charAt(0))
+                    && Pattern.compile("\\b" + Pattern.quote(name) + "\\b").matcher(template).find();
+            if (!isName || isTaken) {
+                String legal = isTaken ? "my_" + name.toLowerCase()
+                        : name.replaceAll("[^\\p{L}\\p{N}]+", "_").replaceFirst("^(?=\\d)|^_+$", "node_");
+                throw new IllegalArgumentException(name + ".java: a Java script is a class with the name of its file, "
+                        + "and " + (isTaken ? "this one uses another class " + name
+                                : name + " cannot be the name of a class")
+                        + "; " + (SourceVersion.isName(legal) ? legal : "my_" + legal) + ".java would do");
+            }
+        }
+
+        /** @param type what stands in front of an object in this language */
+        private String filled(String template, String comment, String type) {
+            return HANDLER.matcher(Resource.text(FOLDER + template)).replaceAll(handler -> Matcher.quoteReplacement(
+                            each(page.exchanges(), "\n", exchange -> filled(handler.group(1), exchange, type))))
+                    .replace("{title}", page.workload() + ": " + page.about())
+                    .replace("{file}", ShellWords.join(List.of(name())))
+                    .replace("{workload}", page.workload())
+                    .replace("{test}", each(page.test(), "\n", line -> comment + "test: " + line));
+        }
+
+        private static String filled(String handler, WorkloadPage.Exchange exchange, String type) {
+            return handler.replace("{type}", exchange.type()).replace("{request}", exchange.request())
+                    .replace("{reply}", exchange.reply()).replace("{answer}",
+                            exchange.isToDo() ? "TODO" : "%s{\"type\": \"%s_ok\"}".formatted(type, exchange.type()));
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package bench.cli.course;
+
+import module java.base;
+import bench.base.io.LenientText;
+import bench.base.shell.Words;
+import bench.program.ShellWords;
+import bench.workload.Workloads;
+
+/** The options of a test without {@code -w}: those of a {@code // test:} line, or of a challenge; and whose. */
+public record OwnTest(String source, List<String> options) {
+
+    /** The options begin with a hyphen, unless the line is written as every example writes it. */
+    private static final Pattern TEST_LINE = Pattern.compile(
+            "(?:(?://|#)\\s*test:\\s+|\\s*(?://+|#+|/?\\*+|--|;+)\\s*(?i:test)\\s*:\\s*(?=--?\\w))(.+?)(?:\\s*\\*/)?");
+    private static final String ARGUMENTS = "\\s*(?://|#)\\s*(?i:test %s):\\s*(--\\s.+)";
+    private static final Pattern COMMENT = Pattern.compile("\\s*(?://|#)\\s*(.*?)\\s*");
+    private static final int HEAD_BYTES = 10_000;
+
+    /** Words of fly.io's titles that are not in the name of the workload. */
+    private static final Map<String, String> TITLES = Map.of("uniqueid", "unique-ids", "idgen", "unique-ids",
+            "growonly", "g-counter", "replicatedlog", "kafka", "commitlog", "kafka", "transaction", "txn-rw-register",
+            "totallyavailable", "txn-rw-register");
+
+    /** The number of a level in a name, such as {@code 3a} or {@code challenge-4}. Others may mean anything. */
+    private static final Pattern LEVEL = Pattern.compile("(?i)(?:.*[^a-z0-9])?(?:(?:challenge|chapter|level|part"
+            + "|exercise|task|ch|ex)[^a-z0-9]*0*([1-6][a-e]?)|0*([1-6][a-e]))(?:[^a-z0-9].*)?|0*([1-6])");
+
+    /** The options that the first of these files brings: the program, and the files among its arguments. */
+    public static Optional<OwnTest> of(Path home, List<Path> files) throws IOException {
+        for (Path file : files) {
+            List<String> options = testLine(file);
+            if (!options.isEmpty()) {
+                return Optional.of(new OwnTest("the test line in " + file.getFileName(), options));
+            }
+        }
+        for (Path file : files) {
+            Optional<Catalogue.Challenge> challenge = Catalogue.ofFile(home, file);
+            if (challenge.isPresent()) {
+                return Optional.of(new OwnTest("the challenge " + challenge.get().name(), challenge.get().options()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * The options of a level for somebody's own program. The arguments in the catalogue are meant for our script; a
+     * program names its own in a line such as {@code // test 3e: -- 1740}.
+     */
+    public static List<String> ofLevel(Catalogue.Challenge challenge, Path program) throws IOException {
+        List<String> options = new ArrayList<>(new Words(challenge.options()).options());
+        if (Files.isRegularFile(program)) {
+            Pattern line = Pattern.compile(ARGUMENTS.formatted(challenge.level()));
+            options.addAll(wordsInHead(program, line));
+        }
+        return options;
+    }
+
+    /** What a program says about its test; empty if nothing. */
+    private static List<String> testLine(Path file) throws IOException {
+        return Words.options(wordsInHead(file, TEST_LINE));
+    }
+
+    /** The words in such comments. A backslash at the end of a line joins it with the comment in the next one. */
+    private static List<String> wordsInHead(Path file, Pattern pattern) throws IOException {
+        ListIterator<String> lines = LenientText.head(file, HEAD_BYTES).lines().map(LenientText::plain).toList()
+                .listIterator();
+        List<String> words = new ArrayList<>();
+        while (lines.hasNext()) {
+            Matcher matcher = pattern.matcher(lines.next());
+            if (matcher.matches()) {
+                String place = file.getFileName() + ", line " + lines.nextIndex();
+                String line = matcher.group(1).stripTrailing();
+                while (line.endsWith("\\")) {
+                    line = line.substring(0, line.length() - 1).stripTrailing();
+                    Matcher next = COMMENT.matcher(lines.hasNext() ? lines.next() : "");
+                    if (next.matches()) {
+                        line += " " + next.group(1);
+                    } else if (lines.hasNext()) {
+                        lines.previous();
+                    }
+                }
+                words.addAll(ShellWords.split(place, LenientText.withoutComment(line)));
+            }
+        }
+        return words;
+    }
+
+    /** The workload that a script is for: its test line says so, or its name. */
+    public static Optional<String> workload(Path home, Path file) throws IOException {
+        Words words = new Words(Files.isRegularFile(file) && Files.isReadable(file) ? testLine(file) : List.of());
+        Optional<String> workload = words.value("-w").or(() -> words.value("--workload"));
+        return workload.isPresent() ? workload : workloadInName(home, file);
+    }
+
+    /** The workload with the longest name in the file's name: {@code my_unique_ids2.py} is for unique-ids. */
+    public static Optional<String> workloadInName(Path home, Path file) throws IOException {
+        Map<String, String> workloads = new TreeMap<>();
+        Workloads.names().forEach(name -> workloads.put(letters(name), name));
+        for (Catalogue.Challenge challenge : Catalogue.tests(home)) {
+            workloads.putIfAbsent(letters(challenge.script().replaceFirst("\\.\\w+$", "")), challenge.workload());
+        }
+        String name = letters(file.getFileName().toString());
+        return longestIn(name, workloads).or(() -> longestIn(name, TITLES)).or(() -> ofLevelInName(home, file));
+    }
+
+    private static Optional<String> longestIn(String name, Map<String, String> workloads) {
+        return workloads.keySet().stream().filter(name::contains).max(Comparator.comparingInt(String::length))
+                .map(workloads::get);
+    }
+
+    private static Optional<String> ofLevelInName(Path home, Path file) {
+        Matcher level = LEVEL.matcher(file.getFileName().toString().replaceFirst("\\.\\w+$", ""));
+        Optional<String> number = !level.matches() ? Optional.empty() : IntStream.rangeClosed(1, level.groupCount())
+                .mapToObj(level::group).filter(Objects::nonNull).findFirst();
+        return number.flatMap(found -> Catalogue.challenges(home).stream()
+                .filter(each -> each.level().startsWith(found.toLowerCase(Locale.ROOT))).findFirst())
+                .map(Catalogue.Challenge::workload);
+    }
+
+    private static String letters(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+    }
+}

@@ -1,0 +1,90 @@
+package bench.cli.help;
+
+import module java.base;
+import bench.base.term.Style;
+import bench.engine.Fallback;
+import bench.engine.jepsen.RealMaelstrom;
+import bench.node.go.GoPatchException;
+import bench.node.go.PatchedGoBuild;
+import bench.node.preload.ShimBuild;
+import bench.program.Builder;
+import bench.program.NotSimulatableException;
+import bench.program.Program;
+
+/**
+ * Prints, for {@code maelstrom version}, how this machine can test nodes in each language. It tries what a test would
+ * try, except that it compiles no Go.
+ *
+ * @param maelstrom the command of upstream Maelstrom, if that is installed
+ */
+public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom, PrintStream out) {
+
+    private static final String ROW = "%s %-18s  %s%n";
+
+    public void print() {
+        Optional<String> whyNoLibrary = whyNoLibrary();
+        java(whyNoLibrary.isEmpty());
+        go(whyNoLibrary.isEmpty());
+        whyNoLibrary.ifPresentOrElse(
+                why -> limited("Other languages", "run in real time, because a program " + why,
+                        Fallback.WITHOUT_SIMULATOR),
+                () -> works("Other languages", "simulated with the preloaded library "
+                        + new ShimBuild(builder.cache()).library().origin()));
+        upstream();
+    }
+
+    private Optional<String> whyNoLibrary() {
+        try {
+            new ShimBuild(builder.cache()).library();
+            return Optional.empty();
+        } catch (NotSimulatableException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    private void java(boolean hasLibrary) {
+        if (ModuleFinder.ofSystem().find("jdk.compiler").isEmpty()) {
+            limited("Java", "this Java has no compiler. Set JAVA_HOME to a JDK " + Runtime.version().feature(),
+                    "scripts cannot be built with this Java");
+        } else if (hasLibrary) {
+            works("Java", "scripts are simulated in one JVM, or as processes if they have threads of their own");
+        } else {
+            limited("Java", "scripts are simulated in one JVM only, because there is no preloaded library (see below)",
+                    "a script with threads or waits of its own runs in real time");
+        }
+    }
+
+    private void go(boolean hasLibrary) {
+        try {
+            String version = PatchedGoBuild.onPath(builder.cache()).check(Path.of("").toAbsolutePath());
+            works("Go", version + ", simulated with the patched runtime");
+        } catch (GoPatchException e) {
+            String unpatched = hasLibrary ? Fallback.WITHOUT_GO_RUNTIME : Fallback.WITHOUT_SIMULATOR;
+            limited("Go", "no patched runtime, because " + e.getMessage(),
+                    Program.onPath(System.getenv(), "go").isPresent() ? unpatched : "Go source cannot be built");
+        }
+    }
+
+    private void upstream() {
+        String name = "Upstream Maelstrom";
+        String loss = "tests run on the engines sim and live, and no verdict is upstream's own";
+        Optional<String> needs = RealMaelstrom.needs(System.getenv());
+        if (maelstrom.isEmpty()) {
+            limited(name, "not installed; maelstrom install fetches it" + needs.map("\n"::concat).orElse(""), loss);
+        } else if (needs.isPresent()) {
+            limited(name, maelstrom.get() + "\n" + needs.get(), loss);
+        } else {
+            works(name, maelstrom.get() + ", with gnuplot and dot");
+        }
+    }
+
+    private void works(String name, String how) {
+        out.printf(ROW, Style.good("✓"), name, how);
+    }
+
+    private void limited(String name, String why, String loss) {
+        List<String> lines = (why + "\nWhat is lost: " + loss).lines().toList();
+        out.printf(ROW, Style.doubtful("!"), name, lines.getFirst());
+        lines.stream().skip(1).forEach(line -> out.printf(ROW, " ", "", line));
+    }
+}

@@ -1,0 +1,84 @@
+package bench.cli.help;
+
+import module java.base;
+import bench.base.io.Resource;
+import bench.base.text.Misspelling;
+import bench.cli.Subcommand;
+import bench.cli.UsageException;
+import bench.cli.course.Catalogue;
+import bench.cli.course.Levels;
+import bench.net.Service;
+import bench.workload.Workloads;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine;
+
+/** {@code maelstrom help}: commands, workloads, levels, and what else one must know to write a node. */
+@Command(name = "help", description = "Explains a command, a workload, a level, or one of protocol, services, "
+        + "journal, scenario.")
+public final class HelpCommand extends Subcommand {
+
+    private static final List<String> PAGES = List.of("protocol", "services", "journal", "scenario");
+
+    @Parameters(arity = "0..1", paramLabel = "TOPIC", completionCandidates = Topics.class,
+            description = "A command (test), a workload (broadcast), a level (3d), protocol, services, journal, "
+                    + "or scenario.")
+    private String topic;
+
+    static final class Topics extends ArrayList<String> {
+        Topics() {
+            super(PAGES);
+            addAll(Workloads.names());
+        }
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        PrintStream out = System.out;
+        CommandLine root = spec.root().commandLine();
+        Map<String, CommandLine> commands = root.getSubcommands();
+        if (topic == null) {
+            root.usage(out);
+            out.print(Resource.text("bench/cli/help/topics.txt").replace("{workloads}",
+                    String.join(", ", Workloads.names()).replace(" txn-list", "\n              txn-list")));
+        } else if (commands.containsKey(topic)) {
+            commands.get(topic).usage(out);
+        } else if (PAGES.contains(topic)) {
+            out.print(Resource.text("bench/cli/help/" + topic + ".txt"));
+        } else if (WorkloadPage.of(topic).isPresent()) {
+            print(out, WorkloadPage.of(topic).get());
+        } else if (Service.NAMES.contains(topic)) {
+            out.print(Resource.text("bench/cli/help/services.txt"));
+        } else {
+            explainLevel(out, commands.keySet());
+        }
+        return ExitCode.OK;
+    }
+
+    private static void print(PrintStream out, WorkloadPage page) {
+        out.println(page.text());
+        out.println("\nA line with > is the body of a request, and the line below it is the body of its reply.");
+        out.println("A node that cannot do what is asked answers with an error: maelstrom help protocol.");
+        if (Service.NAMES.contains(page.workload())) {
+            out.println("The service of the same name, which nodes can ask: maelstrom help services.");
+        }
+        String script = "my_" + page.workload().replace('-', '_') + ".java";
+        out.println("\nA script to start from:\n  maelstrom new " + script + " -w " + page.workload());
+        out.println("A test of it:\n  maelstrom test --bin " + script + " \\\n      "
+                + String.join(" \\\n      ", page.test()));
+    }
+
+    private void explainLevel(PrintStream out, Collection<String> commands) throws IOException {
+        Optional<Catalogue.Challenge> level = Catalogue.named(cli.home, topic);
+        if (level.isPresent()) {
+            new Levels(cli.home).print(out, level.get());
+            return;
+        }
+        List<String> topics = new ArrayList<>(commands);
+        topics.addAll(new Topics());
+        throw new UsageException("There is no help on " + topic + "; "
+                + Misspelling.nearest(topic, topics).map(nearest -> "did you mean " + nearest + "?")
+                        .orElse("maelstrom help lists what there is"));
+    }
+}

@@ -1,0 +1,156 @@
+package bench.cli.options;
+
+import static bench.cli.UsageException.parsed;
+import static bench.cli.UsageException.require;
+import static bench.cli.options.TestArguments.OURS;
+
+import module java.base;
+import bench.base.io.LenientText;
+import bench.run.TestOptions;
+import bench.scenario.Scenario;
+import bench.search.Investigation;
+import bench.search.seeds.Seeds;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The options that look for a failure among many runs, or investigate one. All of them need the simulator. */
+public final class HuntOptions {
+
+    /** Also reaches the tests that a scorecard or a pipeline starts. */
+    private static final String OTHER_RUNS = "MAELSTROM_OTHER_RUNS";
+    private static final int EXHAUSTIVE_SECONDS = 60;
+    private static final List<String> SIM_ONLY =
+            List.of("--check-determinism", "--seeds", "--exhaustive", "--scenario", "--shrink", "--debug");
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(names = "--once", description = OURS + "one run. Otherwise, runs on other seeds follow a valid one, "
+            + "because one may be luck; not with --seed, --scenario or --engine live.")
+    public boolean once;
+
+    @Option(names = "--other-runs", paramLabel = "N", defaultValue = "${env:" + OTHER_RUNS + "}", description = OURS
+            + "N such runs, however long they take, so that the verdict does not depend on the machine. Default: the "
+            + "variable " + OTHER_RUNS + ", or as many as fit into a few seconds.")
+    private String otherRuns;
+
+    @Option(names = "--check-determinism", description = OURS + "runs the seed twice, in two JVMs, and compares (sim).")
+    public boolean checkDeterminism;
+
+    @Option(names = "--seeds", paramLabel = "FROM..TO", description = OURS + "runs all these seeds, on all cores, up "
+            + "to the first that fails (sim). Only a failing run is stored. With --scenario, each seed has another "
+            + "message between nodes lost or late.")
+    private String seeds;
+
+    @Option(names = "--keep-going", description = OURS + "with --seeds, goes on after a failure. The first 20 failing "
+            + "runs are stored.")
+    public boolean keepGoing;
+
+    @Option(names = "--shard", paramLabel = "PART", description = OURS + "with --seeds, runs a part such as 3/16 of "
+            + "them and prints one line of JSON, which 'maelstrom seeds' adds up.")
+    public String shard;
+
+    @Option(names = "--scenario", paramLabel = "FILE", description = OURS + "plays what the file says (sim), with the "
+            + "options of its command line; those given here override them.")
+    private Path scenario;
+
+    @Option(names = "--shrink", description = OURS + "makes the smallest scenario of a failing run that still fails "
+            + "for the same reason (sim).")
+    public boolean shrink;
+
+    @Option(names = "--shrink-time", paramLabel = "SECONDS", defaultValue = "30",
+            description = OURS + "how long to shrink at most. Default: ${DEFAULT-VALUE}.")
+    public int shrinkSeconds;
+
+    @Option(names = "--exhaustive", description = OURS + "with --scenario, plays every run in which messages between "
+            + "nodes and services are lost or late: one message, then two, and so on, up to the first run that fails "
+            + "(sim). See 'maelstrom help scenario'.")
+    private boolean exhaustive;
+
+    @Option(names = "--bound", paramLabel = "N", description = OURS + "with --exhaustive, at most N messages are lost "
+            + "or late in one run. Without it, only the time is limited.")
+    private Integer bound;
+
+    @Option(names = "--exhaustive-time", paramLabel = "SECONDS", description = OURS + "how long --exhaustive goes on "
+            + "at the most. Default: " + EXHAUSTIVE_SECONDS + ".")
+    private Integer exhaustiveSeconds;
+
+    @Option(names = "--debug", description = OURS + "waits for a debugger; a breakpoint in the script stops the whole "
+            + "cluster and its clock (sim). Other programs run live, without time-outs and faults: start them with a "
+            + "debugger of their own.")
+    public boolean debug;
+
+    /** What to know before a program in another language runs with {@code --debug}. */
+    public String aboutDebuggers(int nodes) {
+        return "Debugger: no request times out, and there are no faults. Attach to a node, or start it with its "
+                + "debugger,\nas in: --bin 'python3 -m debugpy --listen 5678 --wait-for-client node.py'\n"
+                + (nodes == 1 ? "" : "Note: each of the " + nodes + " nodes is a process, and a port serves only one: "
+                        + "--node-count 1 helps\n");
+    }
+
+    /** How many runs follow a valid one; empty if the time decides. */
+    public OptionalInt otherRuns() {
+        if (otherRuns == null || otherRuns.isBlank()) {
+            return OptionalInt.empty();
+        }
+        require(otherRuns.strip().matches("[1-9]\\d{0,8}"), "--other-runs (or " + OTHER_RUNS + ")", otherRuns,
+                "Must be a number of runs, such as 200; --once plays none");
+        return OptionalInt.of(Integer.parseInt(otherRuns.strip()));
+    }
+
+    /** Empty if the runs of the scenario are not all to be played. */
+    public Optional<Investigation.Bounds> exhaustive() {
+        if (!exhaustive) {
+            require(bound == null && exhaustiveSeconds == null,
+                    "--bound and --exhaustive-time need --exhaustive");
+            return Optional.empty();
+        }
+        require(seeds == null && !shrink && !debug,
+                "--exhaustive cannot be combined with --seeds, --shrink or --debug");
+        require(scenario != null,
+                "--exhaustive goes through the runs of a scenario: say which with --scenario FILE");
+        require(bound == null || bound >= 0, "--bound is a number of messages, 0 or more");
+        require(exhaustiveSeconds == null || exhaustiveSeconds > 0,
+                "--exhaustive-time is a number of seconds above 0");
+        return Optional.of(new Investigation.Bounds(bound == null ? Integer.MAX_VALUE : bound,
+                Duration.ofSeconds(exhaustiveSeconds == null ? EXHAUSTIVE_SECONDS : exhaustiveSeconds)));
+    }
+
+    /** The first option that only the simulator understands; empty if there is none. */
+    public Optional<String> simOnly() {
+        return SIM_ONLY.stream().filter(this::isGiven).findFirst();
+    }
+
+    private boolean isGiven(String option) {
+        Object value = spec.findOption(option).getValue();
+        return value != null && !value.equals(false);
+    }
+
+    /** The option that asks for many runs in place of one, if there is one. */
+    public Optional<String> ofMany() {
+        return Optional.ofNullable(seeds != null ? "--seeds" : exhaustive ? "--exhaustive"
+                : checkDeterminism ? "--check-determinism" : null);
+    }
+
+    /** The seeds to run, or the share of this machine; empty for a single run. */
+    public Optional<Seeds> seeds() {
+        if (seeds == null) {
+            require(shard == null && !keepGoing,
+                    "--shard and --keep-going need --seeds, as in --seeds 1..1000");
+            return Optional.empty();
+        }
+        require(!debug, "--seeds and --debug: a debugger needs a single run");
+        Seeds all = parsed("--seeds", seeds, Seeds::parse);
+        return Optional.of(shard == null ? all : parsed("--shard", shard, all::shard));
+    }
+
+    /** What the file of --scenario says. The test may not be known yet: null. */
+    public Optional<Scenario> scenario(TestOptions test) throws IOException {
+        if (scenario == null) {
+            return Optional.empty();
+        }
+        require(Files.isReadable(scenario), "there is no scenario " + scenario);
+        return Optional.of(Scenario.read(scenario, LenientText.read(scenario), test));
+    }
+}

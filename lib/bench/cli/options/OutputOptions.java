@@ -1,0 +1,83 @@
+package bench.cli.options;
+
+import static bench.cli.UsageException.require;
+import static bench.cli.options.TestArguments.OURS;
+
+import module java.base;
+import bench.base.os.Browser;
+import bench.cli.print.JUnitFile;
+import bench.cli.print.JsonFile;
+import bench.cli.print.TestResult;
+import bench.engine.Engine.Request;
+import bench.engine.Engine;
+import picocli.CommandLine.Option;
+
+/** The options on what a test prints of its nodes, and on who gets its result: a browser, a pipeline, a command. */
+public final class OutputOptions {
+
+    @Option(names = "--log-stderr", description = "Show what nodes log.")
+    private boolean logStderr;
+
+    @Option(names = "--log-net-send", description = "Show messages as they are sent.")
+    private boolean logNetSend;
+
+    @Option(names = "--log-net-recv", description = "Show messages as they are received.")
+    private boolean logNetRecv;
+
+    @Option(names = "--let-nodes-end", description = OURS + "closes stdin at the end, and kills only nodes that still "
+            + "run 5 s later. So programs can write what they do when they end, such as leaks, coverage or profiles "
+            + "(live).")
+    public boolean letNodesEnd;
+
+    @Option(names = "--open", description = OURS + "show the report in a browser when the test has ended.")
+    private boolean open;
+
+    @Option(names = "--junit", paramLabel = "FILE", description = OURS + JUnitFile.DESCRIPTION)
+    private Path junit;
+
+    @Option(names = "--json", paramLabel = "FILE", description = OURS + JsonFile.DESCRIPTION)
+    private Path json;
+
+    @Option(names = "--store-to", paramLabel = "FILE", hidden = true,
+            description = OURS + "writes engine and folders of the last run to FILE, for commands that start this one.")
+    private Path storeTo;
+
+    /** @param ofMany the option that asks for many runs in place of one, if there is one */
+    public void check(Optional<String> ofMany) {
+        check("--junit", junit, ofMany);
+        check("--json", json, ofMany);
+    }
+
+    private static void check(String option, Path file, Optional<String> ofMany) {
+        if (file != null) {
+            require(ofMany.isEmpty(), option + " cannot be combined with " + ofMany.orElse(""));
+            JUnitFile.check(option, file);
+        }
+    }
+
+    public Request.Prints prints() {
+        return new Request.Prints(logStderr, logNetSend, logNetRecv, letNodesEnd, false);
+    }
+
+    /** @param notes those about fallbacks */
+    public void handOn(Engine engine, Engine.Result result, List<String> notes, Supplier<TestResult> forFiles)
+            throws IOException {
+        result.report().filter(_ -> open).ifPresent(report -> Browser.open(report.toUri().toString()));
+        if (storeTo != null && (result.store().isPresent() || !result.warning().isEmpty())) {
+            Files.write(storeTo, List.of(engine.name(), result.warning(),
+                    result.ofOfficial().store().map(Path::toString).orElse(""),
+                    result.store().map(Path::toString).orElse(""), String.join("\n", notes)));
+        }
+        handOn(forFiles);
+    }
+
+    /** The same for a test that did not begin, or broke off. */
+    public void handOn(Supplier<TestResult> forFiles) {
+        if (junit != null) {
+            new JUnitFile(junit).write(List.of(forFiles.get()));
+        }
+        if (json != null) {
+            new JsonFile(json).write(forFiles.get());
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package bench.cli.print;
+
+import module java.base;
+import bench.base.io.AtomicFile;
+import bench.history.format.Json;
+import bench.history.format.Keyword;
+import bench.run.storage.Store;
+
+/** The file that {@code --json} names: the result of a test for graders and scripts. */
+public record JsonFile(Path file) {
+
+    public static final String DESCRIPTION =
+            "writes the result to FILE as JSON: verdict, story and figures, and all that "
+            + "results.edn has.";
+
+    /** Replaces the file. If that fails, it is a note: no reason to lose a verdict. */
+    public void write(TestResult result) {
+        Map<Keyword, Object> all = result.toMap();
+        try {
+            result.results().names().forEach(name -> all.putIfAbsent(Keyword.of(name), result.results().get(name)));
+            AtomicFile.write(file, Json.print(all) + "\n");
+        } catch (IOException | RuntimeException e) {
+            System.err.println("--json: the file could not be written: "
+                    + (e instanceof IOException io ? Store.reason(io) : e.getMessage()));
+        }
+    }
+}

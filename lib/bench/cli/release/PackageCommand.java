@@ -1,0 +1,102 @@
+package bench.cli.release;
+
+import module java.base;
+import bench.base.Version;
+import bench.base.io.TemporaryFolder;
+import bench.base.os.Children;
+import bench.cli.Subcommand;
+import bench.node.preload.ShimBuild;
+import bench.report.html.Report;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+
+/** {@code maelstrom package}: everything compiled, in one archive that needs no network. */
+@Command(name = "package", description = {
+    "Packs the compiled bench, its commands, the helper, the scripts, the tests and the manual.",
+    "Unpacked anywhere, bin/maelstrom needs no network, and a JDK only without --with-java."})
+public final class PackageCommand extends Subcommand {
+
+    /** The project's own files. What an earlier packing has added to them is made again. */
+    private static final Pattern PARTS = Pattern.compile(
+            "[^/]+\\.java|README\\.md|devbox\\.json|\\.envrc|(\\.ci|\\.github|\\.jbang|tests)/.*"
+            + "|lib/(?!java/|bench/(lib/|[^/]+\\.(jar|so|html)$)).*");
+
+    @Option(names = "--to", paramLabel = "FOLDER", description = "Where to put it. Default: the current folder.")
+    private Path target = Path.of("");
+
+    @Option(names = "--with-java", description = "Adds a small Java with a compiler, for machines that have none. They "
+            + "must have the system and processor of this one.")
+    private boolean withJava;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        String name = "gossip-glomers-" + Version.PROJECT;
+        Path archive = Files.createDirectories(target.toAbsolutePath())
+                .resolve(name + (withJava ? "-" + BundledJdk.platform() : "") + ".tar.gz");
+        try (TemporaryFolder temporary = TemporaryFolder.create("package-")) {
+            Path work = temporary.path();
+            if (withJava) {
+                BundledJdk.link(work.resolve(name).resolve("lib/java"));
+            }
+            Path bench = Path.of(System.getProperty("bench.build"));
+            copy(cli.home, work.resolve(name), PARTS);
+            copy(bench, work.resolve(name).resolve("lib/bench"), Pattern.compile("bench\\.jar|lib/[^/]+\\.jar"));
+            Report.writeTemplate(work.resolve(name).resolve("lib/bench"));
+            List<String> processors = new ShimBuild(cli.engines.builder().cache()).pack(work.resolve(name)
+                    .resolve("lib/bench"));
+            System.err.println("Virtual time for programs without a C compiler: "
+                    + (processors.isEmpty() ? "none, because this machine has none" : String.join(", ", processors)));
+            openToAll(work.resolve(name));
+            Files.createSymbolicLink(work.resolve(name).resolve("bin"), Path.of("lib/bin"));
+            Process tar = Children.start(new ProcessBuilder("tar", "-czf", archive.toString(), "-C", work.toString(),
+                    name).redirectError(ProcessBuilder.Redirect.INHERIT));
+            if (Children.await(tar) != 0) {
+                Files.deleteIfExists(archive); // a part of it looks like the whole
+                throw new IOException("tar cannot write " + archive);
+            }
+        }
+        System.out.println(archive);
+        return ExitCode.OK;
+    }
+
+    /** One person unpacks it for many, and the files here may be for their owner only. */
+    private static void openToAll(Path folder) throws IOException {
+        try (Stream<Path> all = Files.walk(folder)) {
+            for (Path file : all.toList()) {
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(
+                        Files.isExecutable(file) ? "rwxr-xr-x" : "rw-r--r--"));
+            }
+        }
+    }
+
+    /** The files of a clone. Others are somebody's own, and stay at home. Empty if this is no clone. */
+    private static Optional<Set<Path>> knownToGit(Path folder) throws IOException {
+        if (Files.notExists(folder.resolve(".git"))) {
+            return Optional.empty();
+        }
+        try {
+            Process git = Children.start(new ProcessBuilder("git", "-C", folder.toString(), "ls-files", "-z")
+                    .redirectError(ProcessBuilder.Redirect.DISCARD));
+            String files = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return files.isEmpty() ? Optional.empty()
+                    : Optional.of(Stream.of(files.split("\0")).map(Path::of).collect(Collectors.toSet()));
+        } catch (IOException e) {
+            return Optional.empty(); // there is no Git here
+        }
+    }
+
+    private static void copy(Path folder, Path to, Pattern wanted) throws IOException {
+        Optional<Set<Path>> known = knownToGit(folder);
+        List<Path> files;
+        try (Stream<Path> all = Files.walk(folder)) {
+            files = all.map(folder::relativize).filter(file -> wanted.matcher(file.toString()).matches()
+                    && Files.isRegularFile(folder.resolve(file)) && known.map(set -> set.contains(file)).orElse(true))
+                    .toList();
+        }
+        for (Path file : files) {
+            Files.createDirectories(to.resolve(file).getParent());
+            Files.copy(folder.resolve(file), to.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package bench.cli.release;
+
+import module java.base;
+import bench.engine.jepsen.RealMaelstrom;
+import bench.node.go.GoPatchException;
+import bench.node.go.PatchedGoBuild;
+import bench.program.BuildException;
+import bench.program.Builder;
+import bench.program.InstallException;
+import bench.program.Program;
+
+/** Downloads and builds everything that a command may need later, so that all commands work offline. */
+public record Prefetch(Builder builder, RealMaelstrom maelstrom, PrintStream out) {
+
+    /**
+     * Prints each step. It goes on after a script that does not build, because somebody may be in the middle of writing
+     * it, and returns these scripts.
+     */
+    public List<Path> run(Path home) throws IOException {
+        List<Path> notBuilt = new ArrayList<>();
+        try (DirectoryStream<Path> scripts = Files.newDirectoryStream(home, "*.java")) {
+            for (Path script : scripts) {
+                out.println("building " + script.getFileName());
+                try {
+                    builder.launcher(builder.build(script));
+                    builder.prepare(script);
+                } catch (BuildException e) {
+                    out.println(e.getMessage());
+                    notBuilt.add(script);
+                }
+            }
+        }
+        if (Program.onPath(System.getenv(), "go").isPresent()) {
+            out.println("compiling Go's own library for virtual time");
+            prepareGo(home);
+        }
+        out.println("building the tests");
+        builder.prepare(home.resolve("tests/AllTests.java"));
+        out.println("fetching Maelstrom");
+        try {
+            maelstrom.install();
+        } catch (InstallException e) {
+            out.println(e.getMessage() + " (the engines sim and live do not need it)");
+        }
+        if (!notBuilt.isEmpty()) {
+            out.println("Not built: " + notBuilt.stream().map(script -> script.getFileName().toString())
+                    .collect(Collectors.joining(", ")) + " (the reason is above). All other scripts are ready.");
+        }
+        return notBuilt;
+    }
+
+    private void prepareGo(Path folder) {
+        try {
+            PatchedGoBuild.onPath(builder.cache()).prepare(folder);
+        } catch (GoPatchException e) {
+            out.println("Go programs cannot use the patched runtime: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package bench.cli.runs;
+
+import module java.base;
+import bench.cli.Subcommand;
+import bench.cli.UsageException;
+import bench.cli.course.Catalogue;
+import bench.cli.course.Levels;
+import bench.cli.scorecard.Scorecard;
+import bench.cli.test.TestCommand;
+import bench.report.RunSummary.Level;
+import bench.report.RunSummary;
+import bench.report.html.StoreServer;
+import bench.scenario.CommandWriter;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+
+/** {@code maelstrom serve}: shows the store in a browser, as Maelstrom's own command does. */
+@Command(name = "serve", description = "Shows the runs in store/ in a browser, until you press Ctrl-C.")
+public final class ServeCommand extends Subcommand {
+
+    @Option(names = {"-p", "--port"}, paramLabel = "NUMBER", defaultValue = "8080",
+            description = "The port to listen on; 0 for any. Default: ${DEFAULT-VALUE}.")
+    private int port;
+
+    @Option(names = {"-b", "--host"}, paramLabel = "ADDRESS", defaultValue = "localhost",
+            description = "The address to listen on. Default: ${DEFAULT-VALUE}, for this machine only. In a container, "
+                    + "0.0.0.0 accepts connections from the host, and from everybody else who can reach it.")
+    private String host;
+
+    /** What a published record took that not every script would want. */
+    private static final Map<String, String> NOTES = Map.of("grow-only-counter", " (in memory)");
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        try (StoreServer server = new StoreServer(Path.of("store"), host, port, levels(cli.home))) {
+            System.out.println("The runs in store/ are at " + server.address() + " (Ctrl-C ends this)");
+            if (InetAddress.getByName(host).isLoopbackAddress()) {
+                System.out.println("Only this machine sees them. From a container: --host 0.0.0.0, and publish "
+                        + "the port");
+            }
+            Thread.currentThread().join();
+        } catch (UnknownHostException e) {
+            throw new UsageException("--host " + host + " is no address of this machine ("
+                    + e.getMessage() + ")");
+        } catch (SocketException | IllegalArgumentException e) {
+            throw new UsageException("Port " + port + " is not available on " + host + " ("
+                    + e.getMessage() + "); choose another with --port, or another address with --host");
+        }
+        return ExitCode.OK;
+    }
+
+    /** The levels in their order. Two that have the same test become one. */
+    static List<Level> levels(Path home) throws IOException {
+        return List.copyOf(Catalogue.levels(home).stream().map(ServeCommand::level)
+                .collect(Collectors.toMap(Level::options, level -> level, Level::and, LinkedHashMap::new)).values());
+    }
+
+    private static Level level(Catalogue.Challenge challenge) {
+        String best = Scorecard.BEST_PUBLISHED.get(challenge.name());
+        List<String> test = CommandWriter.write(TestCommand.parse(challenge.options()), false, List.of(), List.of());
+        return new Level(challenge.level(), Levels.Lesson.of(challenge.level()).title(), RunSummary.optionsOf(test),
+                best == null ? null : Double.valueOf(best), NOTES.getOrDefault(challenge.name(), ""));
+    }
+}

@@ -1,0 +1,63 @@
+package bench.cli.scorecard;
+
+import module java.base;
+import bench.base.io.LenientText;
+import bench.cli.course.OwnTest;
+import bench.program.BuildException;
+import bench.program.discover.ProgramFinder;
+
+/** Tells the folder of a class, which has a folder for each person, from the folder of one person. */
+record ClassroomLayout(Path home) {
+
+    /** What people call the folders within a project. Nobody has such a name. */
+    private static final Set<String> OF_PROJECTS = Set.of("src", "cmd", "bin", "exe", "app", "apps", "packages",
+            "crates", "services", "internal", "pkg", "nodes", "challenges", "solutions", "target", "build", "dist",
+            "out", "zig-out", "_build");
+
+    /** The folder of each person, by the name to show; none if these folders are not those of people. */
+    Map<String, Path> people(List<Path> folders, boolean isTable) throws IOException {
+        boolean isOne = folders.size() == 1;
+        boolean isOfMany = isOne && !isOnePersons(folders.getFirst());
+        if (isOne && !isOfMany && !isTable) {
+            return Map.of();
+        }
+        List<Path> own = isOfMany ? foldersIn(folders.getFirst()) : folders;
+        Function<Path, String> name = folder -> folder.toAbsolutePath().normalize().getFileName().toString();
+        boolean areDistinct = own.stream().map(name).distinct().count() == own.size();
+        Map<String, Path> people = new LinkedHashMap<>();
+        own.forEach(folder -> people.put(areDistinct ? name.apply(folder) : folder.toString(), folder));
+        return isOfMany && people.values().stream().noneMatch(folder -> hasPrograms(folder, true)) ? Map.of() : people;
+    }
+
+    /** Whether there is a project, a program, or a folder for a challenge. */
+    private boolean isOnePersons(Path folder) throws IOException {
+        if (ProgramFinder.isProject(folder) || hasPrograms(folder, false)) {
+            return true;
+        }
+        for (Path part : foldersIn(folder)) {
+            boolean isPart = OF_PROJECTS.contains(part.getFileName().toString())
+                    || OwnTest.workloadInName(home, part).isPresent();
+            if (isPart && hasPrograms(part, true)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The folders in this one that may be people's: not hidden ones, nor those that the bench itself makes. */
+    private static List<Path> foldersIn(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(Files::isDirectory).filter(file ->
+                    !file.getFileName().toString().matches("\\..*|__MACOSX|store|lib")).sorted().toList();
+        }
+    }
+
+    /** Also those that cannot be read, because a table says why. */
+    private boolean hasPrograms(Path folder, boolean isDeep) {
+        try {
+            return !Submission.in(home, folder, isDeep).isEmpty();
+        } catch (IOException | BuildException | LenientText.Unreadable e) {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package bench.cli.test;
+
+import static bench.cli.UsageException.require;
+
+import module java.base;
+import bench.base.io.LenientText;
+import bench.base.text.Nouns;
+import bench.check.Status;
+import bench.cli.Subcommand;
+import bench.run.result.Reason;
+import bench.search.seeds.Seeds;
+import bench.search.seeds.Sweep;
+import bench.search.seeds.Tally;
+import bench.search.soak.Ledger;
+import bench.search.soak.LedgerFile;
+import bench.search.soak.SoakTable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code maelstrom seeds}: adds up what machines found that shared seeds, or a soak. */
+@Command(name = "seeds", description = "Adds up the lines of JSON that 'test --seeds 1..1000 --shard 3/16' prints, or "
+        + "those of 'soak'.")
+public final class SeedsCommand extends Subcommand {
+
+    @Parameters(paramLabel = "FILE", description = "Files with such lines. Without any, and for -, they "
+            + "come from stdin.")
+    private List<Path> files = new ArrayList<>();
+
+    private final Ledger soak = new Ledger();
+    /** The parts of each experiment, by their numbers. */
+    private final Map<String, SortedMap<Integer, Tally>> experiments = new LinkedHashMap<>();
+
+    @Override
+    public Integer call() throws IOException {
+        if (files.remove(Path.of("-")) || files.isEmpty()) {
+            LedgerFile.read("stdin", System.in.readAllBytes(), this::add);
+        }
+        for (Path file : files) {
+            require(Files.exists(file), "there is no file " + file);
+            LedgerFile.read(file, LenientText.bytes(file), this::add);
+        }
+        boolean isSoak = !soak.totals().isEmpty();
+        require(isSoak || !experiments.isEmpty(), "there is no line that a soak or --shard printed in "
+                + (files.isEmpty() ? "stdin" : files.stream().map(Path::toString).collect(Collectors.joining(", "))));
+        require(!isSoak || experiments.isEmpty(), "some lines are of a soak, and others of --seeds");
+        require(experiments.size() <= 1, "these are parts of several experiments, which cannot be added up:\n  "
+                + String.join("\n  ", experiments.keySet()));
+        return isSoak ? printSoak() : printSeeds(experiments.values().iterator().next());
+    }
+
+    private void add(Tally tally) {
+        if (tally.counts() != null) {
+            soak.add(tally);
+            return;
+        }
+        Seeds seeds = tally.seeds();
+        String experiment = String.join(" ", tally.command()) + " --seeds " + seeds.range() + ", in "
+                + Nouns.count(seeds.shards(), "part");
+        experiments.computeIfAbsent(experiment, _ -> new TreeMap<>()).put(seeds.shard(), tally);
+    }
+
+    private static int printSeeds(SortedMap<Integer, Tally> parts) {
+        Seeds any = parts.firstEntry().getValue().seeds();
+        Tally sum = Tally.sum(Seeds.parse(any.range()), parts.values());
+        Sweep.print(System.out, sum, parts.values().stream().mapToLong(Tally::unseen).sum());
+        List<String> missing = IntStream.rangeClosed(1, any.shards()).filter(part -> !parts.containsKey(part))
+                .mapToObj(Integer::toString).toList();
+        if (!missing.isEmpty()) {
+            System.out.println("Missing     " + (missing.size() == 1 ? "part " : "parts ")
+                    + String.join(", ", missing) + " of " + any.shards());
+        }
+        return status(sum.worst(), missing.isEmpty());
+    }
+
+    private int printSoak() {
+        SoakTable table = new SoakTable(command -> SoakCommand.task(cli.home, command), soak.totals());
+        table.print(System.out);
+        return status(table.worst(), table.printMissing(System.out) == 0);
+    }
+
+    /** Where runs are missing, nobody knows that all are valid. */
+    private static int status(Reason worst, boolean isComplete) {
+        return (isComplete || !worst.isValid() ? worst.ending() : Status.UNKNOWN).status();
+    }
+}

@@ -1,0 +1,157 @@
+package bench.cli.test;
+
+import static bench.cli.UsageException.parsed;
+import static bench.cli.UsageException.require;
+import static bench.cli.UsageException.requireOneOf;
+import static bench.cli.UsageException.requireRange;
+
+import module java.base;
+import bench.base.shell.Words;
+import bench.cli.Subcommand;
+import bench.cli.UsageException;
+import bench.cli.course.Catalogue;
+import bench.cli.course.Levels;
+import bench.cli.help.CompletionCommand;
+import bench.cli.options.Validation;
+import bench.engine.Engine.Request;
+import bench.net.nemesis.Faults;
+import bench.program.ShellWords;
+import bench.run.TestOptions;
+import bench.search.pool.Crew;
+import bench.search.seeds.Seeds;
+import bench.search.seeds.Variants;
+import bench.search.soak.Ledger;
+import bench.search.soak.LedgerFile;
+import bench.search.soak.Soak;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code maelstrom soak}: runs challenges very often, under all conditions that they ask for, or more. */
+@Command(name = "soak", sortOptions = false,
+        description = "Simulates challenges on many seeds, as they are and at other paces, with the faults and "
+                + "latencies of the level. A node that solves the level has no violation.",
+        footer = {"",
+            "--nemesis kill also kills nodes, which no level asks for: a node that keeps everything in memory then",
+            "loses it, though it is right for its level.",
+            "",
+            "--nemesis all tries what the scripts of this repository bear:",
+            "  - all faults of 'maelstrom test --nemesis'; kill only for unique ids and counters",
+            "  - latencies of 0, and 100 ms constant, uniform and exponential",
+            "What is not asked for even then, because no correct script can promise it:",
+            "  - fly.io's limits, except for the challenge as it is",
+            "  - availability while a node is paused or dead: its clients wait in vain",
+            "  - slow links with exponential latency: some messages take longer than a client waits, 5 s",
+            "  - memory across a kill: a killed node loses what no other node has, and no checker can tell",
+            "    that from a bug. So only nodes that keep nothing are killed.",
+            "A cluster of one node is neither paused nor killed.",
+            "",
+            "A run that is not valid is a violation, and the command that repeats it is printed below the table.",
+            "The lines of --shard and of --out can be added up: maelstrom seeds FILE...",
+            "After you have changed a script, begin a new file."})
+public final class SoakCommand extends Subcommand {
+
+    private static final String NEMESIS = "--nemesis";
+    private static final String ALL = "all";
+
+    @Parameters(paramLabel = "LEVEL", completionCandidates = CompletionCommand.OfLevels.class,
+            description = "Levels (3d) or their names. Without any, all of them. The last word may be a script, as "
+                    + "in: soak 3c my_broadcast.java")
+    private List<String> levels = new ArrayList<>();
+
+    @Option(names = "--bin", paramLabel = "FILE", description = "The same: your own script for these levels. By "
+            + "default, the scripts of this repository.")
+    private String bin;
+
+    @Option(names = "--runs", paramLabel = "N", defaultValue = "1000",
+            description = "How many runs each challenge gets. Default: ${DEFAULT-VALUE}.")
+    private int runs;
+
+    @Option(names = "--nemesis", paramLabel = "FAULTS", defaultValue = "", description = "Also tries these faults, "
+            + "such as kill,pause. The word all stands for every fault and latency.")
+    private String nemesis;
+
+    @Option(names = "--shard", paramLabel = "PART", description = "Runs a part such as 3/16, and prints lines of JSON.")
+    private String shard;
+
+    @Option(names = "--out", paramLabel = "FILE", description = "Appends the results to FILE, a line of JSON for ten "
+            + "runs. Runs that are already in FILE are not repeated: the same command continues an interrupted soak.")
+    private Path out;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (bin == null && !levels.isEmpty() && Files.isRegularFile(Path.of(levels.getLast()))) {
+            bin = levels.removeLast(); // behind the levels, as for challenge
+        }
+        require(bin == null || !levels.isEmpty(), "A script needs a level, as in: maelstrom soak 3c " + bin);
+        requireRange("--runs", runs, 1, Ledger.MOST_RUNS);
+        Seeds all = new Seeds(1, runs, 1, 1);
+        Seeds wanted = shard == null ? all : parsed("--shard", shard, all::shard);
+        List<Soak.Task> tasks = tasks();
+        Ledger ledger = new Ledger();
+        try (LedgerFile file = out == null ? null : LedgerFile.open(out, ledger::add)) {
+            Crew.Listener sink = file != null ? file::append
+                    : shard != null ? piece -> System.out.println(piece.toLine()) : _ -> { };
+            return new Soak(tasks, command -> task(cli.home, command), wanted, ledger, sink, shard == null)
+                    .run(task -> TestProcess.server(cli.home, task.bin(), task.args()));
+        }
+    }
+
+    private List<Soak.Task> tasks() throws IOException {
+        if (!nemesis.equals(ALL)) {
+            faults(nemesis).forEach(fault -> requireOneOf(NEMESIS, fault,
+                    Stream.concat(Faults.NAMES.stream(), Stream.of(ALL)).toList()));
+        }
+        Validation test = new Validation(spec.root().subcommands().get("test").getCommandSpec());
+        Optional.ofNullable(bin).flatMap(program -> test.quotedOptions(program, new Words(List.of())))
+                .ifPresent(note -> System.err.println("Note: " + note));
+        List<Soak.Task> tasks = new ArrayList<>();
+        for (String level : !levels.isEmpty() ? levels
+                : Catalogue.challenges(cli.home).stream().map(Catalogue.Challenge::level).toList()) {
+            List<String> command = new ArrayList<>(List.of("soak", Levels.require(level, cli.home).name()));
+            if (!nemesis.equals(ALL)) {
+                command.addAll(List.of(NEMESIS, nemesis));
+            }
+            if (bin != null) {
+                command.addAll(List.of("--bin", bin));
+            }
+            tasks.add(task(cli.home, command).orElseThrow());
+        }
+        for (Soak.Task task : tasks) { // builds it now; otherwise many processes would build it at once
+            Request request = Request.of(task.bin(), cli.engines.builder(), task.args(),
+                    task.variants().all().getFirst());
+            cli.engines.sim().refusalOfMany(request).ifPresent(why -> {
+                throw new UsageException(why);
+            });
+            cli.engines.sim().printFallback(request, System.err);
+        }
+        return tasks;
+    }
+
+    private static SequencedSet<String> faults(String list) {
+        return Stream.of(list.split(",")).map(String::strip).filter(fault -> !fault.isEmpty())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /**
+     * What such a command soaks: {@code soak echo --nemesis kill --bin my_echo.java}. Without {@code --nemesis} it
+     * tries all faults, as earlier versions did.
+     */
+    static Optional<Soak.Task> task(Path home, List<String> command) {
+        Path here = Path.of("").toAbsolutePath();
+        return command.size() < 2 ? Optional.empty() : Catalogue.named(home, command.get(1)).map(challenge -> {
+            Words words = new Words(command);
+            Path script = here.relativize(home.toAbsolutePath().resolve(challenge.script()));
+            Optional<String> own = words.value("--bin");
+            Optional<SequencedSet<String>> more = words.value(NEMESIS).map(SoakCommand::faults);
+            Words test = new Words(challenge.options());
+            TestOptions level = TestCommand.parse(test.all());
+            more.ifPresent(faults -> faults.removeAll(level.nemesis()));
+            String title = challenge.level() + " " + challenge.name() + own.map(bin -> ", " + bin).orElse("")
+                    + more.map(faults -> faults.isEmpty() ? "" : ", with " + String.join(", ", faults))
+                            .orElse(", with all faults");
+            return new Soak.Task(command, title, own.orElse(ShellWords.join(List.of(script.toString()))), test.args(),
+                    more.map(faults -> Variants.asked(level, faults)).orElseGet(() -> Variants.of(level)));
+        });
+    }
+}

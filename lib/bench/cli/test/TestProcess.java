@@ -1,0 +1,111 @@
+package bench.cli.test;
+
+import module java.base;
+import bench.base.os.Children;
+import bench.base.shell.Words;
+import bench.check.Status;
+import bench.cli.print.TestResult;
+import bench.program.Cache;
+import bench.program.ShellWords;
+import bench.report.StoredRun;
+import bench.run.Simulator;
+import bench.run.result.Figures;
+
+/** A {@code maelstrom test} or {@code challenge} in a process of its own, which ends with this one. */
+public final class TestProcess {
+
+    public static final Duration FOREVER = Duration.ofDays(10_000);
+
+    /** The notes about fallbacks that were shown. A program has the same ones at each level. */
+    private static final Set<String> RELAYED = ConcurrentHashMap.newKeySet();
+
+    private TestProcess() {
+    }
+
+    /**
+     * Runs a command with its options in this folder. Ends it when the patience is over.
+     *
+     * @param test    what a table calls the test
+     * @param program what it calls the program
+     */
+    public static TestResult run(Path home, Path folder, Words words, Duration patience, String test, String program)
+            throws IOException, InterruptedException {
+        Path note = temporary(".store");
+        Path errors = temporary(".errors");
+        long begin = System.nanoTime();
+        try {
+            List<String> command = command(home, words.with(List.of("--store-to", note.toString())));
+            OptionalInt status = Children.await(Children.start(new ProcessBuilder(command)
+                    .directory(folder.toAbsolutePath().toFile())
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(errors.toFile())), patience);
+            Duration time = Duration.ofNanos(System.nanoTime() - begin);
+            if (status.isEmpty()) {
+                return TestResult.of(test, program, "", Status.BROKEN, "It had not ended after " + patience.toSeconds()
+                        + " s.", time, Optional.empty(), Optional.empty());
+            }
+            Status ending = Status.ofStatus(status.getAsInt());
+            String complaint = Files.readString(errors).lines().filter(line -> !line.startsWith(Cache.WAITING))
+                    .collect(Collectors.joining("\n")).strip();
+            List<String> run = Files.readAllLines(note);
+            if (run.isEmpty()) {
+                return TestResult.of(test, program, "", ending, ending == Status.VALID ? "" : complaint, time,
+                        Optional.empty(), Optional.empty());
+            }
+            String reason = ending == Status.VALID || complaint.isEmpty() ? run.get(1) : complaint;
+            Optional<StoredRun> official = stored(run.get(2));
+            Optional<StoredRun> decisive = stored(run.get(3));
+            relay(program, String.join("\n", run.subList(4, run.size())));
+            return TestResult.of(test, program, run.getFirst(), ending, reason, time, decisive.map(StoredRun::folder),
+                    decisive.map(StoredRun::asFarAsItIsReadable))
+                    .with(official.map(each -> each.asFarAsItIsReadable().figures()).orElse(Figures.NONE));
+        } finally {
+            Files.deleteIfExists(note);
+            Files.deleteIfExists(errors);
+        }
+    }
+
+    /** Shows a test's notes about fallbacks, which would be discarded with the rest of its output. */
+    private static void relay(String program, String notes) {
+        String text = program + ":\n" + notes;
+        if (!notes.isEmpty() && RELAYED.add(text)) {
+            System.err.println(text);
+        }
+    }
+
+    private static Optional<StoredRun> stored(String folder) {
+        return folder.isEmpty() ? Optional.empty() : Optional.of(new StoredRun(Path.of(folder)));
+    }
+
+    private static Path temporary(String suffix) throws IOException {
+        Path file = Path.of(System.getProperty("java.io.tmpdir"), "gossip-glomers" + UUID.randomUUID() + suffix);
+        file.toFile().deleteOnExit(); // before it exists: once Ctrl-C ends this JVM, this throws, and nothing stays
+        return Files.createFile(file);
+    }
+
+    /** The command that starts one that serves as a {@link bench.search.pool.SeedWorker}. */
+    static List<String> server(Path home, String bin, List<String> args) {
+        return command(home, new Words(args).startingWith("test", "--serve", "--bin", bin, "--"));
+    }
+
+    private static List<String> command(Path home, Words words) {
+        return words.startingWith(home.resolve("lib/bin/maelstrom").toString()).all();
+    }
+
+    /** {@code --debug}: the same command in a JVM that waits for a debugger; a breakpoint stops all nodes. */
+    static int debug(Path home, Words words, Path script) throws IOException, InterruptedException {
+        int port = freePort();
+        ProcessBuilder builder = new ProcessBuilder(command(home, words.startingWith("test"))).inheritIO();
+        builder.environment().put(Simulator.JAVA_OPTIONS,
+                "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:" + port);
+        System.out.println("Debugger: waiting on port " + port + " once Java says so. Attach an IDE (remote JVM, "
+                + "localhost:" + port + "), or: jdb -sourcepath "
+                + ShellWords.join(List.of(script.toAbsolutePath().getParent().toString())) + " -attach " + port);
+        return Children.await(Children.start(builder));
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+}

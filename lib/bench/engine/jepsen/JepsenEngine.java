@@ -1,0 +1,207 @@
+package bench.engine.jepsen;
+
+import module java.base;
+import bench.base.io.TemporaryFolder;
+import bench.base.os.Children;
+import bench.base.shell.Words;
+import bench.base.term.ShownPath;
+import bench.check.Status;
+import bench.check.Verdict;
+import bench.engine.Engine.Request;
+import bench.engine.Engine;
+import bench.history.Event;
+import bench.history.History;
+import bench.history.Recording;
+import bench.node.LaunchSpec;
+import bench.node.LineReader;
+import bench.program.Builder;
+import bench.program.InstallException;
+import bench.report.FinishedRun;
+import bench.report.StoredRun;
+import bench.report.console.Summary;
+import bench.report.explain.Stories;
+import bench.report.explain.Story;
+import bench.report.explain.log.LoggedMistakes;
+import bench.run.TestOptions;
+import bench.run.result.Caveats;
+import bench.run.result.Figures;
+import bench.run.result.Judge;
+import bench.run.storage.Store.StoredCommand;
+import bench.run.storage.Store;
+import bench.scenario.CommandWriter;
+
+/**
+ * Runs the real Maelstrom, and completes its store with a journal, a report, and the stories of what went wrong.
+ *
+ * <p>Each run has its own working folder, from which its store is moved to the other runs at the end. So a run never
+ * reads the figures of another.
+ *
+ * @param maelstrom its command, where it is installed
+ */
+public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary summary) implements Engine {
+
+    /** Every version has this one. Version 0.2.4 has no other; since July 2026, its main branch has kill and pause. */
+    private static final String EVERY_VERSIONS_FAULT = "partition";
+    private static final int LONGEST_LINE = 1 << 16;
+    /** Why a test broke, in its log: {@code Expected node n0 to respond to an init message, but …}. */
+    private static final Pattern REASON = Pattern.compile(".*ExceptionInfo: ((?:Expected node|Node) \\w+ .*?)"
+            + "(?:\\. Before crashing.*)?");
+
+    @Override
+    public String name() {
+        return "jepsen";
+    }
+
+    /** An installed Maelstrom is asked by running it: later versions have more faults. */
+    @Override
+    public Optional<String> refusal(Request request) {
+        return request.options().nemesis().stream()
+                .filter(fault -> maelstrom.isEmpty() && !fault.equals(EVERY_VERSIONS_FAULT)).findFirst()
+                .map(fault -> Words.invalid("--nemesis", fault,
+                        "The real Maelstrom 0.2.4 has only partition; --engine sim has all"));
+    }
+
+    /** It ends as Maelstrom says, or invalid if Maelstrom found the run valid but a limit is exceeded. */
+    @Override
+    public Result run(Request request) throws IOException, InterruptedException {
+        Path installed = maelstrom.orElseThrow(() -> new InstallException(
+                "--engine jepsen: Maelstrom is not installed; maelstrom install fetches it"));
+        System.out.println("Engine: jepsen (the real Maelstrom, " + installed + ")");
+        RealMaelstrom.needs(System.getenv()).ifPresent(System.out::println);
+        Path parent = Path.of("").toAbsolutePath();
+        try (TemporaryFolder work = TemporaryFolder.create(Store.root(parent), ".jepsen-")) {
+            ProcessBuilder starter = new ProcessBuilder(command(installed, request)).directory(work.path().toFile())
+                    .inheritIO();
+            RealMaelstrom.mark(System.getenv(), starter.environment(), installed);
+            Path disk = Files.createDirectory(work.path().resolve("disks")); // all nodes get the same environment
+            starter.environment().put(LaunchSpec.DISK, disk.toString());
+            Status ending = Status.ofStatus(Children.await(Children.start(starter)));
+            if (ending == Status.REFUSED) {
+                System.out.println("The installed Maelstrom refuses this test; --engine sim has all faults.");
+            }
+            Optional<Store> store = Store.adopt(work.path().resolve("store"), parent, request.options().workload());
+            Optional<Path> folder = store.map(Store::folder);
+            Optional<FinishedRun> run = Optional.empty();
+            if (store.isPresent()) {
+                if (disk.toFile().list().length > 0) {
+                    Files.move(disk, folder.get().resolve("disks"));
+                }
+                StoredCommand test = request.writeTo(store.get(), this);
+                store.get().addJson();
+                run = explain(request.options(), test, ending, folder.get());
+            }
+            return new Result(holdAgainst(request.options().limits(), ending, folder), run, folder,
+                    run.map(FinishedRun::warning).orElse(""));
+        }
+    }
+
+    private List<String> command(Path installed, Request request) throws IOException {
+        List<String> node = request.program(builder);
+        List<String> command = new ArrayList<>(starter(installed));
+        Request.Prints log = request.prints();
+        command.addAll(CommandWriter.forMaelstrom(request.options(), log.stderr(), log.netSend(), log.netRecv()));
+        command.addAll(List.of("--bin", node.getFirst()));
+        if (node.size() > 1) {
+            command.add("--");
+            command.addAll(node.subList(1, node.size()));
+        }
+        return command;
+    }
+
+    /** Its own command takes the Java of the PATH, which may be missing or old; this JVM's is neither. */
+    private static List<String> starter(Path installed) throws IOException {
+        Path jar = installed.toRealPath().resolveSibling("lib/maelstrom.jar");
+        return Files.exists(jar)
+                ? List.of(System.getProperty("java.home") + "/bin/java", "-Djava.awt.headless=true", "-jar",
+                        jar.toString())
+                : List.of(installed.toString());
+    }
+
+    /** Fly.io's limits, which Maelstrom does not know. */
+    private Status holdAgainst(TestOptions.Limits limits, Status ending, Optional<Path> store) throws IOException {
+        if (limits.none() || !ending.isJudged()) {
+            return ending;
+        }
+        if (store.isEmpty()) {
+            System.out.println("The limits cannot be judged: the real Maelstrom has left no results in its store.");
+            return Status.BROKEN;
+        }
+        Figures figures = Figures.of(store);
+        Verdict verdict = Judge.limits(limits, figures.msgsPerOp(), figures.medianMillis(), figures.maxMillis());
+        summary.limits(verdict);
+        return verdict.valid() == Status.VALID ? ending : Status.INVALID;
+    }
+
+    /**
+     * Tells what went wrong. The verdict is Maelstrom's; the bench's checkers only explain it. Returns nothing if the
+     * run has no history that can be read.
+     */
+    private Optional<FinishedRun> explain(TestOptions options, StoredCommand test, Status ending, Path store)
+            throws IOException {
+        if (!Files.exists(store.resolve("history.edn")) || !Files.exists(store.resolve("net-journal"))) {
+            try {
+                summary.broken(reason(store.resolve("jepsen.log")), mistakes(options.settings().nodes(), store), store);
+            } catch (IOException e) {
+                // Then Maelstrom's own words must do.
+            }
+            return Optional.empty();
+        }
+        History history;
+        try {
+            history = JepsenHistory.read(store.resolve("history.edn"));
+        } catch (IllegalArgumentException e) { // such as :two words, from a field of that name
+            summary.note("%s is not EDN (%s; does a reply have a field with an odd name?), so the bench cannot explain "
+                    .formatted(ShownPath.of(store.resolve("history.edn")), e.getMessage()) + "this run");
+            return Optional.empty();
+        }
+        Recording recording = new Recording(store.resolve("journal.jsonl"));
+        try (recording) {
+            JepsenJournal.replay(store, options.settings(), recording);
+        }
+        Stories stories = new Stories(options.workload(), history, recording::replay);
+        List<Story> told = stories.tell(Judge.judge(options, history));
+        Stories.incompleteness(recording).map(Story::title).ifPresent(summary::note);
+        Map<String, Verdict> advice = Judge.advice(history, options.settings(), Map.of());
+        String warning = ending == Status.VALID ? Judge.warning(!stories.deafness().isEmpty(), advice) : "";
+        StoredRun stored = new StoredRun(store);
+        stored.warn(warning);
+        FinishedRun run = new FinishedRun(options.workload(), Optional.of(test), stored.read().results(), told);
+        stored.report(run, recording, stories);
+        List<String> mistakes = new ArrayList<>(stories.deafness()); // Maelstrom has it only in stack traces
+        mistakes.addAll(mistakes(options.settings().nodes(), store));
+        Caveats.errorReplies(history, options).forEach(summary::note);
+        summary.add(new Summary.Findings(run, stories, stories.tell(advice), mistakes, store));
+        return Optional.of(run);
+    }
+
+    /** Why a test broke, as its log says. After a colon, the next line is what a node printed. */
+    private static Optional<String> reason(Path log) throws IOException {
+        try (var in = new BufferedReader(new InputStreamReader(Files.newInputStream(log)))) { // any bytes may be there
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                Matcher reason = REASON.matcher(line);
+                if (reason.matches()) {
+                    String why = reason.group(1);
+                    return Optional.of(why.endsWith(":") ? why + " " + Objects.toString(in.readLine(), "") : why);
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Maelstrom writes no times into the logs of nodes, but a mistake needs none. */
+    private static List<String> mistakes(List<String> nodes, Path store) throws IOException {
+        LoggedMistakes mistakes = new LoggedMistakes();
+        for (String node : nodes) {
+            Path log = Store.nodeLog(store, node);
+            if (Files.exists(log)) {
+                try (InputStream in = Files.newInputStream(log)) {
+                    LineReader lines = new LineReader(in, LONGEST_LINE);
+                    for (String line = lines.next(); line != null; line = lines.next()) {
+                        mistakes.record(0, new Event.Log(node, line));
+                    }
+                }
+            }
+        }
+        return mistakes.lines();
+    }
+}

@@ -1,0 +1,279 @@
+package bench.engine.jepsen;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.FaultTarget;
+import bench.history.History;
+import bench.history.Journal;
+import bench.history.Op;
+import bench.net.Message;
+import bench.net.StdoutLine;
+import bench.report.explain.FaultHistory;
+import bench.scenario.Steps;
+import bench.workload.Workload.Settings;
+import org.fressian.FressianReader;
+import org.fressian.handlers.ILookup;
+import org.fressian.handlers.ReadHandler;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Reconstructs the journal of a run of the real Maelstrom from its store: the history, Maelstrom's own journal of the
+ * network, and the deaf nodes of its log. The journal of the network does not record losses, so a message that never
+ * arrived counts as lost when it was sent: to a cut between the two nodes at that time, otherwise to a receiver that
+ * had left. Node logs have no times there, so they are left out.
+ */
+public final class JepsenJournal {
+
+    /** How long a message may be in flight after it was sent, and may therefore meet a cut. */
+    private static final long UNDER_WAY_NANOS = 1_000_000_000;
+
+    /** What clients send that does not begin an operation: the set-up, and the second request of a poll. */
+    private static final List<String> NO_BEGINNING = List.of("\"type\":\"init\"", "\"type\":\"topology\"",
+            "\"type\":\"commit_offsets\"");
+
+    private final History history;
+    private final List<NetJournal.Entry> network;
+    private final Settings settings;
+    private final long startNanos;
+    /** When the history's clock began. */
+    private final long historyNanos;
+    private final Steps events = new Steps();
+    private final FaultHistory faults = new FaultHistory();
+
+    private JepsenJournal(History history, List<NetJournal.Entry> network, Settings settings) {
+        this.history = history;
+        this.network = network;
+        this.settings = settings;
+        this.startNanos = network.isEmpty() ? 0 : network.getFirst().nanos();
+        this.historyNanos = historyNanos();
+    }
+
+    /** Replays a run to a journal, in order, on the history's clock. The start of the run is before its 0. */
+    public static void replay(Path store, Settings settings, Journal journal) throws IOException {
+        History history = JepsenHistory.read(store.resolve("history.edn"));
+        List<NetJournal.Entry> network = NetJournal.read(store.resolve("net-journal"));
+        new JepsenJournal(history, network, settings).tell(new Log(store.resolve("jepsen.log")), journal);
+    }
+
+    private void tell(Log log, Journal journal) {
+        settings.nodes().forEach(node -> events.record(0, new Event.NodeChange(node, Event.State.STARTED, null)));
+        faults();
+        operations(); // before the messages, because an operation begins before its request is sent
+        messages();
+        deafness(log);
+        events.replay((nanos, event) -> journal.record(nanos - historyNanos, event));
+    }
+
+    /** An operation sends its request after it began, the quickest almost at once: the smallest difference. */
+    private long historyNanos() {
+        long[] begun = history.invocations().filter(op -> !op.f().equals("crash")).mapToLong(Op::time).sorted()
+                .toArray();
+        long[] sent = network.stream().filter(this::isRequest).mapToLong(NetJournal.Entry::nanos).sorted().toArray();
+        return IntStream.range(0, Math.min(begun.length, sent.length)).mapToLong(i -> sent[i] - startNanos - begun[i])
+                .min().orElse(0);
+    }
+
+    /** Whether a client began an operation with this. */
+    private boolean isRequest(NetJournal.Entry entry) {
+        return entry.sent() && Message.isClient(entry.message().src())
+                && NO_BEGINNING.stream().noneMatch(entry.message().body()::contains);
+    }
+
+    /** Jepsen records each fault twice: before it is injected, and again afterwards. */
+    private void faults() {
+        Set<String> begun = new HashSet<>();
+        for (Op op : history.ops()) {
+            boolean begins = op.f().startsWith("start-");
+            String name = op.f().replaceFirst("^(start|stop)-", "");
+            if (!op.isClient() && (begins ? op.value() instanceof List : begun.remove(name))) {
+                Event.Fault fault = new Event.Fault(name, begins, begins ? FaultTarget.read(op.value())
+                        : FaultTarget.ALL);
+                events.record(op.time() + historyNanos, fault);
+                faults.note(op.time() + historyNanos, fault);
+                if (begins) {
+                    begun.add(name);
+                }
+            }
+        }
+        faults.close(Long.MAX_VALUE);
+    }
+
+    private void messages() {
+        Set<Long> received = network.stream().filter(entry -> !entry.sent()).map(entry -> entry.message().id())
+                .collect(Collectors.toSet());
+        for (NetJournal.Entry entry : network) {
+            Event.Send message = entry.message();
+            long nanos = entry.nanos() - startNanos;
+            if (!entry.sent()) {
+                events.record(nanos, new Event.Recv(message.id(), message.src(), message.dest()));
+                continue;
+            }
+            events.record(nanos, message);
+            if (!received.contains(message.id())) {
+                boolean isCut = faults.cuts.stream().anyMatch(cut -> cut.overlaps(nanos, nanos + UNDER_WAY_NANOS)
+                        && cut.cut().drops(message.src(), message.dest()));
+                events.record(nanos, new Event.Lost(message.id(), message.src(), message.dest(),
+                        isCut ? Event.Cause.CUT : Event.Cause.DEAD));
+            }
+        }
+    }
+
+    /** After the last operation, nodes are stopped one by one. Those that still talk to the others do nothing wrong. */
+    private void deafness(Log log) {
+        long firstNanos = history.invocations().mapToLong(Op::time).findFirst().orElse(0);
+        long lastNanos = history.clientOps().mapToLong(Op::time).max().orElse(0);
+        for (Log.DeafNode deaf : log.deafNodes) {
+            long nanos = firstNanos + Duration.between(log.firstInvocation, deaf.since()).toNanos();
+            if (nanos <= lastNanos) {
+                events.record(nanos + historyNanos, new Event.NodeChange(deaf.node(), Event.State.DEAF, deaf.why()));
+            }
+        }
+    }
+
+    private void operations() {
+        Map<Integer, String> clients = clients();
+        history.clientOps().forEach(op -> events.record(op.time() + historyNanos, new Event.Operation(op,
+                settings.nodeOf(op.process()), clients.getOrDefault(op.process(), ""))));
+    }
+
+    /** The network names of processes: the first new client that asks the process's node when the process begins. */
+    private Map<Integer, String> clients() {
+        Map<Integer, String> clients = new HashMap<>();
+        Map<String, Deque<String>> newcomers = newcomers();
+        history.invocations().filter(op -> !op.f().equals("crash")).forEach(op -> {
+            Deque<String> waiting = newcomers.getOrDefault(settings.nodeOf(op.process()), new ArrayDeque<>());
+            if (!clients.containsKey(op.process()) && !waiting.isEmpty()) {
+                clients.put(op.process(), waiting.remove());
+            }
+        });
+        return clients;
+    }
+
+    /** For each node, the first request of each of its clients, in the order of time. */
+    private Map<String, Deque<String>> newcomers() {
+        Set<String> known = new HashSet<>();
+        Map<String, Deque<String>> newcomers = new HashMap<>();
+        network.stream().filter(this::isRequest).filter(entry -> known.add(entry.message().src())).forEach(entry ->
+                newcomers.computeIfAbsent(entry.message().dest(), _ -> new ArrayDeque<>()).add(entry.message().src()));
+        return newcomers;
+    }
+
+    /** Reads in {@code jepsen.log} which nodes Maelstrom stopped listening to, and why. */
+    private static final class Log {
+
+        /** Such as {@code 2026-11-26 14:35:52,252{GMT} WARN [n4 stdout] maelstrom.process: Error!}, with tabs. */
+        private static final Pattern ENTRY = Pattern.compile(
+                "(\\d{4}-\\d\\d-\\d\\d) (\\d\\d:\\d\\d:\\d\\d),(\\d{3})\\S*\\t\\w+\\t\\[([^\\]]+)] (.*)");
+        private static final String LISTENER = " stdout";
+        private static final String ERROR = "maelstrom.process: Error!";
+        private static final String NOT_JSON = "not well-formed JSON";
+        private static final Pattern UNKNOWN_DEST = Pattern.compile("(?:No such node in network: |:dest )\"([^\"]*)\"");
+
+        private final List<DeafNode> deafNodes = new ArrayList<>();
+        private LocalDateTime firstInvocation;
+
+        /** A node whose output Maelstrom did not read any more. */
+        record DeafNode(String node, LocalDateTime since, String why) {
+        }
+
+        /** @param file without it, or without an operation in it, nothing is known */
+        Log(Path file) throws IOException {
+            if (Files.exists(file)) {
+                try (var in = new BufferedReader(new InputStreamReader(Files.newInputStream(file)))) {
+                    read(in);
+                }
+            }
+            if (firstInvocation == null) {
+                deafNodes.clear();
+            }
+        }
+
+        private void read(BufferedReader in) throws IOException {
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                Matcher entry = ENTRY.matcher(line);
+                if (!entry.matches()) {
+                    continue;
+                }
+                String thread = entry.group(4);
+                String text = entry.group(5);
+                if (firstInvocation == null && thread.startsWith("jepsen worker") && text.contains("\t:invoke\t")) {
+                    firstInvocation = time(entry);
+                } else if (thread.endsWith(LISTENER) && text.equals(ERROR)) {
+                    deafNodes.add(new DeafNode(thread.substring(0, thread.length() - LISTENER.length()), time(entry),
+                            why(Objects.toString(in.readLine(), ""), in)));
+                }
+            }
+        }
+
+        private static LocalDateTime time(Matcher entry) {
+            return LocalDateTime.parse(entry.group(1) + "T" + entry.group(2) + "." + entry.group(3));
+        }
+
+        private static String why(String exception, BufferedReader in) throws IOException {
+            Matcher unknown = UNKNOWN_DEST.matcher(exception);
+            if (exception.endsWith(NOT_JSON + ":")) { // the next line is the node's
+                String mistake = StdoutLine.parse(Objects.toString(in.readLine(), "")).mistake();
+                return mistake != null ? mistake : "it printed a line on stdout that is not JSON";
+            }
+            return unknown.find() ? "it sent a message to '" + unknown.group(1) + "', which did not exist at that time"
+                    : "it printed a line on stdout that is not a message (an object with src, dest and body)";
+        }
+    }
+
+    /**
+     * Reads Maelstrom's own journal of the network: the files {@code net-journal/*.fressian}, one for each of its
+     * threads. Source of the format: maelstrom.net.journal.
+     */
+    private static final class NetJournal {
+
+        /** A message that was sent or received, with its number among all, and its time on a clock of its own. */
+        record Entry(long number, long nanos, boolean sent, Event.Send message) {
+        }
+
+        private static final ILookup<Object, ReadHandler> HANDLERS = tag -> switch ((String) tag) {
+            case "ev" -> (in, _, _) -> new Entry(in.readInt(), in.readInt(), in.readObject().equals("send"),
+                    (Event.Send) in.readObject());
+            case "msg" -> (in, _, _) -> new Event.Send(in.readInt(), (String) in.readObject(), (String) in.readObject(),
+                    JsonMapper.shared().writeValueAsString(in.readObject()));
+            case "key" -> (in, _, _) -> {
+                in.readObject(); // its namespace
+                return in.readObject();
+            };
+            case "map" -> (in, _, _) -> {
+                Map<String, Object> map = new LinkedHashMap<>();
+                List<?> pairs = (List<?>) in.readObject();
+                for (int i = 0; i < pairs.size(); i += 2) {
+                    map.put(String.valueOf(pairs.get(i)), pairs.get(i + 1));
+                }
+                return map;
+            };
+            default -> null;
+        };
+
+        private NetJournal() {
+        }
+
+        /** All events of a folder of such files, in order. */
+        static List<Entry> read(Path folder) throws IOException {
+            List<Entry> entries = new ArrayList<>();
+            try (Stream<Path> files = Files.list(folder)) {
+                for (Path file : files.filter(file -> file.toString().endsWith(".fressian")).toList()) {
+                    read(file, entries);
+                }
+            }
+            entries.sort(Comparator.comparingLong(Entry::number));
+            return entries;
+        }
+
+        private static void read(Path file, List<Entry> entries) throws IOException {
+            try (var in = new BufferedInputStream(Files.newInputStream(file))) {
+                FressianReader reader = new FressianReader(in, HANDLERS, false);
+                while (true) {
+                    entries.add((Entry) reader.readObject());
+                }
+            } catch (EOFException e) {
+                // the end of a file, or of what Maelstrom could write before it was killed
+            }
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package bench.engine.jepsen;
+
+import module java.base;
+import module java.net.http;
+import bench.base.io.FileTree;
+import bench.base.os.Children;
+import bench.program.Cache;
+import bench.program.InstallException;
+import bench.program.Program;
+import java.net.http.HttpClient.Redirect;
+import java.net.http.HttpResponse.BodyHandlers;
+
+/**
+ * Jepsen's own Maelstrom: finds it, or downloads it and unpacks it into the cache, wholly or not at all. The hash is in
+ * base64.
+ */
+public record RealMaelstrom(Cache cache, URI release, String sha256) {
+
+    private static final String VERSION = "0.2.4";
+    private static final URI RELEASE = URI.create(
+            "https://github.com/jepsen-io/maelstrom/releases/download/v" + VERSION + "/maelstrom.tar.bz2");
+    private static final String SHA256 = "MB7HHWsSrw12XttBP1z1qhBGtWCb1OMTdqC1SVSOV5k=";
+
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final int DOWNLOAD_TIMEOUT_MINUTES = 15;
+
+    /** Its documentation, for those who have not installed it. */
+    public static final String DOCUMENTATION =
+            "https://github.com/jepsen-io/maelstrom/tree/v" + VERSION + "/doc";
+
+    /** What it calls: without gnuplot it finds no run valid, and without dot it cannot judge a write skew. */
+    private static final Map<String, String> HELPERS = Map.of("gnuplot", "gnuplot", "dot", "graphviz");
+
+    /** Set for the program that a bench starts as the real Maelstrom. */
+    private static final String STARTED = "MAELSTROM_STARTED_BY_BENCH";
+
+    /** How a command begins that JBang has installed. */
+    private static final String BY_JBANG = "#!/bin/sh\nexec jbang run ";
+
+    public RealMaelstrom(Cache cache) {
+        this(cache, RELEASE, SHA256);
+    }
+
+    /** The folder in which Maelstrom is or will be installed. */
+    private static Path folder(Cache cache) {
+        return cache.folder().resolve("maelstrom-" + VERSION);
+    }
+
+    private boolean isInstalled() {
+        return Files.exists(folder(cache));
+    }
+
+    /** Installs Maelstrom unless it is there, and returns its folder. If that fails, nothing is left behind. */
+    public Path install() {
+        if (!isInstalled()) {
+            try {
+                Path work = cache.workFolder();
+                try {
+                    Path archive = work.resolve("maelstrom.tar.bz2");
+                    download(archive);
+                    unpack(archive, work);
+                    publish(work.resolve("maelstrom"));
+                } finally {
+                    FileTree.delete(work);
+                }
+            } catch (IOException e) {
+                throw new InstallException("cannot install Maelstrom in " + cache.folder() + ": " + reason(e));
+            }
+        }
+        return folder(cache);
+    }
+
+    private void download(Path archive) throws IOException {
+        HttpClient client = HttpClient.newBuilder()
+                .connectTimeout(CONNECT_TIMEOUT).followRedirects(Redirect.NORMAL).build();
+        try {
+            int status = client.sendAsync(HttpRequest.newBuilder(release).build(), BodyHandlers.ofFile(archive))
+                    .orTimeout(DOWNLOAD_TIMEOUT_MINUTES, TimeUnit.MINUTES).join().statusCode();
+            if (status != 200) {
+                throw new InstallException("cannot fetch " + release + ": the server answered with status " + status);
+            }
+        } catch (CompletionException e) {
+            throw new InstallException("cannot fetch " + release + ": " + reason(e.getCause()));
+        } finally {
+            client.shutdownNow();
+        }
+        String actual = Base64.getEncoder().encodeToString(Cache.sha256().digest(Files.readAllBytes(archive)));
+        if (!actual.equals(sha256)) {
+            throw new InstallException("will not use " + release + ": its SHA-256 is " + actual + ", not " + sha256);
+        }
+    }
+
+    private static void unpack(Path archive, Path folder) throws IOException {
+        Optional<String> complaint = Children.complaint(
+                new ProcessBuilder("tar", "-xjf", archive.toString(), "-C", folder.toString()));
+        if (complaint.isPresent() || !Files.isExecutable(folder.resolve("maelstrom/maelstrom"))) {
+            throw new InstallException("cannot unpack " + archive.getFileName() + ": " + complaint
+                    .flatMap(said -> said.lines().findFirst()).orElse("there is no maelstrom/maelstrom in it"));
+        }
+    }
+
+    private void publish(Path unpacked) throws IOException {
+        try {
+            Files.move(unpacked, folder(cache), StandardCopyOption.ATOMIC_MOVE);
+        } catch (FileSystemException e) {
+            if (!isInstalled()) {
+                throw e;
+            }
+            // Another process has installed it meanwhile. By the hash, it is the same.
+        }
+    }
+
+    private static String reason(Throwable e) {
+        return switch (e) {
+            case ConnectException _ -> "there is no connection to the server";
+            case TimeoutException _ -> "it took more than " + DOWNLOAD_TIMEOUT_MINUTES + " minutes";
+            default -> e.getMessage();
+        };
+    }
+
+    /** Its command: from {@code MAELSTROM_HOME}, the PATH, or the cache. */
+    public static Optional<Path> find(Map<String, String> environment, Cache cache) {
+        Stream<Path> home = Stream.ofNullable(environment.get("MAELSTROM_HOME")).map(Path::of);
+        Stream<Path> path = Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator)).map(Path::of);
+        return Stream.of(home, path, Stream.of(folder(cache)))
+                .flatMap(folders -> folders)
+                .map(folder -> folder.resolve("maelstrom"))
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file) && !isOurs(file))
+                .findFirst()
+                .map(Path::toAbsolutePath);
+    }
+
+    /** Marks what is started: a command of that name may be a way to start this bench, which would never end. */
+    public static void mark(Map<String, String> own, Map<String, String> started, Path command) {
+        if (own.containsKey(STARTED)) {
+            throw new InstallException(command + " is not the real Maelstrom: it starts this bench. Give it another "
+                    + "name, or set MAELSTROM_HOME to the folder of the real one");
+        }
+        started.put(STARTED, command.toString());
+    }
+
+    /** What must be installed before it can judge every run, as one sentence. */
+    public static Optional<String> needs(Map<String, String> environment) {
+        List<String> missing = HELPERS.keySet().stream().sorted(Comparator.reverseOrder())
+                .filter(program -> Program.onPath(environment, program).isEmpty())
+                .toList();
+        return missing.isEmpty() ? Optional.empty() : Optional.of(("The real Maelstrom cannot judge every run without "
+                + "%s: install %s, with apt or brew").formatted(String.join(" and ", missing),
+                missing.stream().map(HELPERS::get).collect(Collectors.joining(" and "))));
+    }
+
+    /**
+     * Whether this is our own command. It has the same name and may be on the PATH too, perhaps from another clone, or
+     * as {@code jbang app install} writes it.
+     */
+    private static boolean isOurs(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return Files.exists(file.toRealPath().resolveSibling("common.sh"))
+                    || new String(in.readNBytes(BY_JBANG.length()), StandardCharsets.ISO_8859_1).equals(BY_JBANG);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}

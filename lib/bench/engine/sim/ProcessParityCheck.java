@@ -1,0 +1,211 @@
+package bench.engine.sim;
+
+import module java.base;
+import bench.base.term.Style;
+import bench.engine.Engine.Request;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.net.EventLoop;
+import bench.net.Node;
+import bench.node.LaunchSpec;
+import bench.node.NodeDisks;
+import bench.node.NodeFactory;
+import bench.node.NodeFailure;
+import bench.node.live.ProcessNode;
+import bench.program.BuildException;
+import bench.program.Builder;
+import bench.program.java.Build;
+import bench.report.explain.log.LoggedMistakes;
+import bench.run.TestOptions;
+import bench.run.TestRun;
+import java.lang.management.ManagementFactory;
+import java.lang.management.OperatingSystemMXBean;
+
+/**
+ * Runs a new version of a script also as a process, beside its simulation in this JVM. The real judge will start it as
+ * a process, which has its own folder, streams, options and end. So the script may fail there, or only here. One node
+ * gets the first operations of the test, in real time. If it fails in a way in which no simulated node does, or can do
+ * what none of them can, then the simulation says nothing about the script.
+ */
+public final class ProcessParityCheck implements AutoCloseable {
+
+    private static final int OPERATIONS = 20;
+    private static final double RATE = 1_000;
+
+    /** How long operations may take together. Some nodes do not answer at once; they get fewer. */
+    private static final long WORK_NANOS = 500_000_000;
+
+    /** On a machine that is busier than that, a node that is silent may only be slow. */
+    private static final double MOST_SLOWNESS = 4;
+
+    private final Builder builder;
+    private final Build build;
+    private final List<String> args;
+    private final NodeFactory nodes;
+    private final TestOptions options;
+    private final Behaviour simulated = new Behaviour();
+    private final Behaviour real = new Behaviour();
+    private final Thread thread = Thread.ofPlatform().daemon().name("process-check").unstarted(this::run);
+
+    private ProcessParityCheck(Builder builder, Request request, NodeFactory nodes) {
+        this.builder = builder;
+        this.build = request.build().orElseThrow();
+        this.args = request.args();
+        this.nodes = nodes;
+        this.options = request.options().withNodes(List.of("n0")).hurried(RATE);
+    }
+
+    /** Starts the process, unless this version has passed before. */
+    public static ProcessParityCheck begin(Builder builder, Request request, NodeFactory nodes) {
+        ProcessParityCheck check = new ProcessParityCheck(builder, request, nodes);
+        if (!Files.exists(check.passed())) {
+            check.thread.start();
+        }
+        return check;
+    }
+
+    /** A file that is there once this version has passed. */
+    private Path passed() {
+        return build.jar().resolveSibling("same-as-process-%s-%x".formatted(options.workload(), args.hashCode()));
+    }
+
+    /** Has to hear of everything in the simulation. */
+    public Journal journal() {
+        return simulated;
+    }
+
+    private void run() {
+        EventLoop loop = new EventLoop(new EventLoop.Clock.Wall(slowness()));
+        Journal journal = (nanos, event) -> {
+            if (event instanceof Event.Operation && real.asked.isEmpty()) {
+                loop.after(WORK_NANOS, loop::stop);
+            }
+            real.record(nanos, event);
+            if (real.ended == OPERATIONS || real.mistakes.containsKey(Behaviour.STATE)) {
+                loop.stop();
+            }
+        };
+        LaunchSpec launch = new LaunchSpec(Stream.of(builder.command(build), args).flatMap(List::stream).toList(),
+                Path.of(System.getProperty("java.io.tmpdir")), System.getenv());
+        try (NodeDisks disks = NodeDisks.temporary()) {
+            Node.Launcher launcher = ProcessNode.launcher(loop, launch, disks::of, (node, line) ->
+                    real.record(0, new Event.Log(node, line)));
+            NodeFailure broken = new TestRun(options, loop, launcher, false, journal, TestRun.Observer.NOBODY)
+                    .run().broken();
+            boolean isSilent = loop.now() > WORK_NANOS; // otherwise it may not have started at all
+            if (broken != null && isSilent && slowness() < MOST_SLOWNESS) {
+                real.mistakes.putIfAbsent(Behaviour.STATE, broken.reason());
+            }
+        } catch (BuildException | CancellationException e) {
+            // It has not been checked, and will be in the next run.
+        }
+    }
+
+    /** On a busy machine, a node gets only a part of the processor, and so it may take longer. */
+    private static double slowness() {
+        OperatingSystemMXBean machine = ManagementFactory.getOperatingSystemMXBean();
+        return Math.max(1, 2 * machine.getSystemLoadAverage() / machine.getAvailableProcessors());
+    }
+
+    /** The outcome of the simulation, or a broken one if the process behaves differently. */
+    public TestRun.Outcome confirm(TestRun.Outcome outcome) {
+        Optional<NodeFailure> difference = difference();
+        NodeFailure stuck = outcome.broken(); // the simulator gave up, and rightly so
+        return difference.map(outcome::brokenBy).orElseGet(() -> stuck == null ? outcome
+                : outcome.brokenBy(new NodeFailure(stuck.node(), stuck.reason())));
+    }
+
+    /** Whether the process behaves differently, and prints how: for a verdict that has not waited for the process. */
+    public boolean objects(PrintStream out) {
+        Optional<NodeFailure> difference = difference();
+        difference.ifPresent(found -> out.println("\n" + Style.bad("The test broke: ") + "node " + found.node() + " "
+                + found.reason()));
+        return difference.isPresent();
+    }
+
+    private Optional<NodeFailure> difference() {
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            throw new CancellationException("interrupted");
+        }
+        Map<String, String> differences = real.unlike(simulated);
+        if (!differences.isEmpty()) { // the same operations with as few nodes may fail in a simulation, too
+            Behaviour twin = new Behaviour();
+            new Player(nodes).play(options, twin);
+            differences.keySet().retainAll(real.unlike(twin).keySet());
+        }
+        if (differences.isEmpty()) {
+            notePassed();
+            return Optional.empty();
+        }
+        String first = differences.values().iterator().next();
+        return Optional.of(new NodeFailure("n0", "behaves differently as a process, which the real judge starts: it "
+                + first + LoggedMistakes.cause(first).map(". "::concat).orElse(""), true, Optional.empty()));
+    }
+
+    private void notePassed() {
+        try {
+            if (!real.done.isEmpty() && !Files.exists(passed())) {
+                Files.createFile(passed());
+            }
+        } catch (IOException e) {
+            // The next run checks it again.
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+
+    /** What nodes do wrong in a run, each thing once, and the operations that they were asked for, and could do. */
+    private static final class Behaviour implements Journal {
+
+        private static final String STATE = "state";
+
+        /** What the helper or Java logs of an exception. Whether others answer in time differs from run to run. */
+        private static final Pattern FAILURE = Pattern.compile(
+                "(?:(\\S+\\.java:\\d+): .* failed:|Exception in thread .*?\") (?!RpcError)([\\w.$]+).*");
+
+        /** What Java says if this machine has no room for another process. */
+        private static final Pattern NO_ROOM = Pattern.compile("initialization of VM|insufficient memory");
+
+        private final Map<String, String> mistakes = new LinkedHashMap<>();
+        private final Set<String> asked = new TreeSet<>();
+        private final Set<String> done = new TreeSet<>();
+        private int ended;
+        private boolean hasNoRoom;
+
+        @Override
+        public synchronized void record(long nanos, Event event) {
+            switch (event) {
+                case Event.NodeChange(_, _, String why) when why != null -> mistakes.putIfAbsent(STATE, why);
+                case Event.Log(_, String line) -> {
+                    hasNoRoom |= NO_ROOM.matcher(line).find();
+                    Matcher failure = FAILURE.matcher(line);
+                    if (failure.matches()) {
+                        mistakes.putIfAbsent(failure.group(1) + " " + failure.group(2), "logs: " + line);
+                    }
+                }
+                case Event.Operation(var op, _, _) -> {
+                    asked.add(op.f());
+                    ended += op.isInvoke() ? 0 : 1;
+                    if (op.isOk()) {
+                        done.add(op.f());
+                    }
+                }
+                default -> { }
+            }
+        }
+
+        /** The mistakes that only these nodes make, and the operations that only they can do. */
+        private synchronized Map<String, String> unlike(Behaviour other) {
+            Map<String, String> only = new LinkedHashMap<>(hasNoRoom ? Map.of() : mistakes);
+            only.keySet().removeAll(other.mistakes.keySet());
+            done.stream().filter(f -> !other.done.contains(f) && (other.asked.contains(f) || other.asked.isEmpty()))
+                    .forEach(f -> only.put(f, "can %s, which it cannot in this JVM".formatted(f)));
+            return only;
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package bench.history;
+
+/** Something that happened in a run. Its time is passed along with it; see {@link Journal}. */
+public sealed interface Event {
+
+    /** A message was sent: its number in the network, from 0, and its body, a JSON object. */
+    record Send(long id, String src, String dest, String body) implements Event {
+    }
+
+    /** A message arrived. A duplicated message arrives twice under the same number. */
+    record Recv(long id, String src, String dest) implements Event {
+    }
+
+    /** A message was lost, for this reason. */
+    record Lost(long id, String src, String dest, Cause why) implements Event {
+    }
+
+    /** A message is late: it arrives at this time, and others may overtake it. */
+    record Late(long id, String src, String dest, long untilNanos) implements Event {
+    }
+
+    /** Why a message was lost: a partition, injected loss, or a receiver that was killed or has left. */
+    enum Cause {
+        CUT, LOSS, DEAD
+    }
+
+    /** The state of a node changed. Only {@code DEAF} and {@code CRASHED} have a reason, in words. */
+    record NodeChange(String node, State state, String why) implements Event {
+    }
+
+    /** The states of a node. A deaf node sent something wrong, and the network ignores it from then on. */
+    enum State {
+        STARTED, KILLED, PAUSED, RESUMED, DEAF, CRASHED
+    }
+
+    /** A node wrote a line to its stderr. */
+    record Log(String node, String line) implements Event {
+    }
+
+    /** The nemesis began a fault, such as {@code partition}, on this target, or ended it. */
+    record Fault(String fault, boolean begins, FaultTarget target) implements Event {
+    }
+
+    /** A client, by its name in the network, such as {@code c7}, began or ended an operation on this node. */
+    record Operation(Op op, String node, String client) implements Event {
+    }
+}

@@ -1,0 +1,40 @@
+package bench.history;
+
+import module java.base;
+
+/** What a fault hits: the value with which it begins in a history. */
+public sealed interface FaultTarget permits Partition, Skew, FaultTarget.Nodes {
+
+    /** Of a fault that hits everything, or that ends. */
+    FaultTarget ALL = new Nodes(List.of());
+
+    /** Nodes that are killed or paused, mostly one. */
+    record Nodes(List<String> nodes) implements FaultTarget {
+
+        @Override
+        public Object value() {
+            return nodes.size() > 1 ? nodes : nodes.isEmpty() ? null : nodes.getFirst();
+        }
+    }
+
+    static FaultTarget of(String node) {
+        return new Nodes(List.of(node));
+    }
+
+    /** Reads the value of a fault in a history. */
+    static FaultTarget read(Object value) {
+        return switch (value) {
+            case null -> ALL;
+            case List<?> parts when !parts.isEmpty() && parts.getLast() instanceof Map -> Partition.of(parts);
+            case Collection<?> nodes -> new Nodes(nodes.stream().map(String::valueOf).toList());
+            case Map<?, ?> _ -> Skew.of(value);
+            default -> of(String.valueOf(value));
+        };
+    }
+
+    /** The same in the notation of the history. */
+    Object value();
+
+    /** The nodes that it names. */
+    Collection<String> nodes();
+}

@@ -1,0 +1,61 @@
+package bench.history;
+
+import module java.base;
+import bench.history.format.Keyword;
+
+/**
+ * One event of a history, in Jepsen's format. An operation begins with an {@code invoke} and ends with an {@code ok}
+ * (it happened), a {@code fail} (it did not) or an {@code info} (the outcome is unknown).
+ *
+ * @param index   position in the history, from 0
+ * @param time    nanoseconds since the test began
+ * @param process the logical process, or {@link #NEMESIS}
+ * @param f       the kind of operation: {@code "read"}, {@code "txn"}, …
+ * @param value   null, a number (Long, BigInteger or Double), string, boolean, {@link Keyword}, List or Map
+ *                ({@code bench.check} has types for what registers, transactions and logs put in there)
+ * @param error   the reason for a {@code fail} or an {@code info}; null if there is none
+ * @param flags   what Jepsen adds as {@code :name true}: {@code "final?"}, {@code "seek-to-beginning?"}; mostly none
+ */
+public record Op(int index, long time, Type type, int process, String f, Object value, OpError error,
+                 List<String> flags) {
+
+    /** The process of the nemesis, which injects faults. */
+    public static final int NEMESIS = -1;
+
+    /** All flags that an operation can have. */
+    public static final List<String> FLAGS = List.of("final?", "seek-to-beginning?");
+
+    public enum Type {
+        INVOKE, OK, FAIL, INFO
+    }
+
+    public boolean isInvoke() {
+        return type == Type.INVOKE;
+    }
+
+    public boolean isOk() {
+        return type == Type.OK;
+    }
+
+    public boolean isFail() {
+        return type == Type.FAIL;
+    }
+
+    public boolean isInfo() {
+        return type == Type.INFO;
+    }
+
+    public boolean isClient() {
+        return process != NEMESIS;
+    }
+
+    /** The elements that a read of a set returned. A node may answer null if there are none. */
+    public List<?> elements() {
+        return value instanceof List<?> elements ? elements : List.of();
+    }
+
+    /** Whether this belongs to the final phase, after recovery. */
+    public boolean isFinal() {
+        return flags.contains("final?");
+    }
+}

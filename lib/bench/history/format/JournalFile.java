@@ -1,0 +1,151 @@
+package bench.history.format;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.FaultTarget;
+import bench.history.Journal;
+import bench.history.Op;
+import bench.history.OpError;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The file format of the journal: one JSON object a line. Each has {@code t}, nanoseconds since the first launch, and
+ * {@code event}, which determines the other fields. {@code maelstrom help journal} lists them.
+ */
+public final class JournalFile {
+
+    private JournalFile() {
+    }
+
+    public static final class Writer implements Journal, Closeable {
+
+        private final java.io.Writer out;
+        /** Fields go straight into the line. A long run has hundreds of thousands of lines. */
+        private final StringBuilder line = new StringBuilder();
+
+        /** Closes the stream when it is closed itself. */
+        public Writer(OutputStream out) {
+            // Files.newBufferedWriter refuses lone surrogates, which a node may print.
+            this.out = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+        }
+
+        public void flush() throws IOException {
+            out.flush();
+        }
+
+        @Override
+        public void close() throws IOException {
+            out.close();
+        }
+
+        @Override
+        public void record(long nanos, Event event) {
+            line.setLength(0);
+            line.append("{\"t\":").append(nanos);
+            switch (event) {
+                case Event.Send(long id, String src, String dest, String body) ->
+                        message("send", id, src, dest).name("body").append(body); // which is JSON already
+                case Event.Recv(long id, String src, String dest) -> message("recv", id, src, dest);
+                case Event.Lost(long id, String src, String dest, Event.Cause why) ->
+                        message("lost", id, src, dest).field("why", lowerCase(why));
+                case Event.Late(long id, String src, String dest, long untilNanos) ->
+                        message("late", id, src, dest).field("until", untilNanos);
+                case Event.NodeChange(String node, Event.State state, String why) ->
+                        field("event", "node").field("node", node).field("state", lowerCase(state)).ifAny("why", why);
+                case Event.Log(String node, String text) ->
+                        field("event", "log").field("node", node).field("line", text);
+                case Event.Fault(String fault, boolean begins, FaultTarget target) -> field("event", "fault")
+                        .field("fault", fault).field("state", begins ? "begin" : "end").field("value", target.value());
+                case Event.Operation(Op op, String node, String client) -> operation(op, node, client);
+            }
+            try {
+                out.append(line.append("}\n"));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        private Writer message(String event, long id, String src, String dest) {
+            return field("event", event).field("id", id).field("src", src).field("dest", dest);
+        }
+
+        private void operation(Op op, String node, String client) {
+            field("event", "op").field("index", op.index()).field("type", lowerCase(op.type()))
+                    .field("process", op.process()).field("node", node).field("client", client).field("f", op.f())
+                    .field("value", op.value()).ifAny("error", op.error());
+            op.flags().forEach(flag -> field(flag, true));
+        }
+
+        private void ifAny(String name, Object value) {
+            if (value != null) {
+                field(name, value);
+            }
+        }
+
+        private Writer field(String name, Object value) {
+            Json.write(value, name(name));
+            return this;
+        }
+
+        private StringBuilder name(String name) {
+            return line.append(",\"").append(name).append("\":");
+        }
+    }
+
+    /** Replays all events of a file, in order. A last line that a full disk has cut off does not count. */
+    public static void read(Path file, Journal journal) {
+        try (var in = new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                JsonNode json;
+                try {
+                    json = JsonMapper.shared().readTree(line);
+                } catch (StreamReadException e) {
+                    if (in.readLine() == null) {
+                        return;
+                    }
+                    throw e;
+                }
+                journal.record(json.path("t").asLong(), event(json));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Event event(JsonNode json) {
+        long id = json.path("id").asLong();
+        String src = json.path("src").asString();
+        String dest = json.path("dest").asString();
+        String node = json.path("node").asString();
+        return switch (json.path("event").asString()) {
+            case "send" -> new Event.Send(id, src, dest, json.path("body").toString());
+            case "recv" -> new Event.Recv(id, src, dest);
+            case "lost" -> new Event.Lost(id, src, dest, constant(Event.Cause.class, json.path("why")));
+            case "late" -> new Event.Late(id, src, dest, json.path("until").asLong());
+            case "node" -> new Event.NodeChange(node, constant(Event.State.class, json.path("state")),
+                    json.path("why").asString(null));
+            case "log" -> new Event.Log(node, json.path("line").asString());
+            case "fault" -> new Event.Fault(json.path("fault").asString(),
+                    json.path("state").asString().equals("begin"), FaultTarget.read(Json.read(json.path("value"))));
+            case "op" -> new Event.Operation(op(json), node, json.path("client").asString());
+            default -> throw new IllegalArgumentException("not a line of a journal: " + json);
+        };
+    }
+
+    private static Op op(JsonNode json) {
+        List<String> flags = json.propertyNames().stream().filter(name -> name.endsWith("?")).toList();
+        return new Op(json.path("index").asInt(), json.path("t").asLong(), constant(Op.Type.class, json.path("type")),
+                json.path("process").asInt(), json.path("f").asString(), Json.read(json.path("value")),
+                OpError.of(Json.read(json.path("error"))), flags);
+    }
+
+    private static <E extends Enum<E>> E constant(Class<E> type, JsonNode name) {
+        return Enum.valueOf(type, name.asString().toUpperCase(Locale.ROOT));
+    }
+
+    private static String lowerCase(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+}

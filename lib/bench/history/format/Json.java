@@ -1,0 +1,116 @@
+package bench.history.format;
+
+import module java.base;
+import bench.history.Op;
+import bench.history.OpError;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Writes and reads the plain values of a history as JSON, the notation of nodes and clients, in which the text "1"
+ * differs from the number 1. {@link Op} lists these values.
+ */
+public final class Json {
+
+    private static final char DELETE = 0x7f;
+    private static final char LAST_CONTROL = 0x9f;
+
+    private Json() {
+    }
+
+    public static String write(Object value) {
+        StringBuilder out = new StringBuilder();
+        write(value, out);
+        return out.toString();
+    }
+
+    /** The same for people, on several lines. */
+    public static String print(Object value) {
+        return JsonMapper.shared().readTree(write(value)).toPrettyString();
+    }
+
+    static void write(Object value, StringBuilder out) {
+        switch (value) {
+            case String text -> quote(text, out);
+            case Long number -> out.append(number.longValue());
+            case Keyword keyword -> quote(keyword.name(), out);
+            case Enum<?> constant -> quote(constant.toString(), out);
+            case Map<?, ?> map -> join("{", map.entrySet(), ",", "}", out, entry -> {
+                quote(entry.getKey() instanceof Keyword key ? key.name() : String.valueOf(entry.getKey()), out);
+                out.append(':');
+                write(entry.getValue(), out);
+            });
+            case Collection<?> items -> join("[", items, ",", "]", out, item -> write(item, out));
+            case Op op -> write(Edn.read(Edn.write(op)), out); // the same fields as in EDN
+            case OpError error -> write(error.value(), out);
+            case Double number when !Double.isFinite(number) -> quote(number.toString(), out); // from a node's 1e400
+            case null, default -> out.append(value); // null, numbers and booleans print as JSON already
+        }
+    }
+
+    static <T> void join(String start, Collection<T> items, String separator, String end, StringBuilder out,
+                         Consumer<T> write) {
+        String before = start;
+        for (T item : items) {
+            out.append(before);
+            write.accept(item);
+            before = separator;
+        }
+        out.append(items.isEmpty() ? start + end : end);
+    }
+
+    /** Appends a string in quotes that is safe for a terminal and can be stored as UTF-8. */
+    static void quote(String text, StringBuilder out) {
+        out.append('"');
+        int plain = 0; // most texts need no escape, and are copied in one piece
+        while (plain < text.length() && isOrdinary(text.charAt(plain))) {
+            plain++;
+        }
+        out.append(text.substring(0, plain));
+        for (int c, i = plain; i < text.length(); i += Character.charCount(c)) {
+            c = text.codePointAt(i);
+            switch (c) {
+                case '"' -> out.append("\\\"");
+                case '\\' -> out.append("\\\\");
+                case '\n' -> out.append("\\n");
+                case '\r' -> out.append("\\r");
+                case '\t' -> out.append("\\t");
+                default -> {
+                    if (isPlain(c)) {
+                        out.appendCodePoint(c);
+                    } else {
+                        out.append("\\u%04x".formatted(c));
+                    }
+                }
+            }
+        }
+        out.append('"');
+    }
+
+    private static boolean isOrdinary(char c) {
+        return c >= ' ' && c < DELETE && c != '"' && c != '\\';
+    }
+
+    private static boolean isPlain(int c) {
+        boolean isControl = c < ' ' || c >= DELETE && c <= LAST_CONTROL;
+        boolean isLoneSurrogate = c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE;
+        return !isControl && !isLoneSurrogate;
+    }
+
+    /** Integers become a Long or a BigInteger, other numbers a Double. */
+    public static Object read(JsonNode json) {
+        return switch (json.getNodeType()) {
+            case ARRAY -> json.valueStream().map(Json::read).collect(Collectors.toCollection(ArrayList::new));
+            case OBJECT -> {
+                Map<String, Object> map = new LinkedHashMap<>();
+                json.forEachEntry((name, value) -> map.put(name, read(value)));
+                yield map;
+            }
+            case NUMBER -> !json.isIntegralNumber() ? (Object) json.doubleValue()
+                    : json.canConvertToLong() ? (Object) json.longValue() : json.bigIntegerValue();
+            case BOOLEAN -> json.booleanValue();
+            case NULL, MISSING -> null;
+            default -> json.stringValue();
+        };
+    }
+}

@@ -1,0 +1,2 @@
+/** The file formats of histories and journals: EDN, which Jepsen uses, and JSON. */
+package bench.history.format;

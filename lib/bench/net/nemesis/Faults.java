@@ -1,0 +1,192 @@
+package bench.net.nemesis;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.FaultTarget;
+import bench.history.Partition;
+import bench.history.Skew;
+import bench.net.Cluster;
+import bench.net.EventLoop;
+import bench.net.Network;
+
+/** The faults of a run, by name: what draws them, begins them and ends them. */
+public final class Faults {
+
+    /** Maelstrom 0.2.4 knows only partitions, and its main branch the first two of these. The others are our own. */
+    public static final String OURS = "kill, pause, loss, duplicate, reorder, slow";
+    public static final List<String> NAMES = List.of(("partition, " + OURS + ", clock").split(", "));
+
+    private static final double LOSS = 0.3;
+    private static final double DUPLICATES = 0.3;
+    private static final int REORDER_MILLIS = 200;
+    private static final int SLOWER = 10;
+
+    /** More than any time-out of a script, so every timer is due at once. */
+    private static final int MAX_LEAP_MILLIS = 60_000;
+
+    /**
+     * A thousand times the error of a quartz clock. Time-outs that must be shorter than those of clients (5 s) have to
+     * leave a margin anyway, and a tenth is within it.
+     */
+    private static final int MAX_ERROR_PERCENT = 10;
+    private static final int EXACT_PERCENT = 100;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    private final EventLoop loop;
+    private final RandomGenerator random;
+    private final Consumer<Event.Fault> log;
+    private final Map<String, Fault> faults = new HashMap<>();
+    /** The faults that have begun and not ended, each with what it hits. */
+    private final Map<String, FaultTarget> active = new HashMap<>();
+    private long restNanos;
+
+    /** Draws what to hit; begins and ends that. */
+    private record Fault(Supplier<FaultTarget> draw, Consumer<FaultTarget> begin, Consumer<FaultTarget> end) {
+    }
+
+    /**
+     * @param cutsSomething false for partitions like Maelstrom's, of which some cut nothing
+     * @param log           takes each beginning and each end
+     */
+    public Faults(EventLoop loop, List<String> nodes, Network network, Fates fates, Cluster cluster,
+                  Consumer<String> restart, RandomGenerator random, boolean cutsSomething, Consumer<Event.Fault> log) {
+        this.loop = loop;
+        this.random = random;
+        this.log = log;
+        Supplier<FaultTarget> anyNode = () -> FaultTarget.of(nodes.get(random.nextInt(nodes.size())));
+        faults.put("partition", new Fault(() -> Shape.draw(nodes, random, cutsSomething),
+                cut -> network.cut((Partition) cut), _ -> network.heal()));
+        faults.put("kill", new Fault(anyNode, target -> target.nodes().forEach(cluster::kill),
+                target -> target.nodes().forEach(restart)));
+        faults.put("pause", new Fault(anyNode, target -> target.nodes().forEach(cluster::pause),
+                target -> target.nodes().forEach(cluster::resume)));
+        faults.put("loss", fault(() -> fates.lose(LOSS), () -> fates.lose(0)));
+        faults.put("duplicate", fault(() -> fates.duplicate(DUPLICATES), () -> fates.duplicate(0)));
+        faults.put("reorder", fault(() -> fates.jitter(REORDER_MILLIS), () -> fates.jitter(0)));
+        faults.put("slow", fault(() -> fates.slowDown(SLOWER), () -> fates.slowDown(1)));
+        faults.put("clock", new Fault(() -> drawSkew(nodes, random), target -> {
+            Skew skew = (Skew) target;
+            cluster.skew(skew.node(), skew.leapMillis() * NANOS_PER_MILLI, skew.percent());
+        }, target -> target.nodes().forEach(node -> cluster.skew(node, 0, EXACT_PERCENT))));
+    }
+
+    private static Fault fault(Runnable begin, Runnable end) {
+        return new Fault(() -> FaultTarget.ALL, _ -> begin.run(), _ -> end.run());
+    }
+
+    public void begin(String fault, FaultTarget target) {
+        active.put(fault, target);
+        faults.get(fault).begin().accept(target);
+        log.accept(new Event.Fault(fault, true, target));
+    }
+
+    public void end(String fault) {
+        if (active.containsKey(fault)) {
+            faults.get(fault).end().accept(active.remove(fault));
+            log.accept(new Event.Fault(fault, false, FaultTarget.ALL));
+        }
+    }
+
+    /**
+     * Lets each of these faults alternate between on and off, like Maelstrom's partitions: it begins at once, and the
+     * wait between two changes is uniform between 0 and twice the interval. Nothing changes after the limit.
+     */
+    public void alternate(Collection<String> names, long intervalNanos, long limitNanos) {
+        restNanos = loop.now() + limitNanos;
+        names.forEach(name -> alternate(name, intervalNanos));
+    }
+
+    private void alternate(String name, long intervalNanos) {
+        if (loop.now() < restNanos) {
+            if (active.containsKey(name)) {
+                end(name);
+            } else {
+                begin(name, faults.get(name).draw().get());
+            }
+            loop.after(random.nextLong(2 * intervalNanos), () -> alternate(name, intervalNanos));
+        }
+    }
+
+    /** Ends these faults, and from now on none begins by itself. */
+    public void stop(Collection<String> names) {
+        restNanos = loop.now();
+        names.forEach(this::end);
+    }
+
+    private static Skew drawSkew(List<String> nodes, RandomGenerator random) {
+        return new Skew(nodes.get(random.nextInt(nodes.size())), random.nextInt(MAX_LEAP_MILLIS),
+                EXACT_PERCENT + random.nextInt(-MAX_ERROR_PERCENT, MAX_ERROR_PERCENT + 1));
+    }
+
+    /** The shapes of Jepsen's partitions. Source: jepsen.nemesis and jepsen.nemesis.combined. */
+    private enum Shape {
+
+        ONE, MINORITY_THIRD, MAJORITY,
+        /** Each node sees a majority, and no two nodes see the same one. */
+        MAJORITIES_RING;
+
+        static Partition draw(List<String> nodes, RandomGenerator random, boolean cutsSomething) {
+            while (true) {
+                Partition cut = values()[random.nextInt(values().length)].cut(nodes, random);
+                if (!cutsSomething || nodes.size() == 1 || !cut.isEmpty()) { // a third of two nodes is nobody
+                    return cut;
+                }
+            }
+        }
+
+        private Partition cut(List<String> nodes, RandomGenerator random) {
+            List<String> shuffled = new ArrayList<>(nodes);
+            Collections.shuffle(shuffled, Random.from(random));
+            Map<String, Collection<String>> heard = switch (this) {
+                case ONE -> split(shuffled, 1);
+                case MINORITY_THIRD -> split(shuffled, (nodes.size() - 1) / 3);
+                case MAJORITY -> split(shuffled, nodes.size() / 2);
+                case MAJORITIES_RING -> nodes.size() <= 5 ? ring(shuffled) : web(shuffled, random);
+            };
+            Map<String, Set<String>> drops = new LinkedHashMap<>();
+            heard.forEach((node, sources) -> {
+                drops.put(node, new LinkedHashSet<>(shuffled));
+                drops.get(node).removeAll(sources);
+            });
+            return new Partition(name().toLowerCase(Locale.ROOT).replace('_', '-'), drops);
+        }
+
+        /** For each node those on its side. */
+        private static Map<String, Collection<String>> split(List<String> nodes, int size) {
+            Map<String, Collection<String>> heard = new LinkedHashMap<>();
+            Stream.of(nodes.subList(0, size), nodes.subList(size, nodes.size()))
+                    .forEach(side -> side.forEach(node -> heard.put(node, side)));
+            return heard;
+        }
+
+        /** Nodes in a ring; each one hears those next to it. */
+        private static Map<String, Collection<String>> ring(List<String> nodes) {
+            List<String> twice = Stream.of(nodes, nodes).flatMap(List::stream).toList();
+            int majority = nodes.size() / 2 + 1;
+            Map<String, Collection<String>> heard = new LinkedHashMap<>();
+            for (int first = 0; first < nodes.size(); first++) {
+                heard.put(twice.get(first + majority / 2), twice.subList(first, first + majority));
+            }
+            return heard;
+        }
+
+        /** Links the node that has the fewest links to another with few links, until each node hears a majority. */
+        private static Map<String, Collection<String>> web(List<String> nodes, RandomGenerator random) {
+            Map<String, Collection<String>> links = new LinkedHashMap<>();
+            nodes.forEach(node -> links.put(node, new LinkedHashSet<>(Set.of(node))));
+            List<String> order = new ArrayList<>(nodes);
+            while (true) {
+                Collections.shuffle(order, Random.from(random));
+                order.sort(Comparator.comparingInt(node -> links.get(node).size()));
+                String loneliest = order.getFirst();
+                if (links.get(loneliest).size() > nodes.size() / 2) {
+                    return links;
+                }
+                String other = order.stream().filter(node -> !links.get(loneliest).contains(node)).findFirst()
+                        .orElseThrow();
+                links.get(loneliest).add(other);
+                links.get(other).add(loneliest);
+            }
+        }
+    }
+}

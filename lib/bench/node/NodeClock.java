@@ -1,0 +1,40 @@
+package bench.node;
+
+import module java.base;
+import bench.net.EventLoop;
+
+/** One node's clock, exact to the nanosecond. It may leap ahead, and run fast or slow, but never goes back. */
+public final class NodeClock {
+
+    private static final int EXACT_PERCENT = 100;
+
+    /** A wait of some years. A longer one would overflow, so it ends early; no simulation lasts so long. */
+    private static final long LONGEST_WAIT_NANOS = Long.MAX_VALUE / (2 * EXACT_PERCENT);
+
+    private final EventLoop loop;
+    private int percent = EXACT_PERCENT;
+    private long changedAtLoop;
+    private long changedAtNode;
+
+    /** A clock that agrees with the loop's, until {@link #skew}. */
+    public NodeClock(EventLoop loop) {
+        this.loop = loop;
+    }
+
+    public long now() {
+        return changedAtNode + (loop.now() - changedAtLoop) * percent / EXACT_PERCENT;
+    }
+
+    /** What the loop's clock will show when this one reaches a moment that has not passed. */
+    public long loopNanos(long nanos) {
+        long wait = Math.min(nanos - changedAtNode, LONGEST_WAIT_NANOS);
+        return changedAtLoop + Math.ceilDiv(wait * EXACT_PERCENT, percent);
+    }
+
+    /** Makes the clock leap ahead, and run at this rate from then on. */
+    public void skew(long leapNanos, int percent) {
+        changedAtNode = now() + leapNanos;
+        changedAtLoop = loop.now();
+        this.percent = percent;
+    }
+}

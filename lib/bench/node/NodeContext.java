@@ -1,0 +1,30 @@
+package bench.node;
+
+import module java.base;
+import bench.net.EventLoop;
+import bench.net.Node;
+import bench.net.nemesis.Fates.Dice;
+
+/**
+ * What the simulation gives one node: the event loop, its name, its output, its random numbers and its disk.
+ *
+ * @param log      takes what the node logs or prints, one line at a time
+ * @param disk     makes the node's folder, unless it is there since an earlier start of the node
+ * @param stalls   whether goroutines may stall, as under {@code --stress}
+ * @param patience how long the node may compute without a break
+ */
+public record NodeContext(EventLoop loop, String id, Node.Output output, Consumer<String> log, Dice random,
+                          Supplier<Path> disk, boolean stalls, Duration patience) {
+
+    public NodeContext with(Node.Output other) {
+        return new NodeContext(loop, id, other, log, random, disk, stalls, patience);
+    }
+
+    public NodeContext with(Dice other) {
+        return new NodeContext(loop, id, output, log, other, disk, stalls, patience);
+    }
+
+    public NodeContext withoutStalls() {
+        return new NodeContext(loop, id, output, log, random, disk, false, patience);
+    }
+}

@@ -1,0 +1,85 @@
+package bench.node;
+
+import module java.base;
+import bench.base.io.FileTree;
+import bench.base.os.Children;
+import bench.base.os.ShutdownHook;
+
+/**
+ * The disks of a run's nodes. Each node has a folder of its own. It is empty at first, and outlives a kill.
+ *
+ * <p>Nodes see their folders under a temporary name, which has the same length in every run: it is in the memory of
+ * programs, and addresses follow it.
+ */
+public final class NodeDisks implements AutoCloseable {
+
+    private static final FileAttribute<?> ONLY_OURS =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+
+    private final Path root = Path.of(System.getProperty("java.io.tmpdir"), "maelstrom-" + UUID.randomUUID());
+    private final Optional<Path> kept;
+    private final Lock starts = new ReentrantLock();
+    private ShutdownHook cleaner;
+
+    private NodeDisks(Optional<Path> kept) {
+        this.kept = kept;
+    }
+
+    /** Disks that end with the run. */
+    public static NodeDisks temporary() {
+        return new NodeDisks(Optional.empty());
+    }
+
+    /** Disks in a run's folder, where people can look at them afterwards. */
+    public static NodeDisks in(Path run) {
+        return new NodeDisks(Optional.of(run.resolve("disks")));
+    }
+
+    /** The folder of a node, which exists from now on. */
+    public Path of(String node) {
+        starts.lock();
+        try {
+            if (cleaner == null) {
+                cleaner = Children.afterKillingAll(this::end);
+                create();
+            }
+            return Files.createDirectories(root.resolve(node));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            starts.unlock();
+        }
+    }
+
+    private void end() {
+        starts.lock(); // and never unlocks it: the JVM is ending, and no node starts any more
+        FileTree.delete(root);
+    }
+
+    private void create() throws IOException {
+        if (kept.isPresent()) {
+            try {
+                Files.createSymbolicLink(root, Files.createDirectories(kept.get()));
+                return;
+            } catch (IOException e) {
+                // Nothing can be written there, which must not change the verdict.
+            }
+        }
+        Files.createDirectory(root, ONLY_OURS);
+    }
+
+    /** Deletes the disks, or of those that are kept the empty ones. */
+    @Override
+    public void close() {
+        if (cleaner != null) {
+            kept.ifPresent(NodeDisks::deleteEmpty);
+            FileTree.delete(root); // of a link, only the link
+            cleaner.close();
+        }
+    }
+
+    private static void deleteEmpty(Path disks) {
+        Stream.ofNullable(disks.toFile().listFiles(File::isDirectory)).flatMap(Stream::of).forEach(File::delete);
+        disks.toFile().delete();
+    }
+}

@@ -1,0 +1,133 @@
+package bench.node;
+
+import module java.base;
+import bench.net.EventLoop;
+import bench.net.Message;
+import bench.net.Node;
+
+/**
+ * A node in virtual time: an instance of a script, or a process. Node and simulator take turns. A node that has its
+ * turn runs until it waits for something, and only then does the simulation go on. So every run is the same.
+ */
+public abstract class SimulatedNode implements Node {
+
+    /** What the node reads. */
+    protected final NodeClock clock;
+    private final EventLoop loop;
+    private final Deque<Arrival> inbox = new ArrayDeque<>();
+    private long unreadCharacters;
+    private long alarmNanos = Long.MAX_VALUE;
+    private boolean paused;
+    private long pausedNanos;
+    private volatile boolean killed;
+    private String crash;
+
+    /** A message, and when it came, by the node's clock. */
+    protected record Arrival(Message message, long nanos) {
+    }
+
+    /** What a node is doing, in words; whether it waits; and how much it has computed since some moment. */
+    public record Activity(String what, boolean waits, Duration processor) {
+    }
+
+    protected SimulatedNode(EventLoop loop) {
+        this.loop = loop;
+        this.clock = new NodeClock(loop);
+    }
+
+    public abstract void start();
+
+    /** Lets the node run until it waits. Returns until when it waits at most, by its own clock. */
+    protected abstract long run();
+
+    /** What the node is doing at the moment; null if it is not its turn. Called by another thread. */
+    public abstract Activity activity();
+
+    /** Where such a node may wait, for the author of one that waits elsewhere. */
+    public abstract String placesToWait();
+
+    @Override
+    public void receive(Message message) {
+        inbox.add(new Arrival(message, paused ? pausedNanos : clock.now()));
+        unreadCharacters += message.text().length();
+        takeTurn();
+    }
+
+    /** The next message that the node reads; null if there is none. */
+    protected final Arrival poll() {
+        Arrival next = inbox.poll();
+        unreadCharacters -= next == null ? 0 : next.message.text().length();
+        return next;
+    }
+
+    /** The same, but the message stays where it is. */
+    protected final Arrival peek() {
+        return inbox.peek();
+    }
+
+    @Override
+    public Stream<Message> unread() {
+        return inbox.stream().map(Arrival::message);
+    }
+
+    @Override
+    public Load backlog() {
+        return new Load(inbox.size(), unreadCharacters);
+    }
+
+    @Override
+    public void kill() {
+        killed = true;
+    }
+
+    protected final boolean isKilled() {
+        return killed;
+    }
+
+    @Override
+    public void pause() {
+        paused = true;
+        pausedNanos = clock.now(); // messages that arrive during the pause must look that old afterwards
+    }
+
+    @Override
+    public void resume() {
+        paused = false;
+        takeTurn();
+    }
+
+    @Override
+    public void skew(long leapNanos, int percent) {
+        clock.skew(leapNanos, percent);
+        alarmNanos = Long.MAX_VALUE; // it was set for the clock as it ran before
+        takeTurn();
+    }
+
+    @Override
+    public String crash() {
+        return crash;
+    }
+
+    /** Notes that the node has ended although nobody killed it. */
+    protected final void crash(String how) {
+        crash = how;
+    }
+
+    protected final void takeTurn() {
+        if (!killed && !paused && crash == null) {
+            setAlarm(run());
+        }
+    }
+
+    private void setAlarm(long nanos) {
+        if (nanos < alarmNanos && crash == null) {
+            alarmNanos = nanos;
+            loop.at(clock.loopNanos(nanos), () -> {
+                if (alarmNanos == nanos) {
+                    alarmNanos = Long.MAX_VALUE;
+                    takeTurn();
+                }
+            });
+        }
+    }
+}

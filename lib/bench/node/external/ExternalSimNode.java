@@ -1,0 +1,231 @@
+package bench.node.external;
+
+import module java.base;
+import bench.base.os.CpuActivityProbe;
+import bench.base.os.CpuAffinity;
+import bench.base.term.Printable;
+import bench.net.Message;
+import bench.node.LaunchSpec;
+import bench.node.NodeContext;
+import bench.node.NodeFactory;
+import bench.node.SimulatedNode;
+import bench.node.SimulationAbortedException;
+import bench.node.go.GoRuntimeProcess;
+import bench.node.live.ProcessNode;
+import bench.node.preload.PreloadProcess.Question;
+import bench.node.preload.PreloadProcess;
+
+/** A node that is a process in virtual time: any program in any language. */
+public final class ExternalSimNode extends SimulatedNode {
+
+    /** After so many turns at the same time, some time passes: a program that floods must not stop the clock. */
+    private static final int MOST_TURNS_AT_ONCE = 100;
+    private static final long REST_NANOS = 10_000_000;
+
+    /**
+     * All nodes start at the same moment, which no two processes do. Many programs take the nanoseconds of their start
+     * for random numbers, and would all draw the same ones. So each clock is ahead by another part of a microsecond.
+     */
+    private static final int APART_NANOS = 397;
+    private static final int MICROSECOND_NANOS = 1_000;
+
+    /** How long a program may wait before it reads its first message, by its own clock. Some runtimes take seconds. */
+    private static final long LONGEST_START_NANOS = 100_000_000_000L;
+
+    /** After so many turns, the 2 ms pay off that it takes to keep the program on the simulator's processor. */
+    private static final int TURNS_TO_SHARE = 200;
+
+    private final LaunchSpec launch;
+    private final Path library;
+    private final NodeContext around;
+    private final LivelockGuard overload;
+    private final StdinWriter input = new StdinWriter();
+    private OutputReader output;
+    private ChildProcessWaiter offspring;
+    private SteppedProcess process;
+    /** Why the program waits now; null once it has ended. */
+    private Question question = Question.UNASKED;
+    private long startNanos;
+    private long turns;
+    private int turnsAtOnce;
+    /** Those of the watchdog's thread. */
+    private final CpuActivityProbe watchdogsLooks = new CpuActivityProbe();
+    private volatile boolean isRunning;
+    private volatile String handling = "";
+
+    private ExternalSimNode(LaunchSpec launch, Path library, NodeContext around) {
+        super(around.loop());
+        this.launch = launch;
+        this.library = library;
+        this.around = around;
+        this.overload = new LivelockGuard(around.id(), around.loop(), around.patience());
+    }
+
+    /**
+     * Makes nodes of a program.
+     *
+     * @param library the library that gives a program virtual time; null if a program in Go was built with a clock for
+     *                that inside
+     */
+    public static NodeFactory factory(LaunchSpec launch, Path library) {
+        // A virtual thread would need another one to wait for a socket.
+        return NodeFactory.of(around -> new ExternalSimNode(launch, library, around), Thread::ofPlatform);
+    }
+
+    /** Only starts the process. It has its first turn when it gets its first message, so all nodes start together. */
+    @Override
+    public void start() {
+        int ahead = around.id().hashCode() - "n0".hashCode();
+        clock.skew(Math.floorMod(ahead * APART_NANOS, MICROSECOND_NANOS), 100);
+        startNanos = clock.now();
+        offspring = new ChildProcessWaiter();
+        try {
+            process = library == null ? new GoRuntimeProcess(around, launch, startNanos)
+                    : new PreloadProcess(around, launch, library, startNanos);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        output = new OutputReader(process, around);
+    }
+
+    @Override
+    public void receive(Message message) {
+        overload.note(message);
+        super.receive(message);
+    }
+
+    @Override
+    protected long run() {
+        isRunning = true;
+        overload.noteTurn(process::program);
+        try {
+            if (++turns == TURNS_TO_SHARE) {
+                CpuAffinity.shareWith(process.program());
+            }
+            if (question == Question.UNASKED) { // one that waits before its first message gets it at the same moment
+                settle();
+                output.buffer();
+            }
+            if (question != null) {
+                input.write(process.stdin(), question.unread(), this::nextLine);
+                answer();
+                settle();
+            }
+            boolean hasMore = output.hear(question == null) || peek() != null || input.hasRest();
+            if (question == null) {
+                crash(ProcessNode.ending(process.exitValue(), output.hasSpoken()));
+                return Long.MAX_VALUE;
+            }
+            turnsAtOnce = hasMore ? turnsAtOnce + 1 : 0;
+            return !hasMore ? question.untilNanos()
+                    : clock.now() + (turnsAtOnce > MOST_TURNS_AT_ONCE ? REST_NANOS : 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // which ends the event loop
+            return Long.MAX_VALUE;
+        } finally {
+            isRunning = false;
+        }
+    }
+
+    /** The next message for the program; null if there is none. */
+    private String nextLine() {
+        Arrival next = poll();
+        if (next == null) {
+            return null;
+        }
+        offspring.mayHaveWork();
+        handling = next.message().text();
+        return next.message().line();
+    }
+
+    private void answer() {
+        process.answer(clock.now(), around.random().seed());
+    }
+
+    /** Waits until the program waits for what the simulation brings, or has ended. */
+    private void settle() throws IOException, InterruptedException {
+        listen();
+        while (question != null && isBusyElsewhere() && !output.isBacklogged()) {
+            output.buffer();
+            answer();
+            listen();
+        }
+    }
+
+    private void listen() throws IOException, InterruptedException {
+        question = process.listen();
+        if (question != null) {
+            output.note(question);
+        }
+    }
+
+    /**
+     * Whether the program waits for something that takes no time in the simulation. Programs that it has started run in
+     * real time. And as long as it has not read its first message, it still starts: then only its own clock goes on.
+     */
+    private boolean isBusyElsewhere() throws IOException, InterruptedException {
+        if (question.hasChildren() && output.isOfOthers()) {
+            throw new SimulationAbortedException(around.id(),
+                    "has started another program that answers for it, and that "
+                    + "lives in real time", null);
+        }
+        boolean isStarting = input.isUntouched(question.unread());
+        if (offspring.await(question.childrenRun(), isStarting, process::program)) {
+            return true;
+        }
+        if (question.hasChildren() && !output.hasSpoken()) {
+            process.findOutsider();
+        }
+        if (isStarting && !input.isEmpty() && question.untilNanos() < startNanos + LONGEST_START_NANOS) {
+            clock.skew(Math.max(0, question.untilNanos() - clock.now()), 100);
+            return true;
+        }
+        return false;
+    }
+
+    /**
+     * How to start the process that answers, which may be another one than the one that was started. Empty if it is the
+     * same, has ended, or may not be looked at.
+     */
+    public Optional<LaunchSpec> answering() {
+        return process.answering();
+    }
+
+    @Override
+    public void ignore() {
+        output.ignore();
+    }
+
+    @Override
+    public String unfinishedLine() {
+        return output.unfinishedLine();
+    }
+
+    @Override
+    public void kill() {
+        super.kill();
+        process.kill(!isRunning && question != null && !question.hasChildren());
+    }
+
+    @Override
+    public Activity activity() {
+        if (!isRunning || offspring.isAwaited()) {
+            return null;
+        }
+        ProcessHandle program = process.program();
+        boolean computes = watchdogsLooks.computes(program);
+        if (!computes && offspring.mayBeBuilding() && program.descendants().anyMatch(watchdogsLooks::computes)) {
+            return null; // "make run" compiles first
+        }
+        return new Activity(handling.isEmpty() ? "before its first message"
+                : "while it handles " + Printable.brief(handling), !computes,
+                watchdogsLooks.processorTime(program));
+    }
+
+    @Override
+    public String placesToWait() {
+        return "in virtual time, only its own threads, its timers and stdin can wake a program";
+    }
+}

@@ -1,0 +1,79 @@
+package bench.node.external;
+
+import module java.base;
+import bench.base.os.CpuActivityProbe;
+import bench.net.EventLoop;
+import bench.net.Message;
+import bench.net.Service;
+import bench.node.SimulationAbortedException;
+
+/**
+ * Notices a program with which the simulation hardly gets on, because it sends or computes without end. In real time,
+ * computing slows such nodes down.
+ */
+final class LivelockGuard {
+
+    private static final int MOST_MESSAGES_A_SECOND = 3_000;
+
+    /** Messages for each request that do not count. Fly.io allows no more. */
+    private static final int MESSAGES_FOR_A_REQUEST = 30;
+    private static final long SECOND_NANOS = 1_000_000_000;
+
+    private final String node;
+    private final EventLoop loop;
+    private final Duration patience;
+    private long messagesSinceNanos;
+    private int messages;
+    private long turnsSinceNanos;
+    private long lookedNanos = System.nanoTime();
+    /** The program's processor time, soon after the second began; null until somebody looks. */
+    private Duration computed;
+
+    LivelockGuard(String node, EventLoop loop, Duration patience) {
+        this.patience = patience;
+        this.node = node;
+        this.loop = loop;
+    }
+
+    /** Counts what the node gets from others within a second of the simulation. */
+    void note(Message message) {
+        if (message.involvesClient()) {
+            messages -= MESSAGES_FOR_A_REQUEST;
+            return;
+        }
+        if (Service.NAMES.contains(message.src())) {
+            return;
+        }
+        if (loop.now() >= messagesSinceNanos + SECOND_NANOS) {
+            messagesSinceNanos = loop.now();
+            messages = 0;
+        }
+        if (++messages > MOST_MESSAGES_A_SECOND) {
+            throw new SimulationAbortedException(node, "got more than " + MOST_MESSAGES_A_SECOND
+                    + " messages from other nodes within a second, which takes the simulator minutes. Do nodes answer "
+                    + "each answer, forward what they have forwarded, or repeat a message without a pause?", null);
+        }
+    }
+
+    /**
+     * Looks how much the program has computed within a second of the simulation. It may wait now and then, as Go does
+     * when it collects garbage.
+     */
+    void noteTurn(Supplier<ProcessHandle> program) {
+        long real = System.nanoTime();
+        if (loop.now() >= turnsSinceNanos + SECOND_NANOS) {
+            turnsSinceNanos = loop.now();
+            lookedNanos = real;
+            computed = null;
+        } else if (real >= lookedNanos + SECOND_NANOS) { // to look takes a while, and most seconds take less
+            lookedNanos = real;
+            Duration now = new CpuActivityProbe().processorTime(program.get());
+            computed = computed == null ? now : computed;
+            if (now.minus(computed).compareTo(patience) >= 0) {
+                throw new SimulationAbortedException(node, "has computed for more than %d s of processor time "
+                        .formatted(patience.toSeconds()) + "within one second of the simulation: does a "
+                        + "loop try again and again without a pause?", null);
+            }
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package bench.node.external;
+
+import module java.base;
+import bench.node.LaunchSpec;
+import bench.node.preload.PreloadProcess.Question;
+import bench.node.preload.PreloadProcess;
+
+/** A process that lives in the simulation's time. Whenever it waits, it asks what time it is, and until then waits. */
+public interface SteppedProcess {
+
+    OutputStream stdin();
+
+    PreloadProcess.Pipe stdout();
+
+    PreloadProcess.Pipe stderr();
+
+    /** Says what time it is, and lets the program go on. */
+    void answer(long nanos, long seed);
+
+    /** Waits until the program waits. Returns null if it has ended. */
+    Question listen() throws IOException, InterruptedException;
+
+    /**
+     * Looks for a program that reads the messages and lives in real time.
+     *
+     * @throws SimulationAbortedException if there is one, and it waits already
+     */
+    default void findOutsider() throws IOException {
+    }
+
+    int exitValue();
+
+    /** The process that asks, which may be a child of the one that was started. */
+    ProcessHandle program();
+
+    /** How to start the program that asks, if that is another than the one that was started. */
+    default Optional<LaunchSpec> answering() {
+        return Optional.empty();
+    }
+
+    /** @param isAlone whether it surely has started no other program: then this is much faster */
+    void kill(boolean isAlone);
+}

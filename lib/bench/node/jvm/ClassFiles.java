@@ -1,0 +1,148 @@
+package bench.node.jvm;
+
+import module java.base;
+import java.lang.classfile.Attributes;
+
+/** Reads the classes of a script and of its libraries, and finds out whether nodes in one JVM can share them. */
+final class ClassFiles {
+
+    private static final String HELPER = "Maelstrom";
+
+    private ClassFiles() {
+    }
+
+    /** All classes in a jar or a folder, except the helper's, which come from the bench. */
+    static List<ClassModel> in(Path jarOrFolder) {
+        return walk(jarOrFolder, files -> files.filter(file -> !isHelper(name(file)))
+                .map(file -> ClassFile.of().parse(bytes(file))).toList());
+    }
+
+    /** Whether a jar or a folder has such a class. */
+    static boolean any(Path jarOrFolder, Predicate<ClassModel> condition) {
+        return walk(jarOrFolder, files -> files.anyMatch(file -> condition.test(ClassFile.of().parse(bytes(file)))));
+    }
+
+    /** Whether a jar or a folder has no other version of the helper than the bench. */
+    static boolean hasHelperOf(ClassLoader bench, Path jarOrFolder) {
+        return walk(jarOrFolder, files -> files.filter(file -> isHelper(name(file))).allMatch(file -> {
+            try (InputStream own = bench.getResourceAsStream(name(file))) {
+                return own != null && Arrays.equals(own.readAllBytes(), bytes(file));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }));
+    }
+
+    /** Whether a script names a top-level class of the helper other than the main one. Those are not public. */
+    static boolean namesHelperExtras(Path jarOrFolder) {
+        return in(jarOrFolder).stream().flatMap(type -> StreamSupport.stream(type.constantPool().spliterator(), false))
+                .anyMatch(entry -> entry instanceof ClassEntry type && type.asInternalName().matches(HELPER + "\\w+"));
+    }
+
+    /** The same class file with the access flag {@code public}. */
+    static byte[] madePublic(byte[] classFile) {
+        return ClassFile.of().transformClass(ClassFile.of().parse(classFile), (type, element) -> {
+            if (element instanceof AccessFlags flags) {
+                type.withFlags(flags.flagsMask() | ClassFile.ACC_PUBLIC);
+            } else {
+                type.with(element);
+            }
+        });
+    }
+
+    /** Whether the bench has the classes of this jar too; a script then gets those of the bench. */
+    static boolean belongToBench(Path jarOrFolder) {
+        ClassLoader bench = ClassFiles.class.getClassLoader();
+        return walk(jarOrFolder, files -> files.findFirst()
+                .filter(file -> bench.getResource(file.toString().substring(1)) != null).isPresent());
+    }
+
+    /** Whether this is the name of one of the helper's classes, or of its class file. */
+    static boolean isHelper(String name) {
+        return name.startsWith(HELPER);
+    }
+
+    private static String name(Path file) {
+        return file.getFileName().toString();
+    }
+
+    private static byte[] bytes(Path file) {
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Skips {@code META-INF}, which has variants of classes for other versions of Java. */
+    private static <T> T walk(Path jarOrFolder, Function<Stream<Path>, T> reader) {
+        try (FileSystem jar = Files.isDirectory(jarOrFolder) ? null : FileSystems.newFileSystem(jarOrFolder);
+                Stream<Path> files = Files.walk(jar == null ? jarOrFolder : jar.getPath("/"))) {
+            return reader.apply(files.filter(file -> file.toString().endsWith(".class")
+                    && !file.toString().startsWith("/META-INF") && !file.endsWith("module-info.class")));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Whether one of these classes has a static field that is not a constant: nodes in one JVM must not share it. */
+    static boolean haveVariables(List<ClassModel> classes) {
+        return classes.stream().anyMatch(type -> variables(type).findAny().isPresent());
+    }
+
+    /** Whether a static field can change, or what is in it. To look into it, its class is initialized. */
+    static boolean canChange(List<ClassModel> classes, ClassLoader loader) {
+        return classes.stream().flatMap(ClassFiles::variables).anyMatch(field -> !field.flags().has(AccessFlag.FINAL))
+                || classes.stream().filter(type -> variables(type).findAny().isPresent())
+                        .anyMatch(type -> canChange(type.thisClass().asInternalName().replace('/', '.'), loader));
+    }
+
+    private static Stream<FieldModel> variables(ClassModel type) {
+        return type.fields().stream().filter(field ->
+                field.flags().has(AccessFlag.STATIC) && !field.flags().has(AccessFlag.SYNTHETIC)
+                        && field.findAttribute(Attributes.constantValue()).isEmpty());
+    }
+
+    private static boolean canChange(String type, ClassLoader loader) {
+        try {
+            for (Field field : Class.forName(type, true, loader).getDeclaredFields()) {
+                boolean isVariable = Modifier.isStatic(field.getModifiers()) && !field.isSynthetic();
+                if (isVariable && !isConstant(value(field, null))) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (InaccessibleObjectException | ReflectiveOperationException | LinkageError e) {
+            return true; // a lambda of the JDK may hold anything, and an error must meet each node by itself
+        }
+    }
+
+    private static Object value(Field field, Object owner) throws ReflectiveOperationException {
+        field.setAccessible(true);
+        return field.get(owner);
+    }
+
+    /** Numbers, texts, comparators, enums without fields, and records and lambdas that hold only such values. */
+    private static boolean isConstant(Object value) throws ReflectiveOperationException {
+        return value == null || value instanceof String || value instanceof Boolean || value instanceof Character
+                || value.getClass().getName().startsWith("java.lang.") && value instanceof Number
+                || value instanceof Comparator
+                || value instanceof Enum<?> && hasNoFields(value.getClass())
+                || (value instanceof Record || value.getClass().isHidden()) && holdsConstants(value);
+    }
+
+    private static boolean hasNoFields(Class<?> type) {
+        return type.getSuperclass() == Enum.class
+                && Stream.of(type.getDeclaredFields()).allMatch(field -> Modifier.isStatic(field.getModifiers()));
+    }
+
+    private static boolean holdsConstants(Object value) throws ReflectiveOperationException {
+        for (Field field : value.getClass().getDeclaredFields()) {
+            boolean isComparator = Comparator.class.isAssignableFrom(field.getType());
+            if (!Modifier.isStatic(field.getModifiers()) && !isComparator && !isConstant(value(field, value))) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,33 @@
+package bench.node.jvm;
+
+import module java.base;
+
+/** What a script's {@code //JAVA_OPTIONS} ask of its JVM. The bench's JVM runs already, and can obey only some. */
+public record JavaOptions(List<String> words) {
+
+    private static final Set<String> ASSERTIONS = Set.of("-ea", "-enableassertions");
+
+    /** A property. Java reads some of its own only when it starts. */
+    private static final Pattern PROPERTY = Pattern.compile(
+            "(?s)-D(?!(?:java|jdk|sun|user|file|native|os|std\\w+|bench)\\.)([^=]+)=?(.*)");
+
+    /** The others, which only a process of the script's own obeys. */
+    public List<String> ignored() {
+        return words.stream().filter(word -> !ASSERTIONS.contains(word) && !PROPERTY.matcher(word).matches()).toList();
+    }
+
+    /** Those of them that matter to a script. The others, such as -Xmx1g, only say how the JVM does its work. */
+    List<String> ofProcess() {
+        return ignored().stream().anyMatch(word -> !word.startsWith("-X")) ? ignored() : List.of();
+    }
+
+    /** Whether assertions count in libraries. In the script itself they always do. */
+    boolean checkLibraries() {
+        return words.stream().anyMatch(ASSERTIONS::contains);
+    }
+
+    void setProperties() {
+        words.stream().map(PROPERTY::matcher).filter(Matcher::matches)
+                .forEach(property -> System.setProperty(property.group(1), property.group(2)));
+    }
+}

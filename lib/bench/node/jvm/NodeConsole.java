@@ -1,0 +1,126 @@
+package bench.node.jvm;
+
+import module java.base;
+
+/**
+ * What a script's nodes print, each on its own. Without this they would all share the stdout and stderr of the bench.
+ *
+ * <p>A node's {@code System.out} changes as in a process: at first it is the node's stdout, where a line that is no
+ * message makes the node deaf. Once the node serves, the helper sends what it prints to the log. But whoever kept the
+ * first one, such as a static logger, still prints on stdout.
+ */
+public final class NodeConsole {
+
+    private static final InheritableThreadLocal<NodeConsole> CONSOLE = new InheritableThreadLocal<>();
+    private static PrintStream benchOut = System.out;
+    private static PrintStream sharedOut = System.out;
+
+    private final Lines stdout;
+    private final Lines log;
+    private volatile boolean serves;
+
+    private NodeConsole(Consumer<String> stdout, Consumer<String> log) {
+        this.stdout = new Lines(stdout);
+        this.log = new Lines(log);
+    }
+
+    /** From now on, this thread, and those that it starts, belong to a node that does not serve yet. */
+    static NodeConsole connect(Consumer<String> stdout, Consumer<String> log) {
+        NodeConsole node = new NodeConsole(stdout, log);
+        CONSOLE.set(node);
+        System.setOut(switchable(benchOut, console -> console == node ? node.stdout : console.out()));
+        return node;
+    }
+
+    /** From now on, the node serves. */
+    void serve() {
+        if (!serves) {
+            serves = true;
+            System.setOut(sharedOut);
+        }
+    }
+
+    boolean serves() {
+        return serves;
+    }
+
+    private OutputStream out() {
+        return serves ? log : stdout;
+    }
+
+    /** What the node has printed on stdout without a line end, from where its next message goes on. */
+    String takeUnfinished() {
+        return stdout.take();
+    }
+
+    /** Replaces {@code System.out} and {@code System.err}. Threads that belong to no node print as before. */
+    public static void install() {
+        benchOut = System.out;
+        sharedOut = switchable(System.out, NodeConsole::out);
+        System.setOut(sharedOut);
+        System.setErr(switchable(System.err, console -> console.log));
+    }
+
+    /** The bench's own stdout for any thread, because node threads also print messages of the bench. */
+    public static PrintStream benchOut() {
+        return benchOut;
+    }
+
+    private static PrintStream switchable(PrintStream bench, Function<NodeConsole, OutputStream> ofNode) {
+        return new PrintStream(new OutputStream() {
+            @Override
+            public void write(int b) throws IOException {
+                target().write(b);
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                target().write(bytes, offset, length);
+            }
+
+            private OutputStream target() {
+                return CONSOLE.get() == null ? bench : ofNode.apply(CONSOLE.get());
+            }
+
+            @Override
+            public void flush() {
+                bench.flush();
+            }
+        }, true, StandardCharsets.UTF_8) {
+            @Override
+            public void close() {
+                flush(); // a script may close its own output, but not the output of the bench and of other nodes
+            }
+        };
+    }
+
+    /** Hands on what is written, line by line. */
+    private static final class Lines extends OutputStream {
+
+        /** A longer line is handed on in pieces: a script may print for ever without ending its line. */
+        private static final int LONGEST = 1 << 16;
+
+        private final Consumer<String> taker;
+        private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+
+        private Lines(Consumer<String> taker) {
+            this.taker = taker;
+        }
+
+        @Override
+        public void write(int b) {
+            if (b == '\n' || line.size() == LONGEST) {
+                taker.accept(take());
+            }
+            if (b != '\n') {
+                line.write(b);
+            }
+        }
+
+        private String take() {
+            String text = line.toString(StandardCharsets.UTF_8);
+            line.reset();
+            return text;
+        }
+    }
+}

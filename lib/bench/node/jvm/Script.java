@@ -1,0 +1,209 @@
+package bench.node.jvm;
+
+import module java.base;
+import bench.node.NodeContext;
+import bench.node.NodeFactory;
+import bench.node.SimulatedNode;
+import java.sql.Driver;
+import tools.jackson.databind.ObjectMapper;
+
+/**
+ * A built script that can run many times in one JVM. Nodes must not share {@code static} fields. If a script has such
+ * fields that can change, or one of its libraries has any, each node gets its own copy of the classes, which the JVM
+ * then has to warm up each time. Only the helper, and libraries that the bench uses too, are always shared.
+ */
+public final class Script implements NodeFactory {
+
+    /** Where a library for a database names its driver. */
+    private static final String DRIVERS = "META-INF/services/java.sql.Driver";
+
+    private final URL[] classpath;
+    private final String mainClass;
+    private final List<String> args;
+    private final JavaOptions options;
+    /** Has the helper: the bench, unless the script brings another version, because somebody changes it. */
+    private final ClassLoader helper;
+    private final Loader shared;
+
+    public Script(List<Path> classpath, String mainClass, List<String> args) {
+        this(classpath, mainClass, args, new JavaOptions(List.of()));
+    }
+
+    /** @param classpath the script's own jar, followed by its dependencies */
+    public Script(List<Path> classpath, String mainClass, List<String> args, JavaOptions options) {
+        this.classpath = classpath.stream().map(Script::url).toArray(URL[]::new);
+        this.mainClass = mainClass;
+        this.args = args;
+        this.options = options;
+        options.setProperties();
+        ClassLoader bench = Script.class.getClassLoader();
+        Path script = classpath.getFirst();
+        if (ClassFiles.hasHelperOf(bench, script) && !ClassFiles.namesHelperExtras(script)) {
+            this.helper = bench;
+            forgetEarlierScripts();
+        } else {
+            this.helper = new Loader(this.classpath, bench, ClassFiles::isHelper);
+        }
+        Loader loader = scriptLoader();
+        this.shared = hasStaticState(classpath, loader) ? null : loader;
+    }
+
+    /** The helper remembers the classes of all messages, and so would keep those of earlier versions of a script. */
+    private static void forgetEarlierScripts() {
+        try {
+            Field json = Class.forName("Maelstrom").getDeclaredField("JSON");
+            json.setAccessible(true);
+            ((ObjectMapper) json.get(null)).clearCaches();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Loads a copy of the script's classes. */
+    private Loader scriptLoader() {
+        Loader loader = new Loader(classpath, helper, name -> !name.contains(".") && !ClassFiles.isHelper(name));
+        loader.setPackageAssertionStatus(null, true); // a test that ignores a failed assertion is none
+        loader.setDefaultAssertionStatus(options.checkLibraries());
+        return loader;
+    }
+
+    @Override
+    public SimulatedNode create(NodeContext around) {
+        return new ScriptNode(this, around);
+    }
+
+    /** The field of the script's helper that takes a host. In two earlier versions it is in a class of its own. */
+    Field hostKey() throws ReflectiveOperationException {
+        boolean isFormer = helper.getResource("MaelstromHost.class") != null;
+        Field key = Class.forName(isFormer ? "MaelstromHost" : "Maelstrom", true, helper)
+                .getDeclaredField(isFormer ? "CURRENT" : "HOST");
+        key.setAccessible(true);
+        return key;
+    }
+
+    public boolean sharesClasses() {
+        return shared != null;
+    }
+
+    /** Runs main, as the java launcher would. */
+    public Void run() throws Throwable {
+        Loader loader = shared != null ? shared : scriptLoader();
+        Thread.currentThread().setContextClassLoader(loader); // many libraries look for their parts by it
+        if (loader.findResource(DRIVERS) != null) {
+            ServiceLoader.load(Driver.class, loader).forEach(_ -> { }); // Java itself does so only once in a JVM
+        }
+        Class<?> type = Class.forName(mainClass, true, loader);
+        Method main = main(type);
+        main.setAccessible(true);
+        Object script = null;
+        if (!Modifier.isStatic(main.getModifiers())) {
+            var constructor = type.getDeclaredConstructor();
+            constructor.setAccessible(true);
+            script = constructor.newInstance();
+        }
+        Object[] given = main.getParameterCount() == 0 ? new Object[0] : new Object[] {args.toArray(String[]::new)};
+        try {
+            main.invoke(script, given);
+            return null;
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
+    }
+
+    /** Removes the stack frames below the script's: they are the bench's, and mean nothing to the author. */
+    public static Throwable withoutBench(Throwable e) {
+        StackTraceElement[] trace = e.getStackTrace();
+        int end = trace.length;
+        while (end > 0 && !isOwn(trace[end - 1])) {
+            end--;
+        }
+        if (end > 0) { // otherwise the error is in the bench, and its frames are needed
+            e.setStackTrace(Arrays.copyOf(trace, end));
+        }
+        return e;
+    }
+
+    /** The innermost line of the script in a trace, such as {@code echo.java:12}; its main file comes first. */
+    public Optional<String> place(StackTraceElement[] trace) {
+        String mainFile = mainClass.substring(mainClass.lastIndexOf('.') + 1) + ".java";
+        return Stream.of(trace).filter(frame -> mainFile.equals(frame.getFileName())).findFirst()
+                .or(() -> Stream.of(trace).filter(Script::isOwn).findFirst())
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber());
+    }
+
+    /** A script's classes have no package, but neither do a few of the bench's. */
+    private static boolean isOwn(StackTraceElement frame) {
+        String name = frame.getClassName();
+        return !name.contains(".") && Script.class.getClassLoader().getResource(name + ".class") == null;
+    }
+
+    /** The main method; one with arguments takes precedence. Source: JLS 12.1.4. */
+    private static Method main(Class<?> type) {
+        return Stream.of(type.getDeclaredMethods()).filter(method -> method.getName().equals("main"))
+                .filter(method -> method.getParameterCount() == 0
+                        || List.of(method.getParameterTypes()).equals(List.of(String[].class)))
+                .max(Comparator.comparing(Method::getParameterCount))
+                .orElseThrow(() -> new IllegalArgumentException(type.getName() + " has no main"));
+    }
+
+    /** Whether a node could change a static field of the script, or one of its libraries has such fields at all. */
+    private static boolean hasStaticState(List<Path> classpath, Loader loader) {
+        return classpath.stream().skip(1).filter(library -> !ClassFiles.belongToBench(library))
+                .anyMatch(library -> ClassFiles.haveVariables(ClassFiles.in(library)))
+                || ClassFiles.canChange(ClassFiles.in(classpath.getFirst()), loader);
+    }
+
+    private static URL url(Path path) {
+        try {
+            return path.toUri().toURL();
+        } catch (MalformedURLException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    /** Takes some classes from the script first, and all others from the parent first. */
+    private static final class Loader extends URLClassLoader {
+
+        private final Predicate<String> own;
+
+        private Loader(URL[] classpath, ClassLoader parent, Predicate<String> own) {
+            super(classpath, parent);
+            this.own = own;
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (!own.test(name)) {
+                return super.loadClass(name, resolve);
+            }
+            synchronized (getClassLoadingLock(name)) {
+                Class<?> loaded = findLoadedClass(name);
+                try {
+                    return loaded != null ? loaded : findClass(name);
+                } catch (ClassNotFoundException e) {
+                    return super.loadClass(name, resolve); // the bench may have it, if it was compiled with the script
+                }
+            }
+        }
+
+        /**
+         * A script and its helper share a package, but here they have different loaders, and the JVM treats those as
+         * different packages. So the helper's classes are defined as public. Without its own helper, a script gets a
+         * copy of the bench's.
+         */
+        @Override
+        protected Class<?> findClass(String name) throws ClassNotFoundException {
+            if (!own.test(name) || !ClassFiles.isHelper(name)) {
+                return super.findClass(name);
+            }
+            URL file = Optional.ofNullable(findResource(name + ".class")).or(() ->
+                    Optional.ofNullable(getResource(name + ".class"))).orElseThrow(ClassNotFoundException::new);
+            try (InputStream in = file.openStream()) {
+                byte[] bytes = ClassFiles.madePublic(in.readAllBytes());
+                return defineClass(name, bytes, 0, bytes.length);
+            } catch (IOException e) {
+                throw new ClassNotFoundException(name, e);
+            }
+        }
+    }
+}

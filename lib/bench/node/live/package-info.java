@@ -1,0 +1,2 @@
+/** A node as a process in real time. */
+package bench.node.live;

@@ -1,0 +1,340 @@
+package bench.node.preload;
+
+import module java.base;
+import bench.base.os.Children;
+import bench.base.os.CpuActivityProbe;
+import bench.node.LaunchSpec;
+import bench.node.NodeContext;
+import bench.node.SimulationAbortedException;
+import bench.node.external.ByteQueue;
+import bench.node.external.PipeDrainer;
+import bench.node.external.StdinBuffer;
+import bench.node.external.SteppedProcess;
+import bench.node.preload.ShimSocket.Connection;
+
+/**
+ * A process in virtual time. {@code scripts/virtual_time.c} is loaded into it, and asks what time it is whenever all
+ * its threads wait. It must be answered before it goes on.
+ */
+public final class PreloadProcess implements SteppedProcess {
+
+    private static final int QUESTION_BYTES = 24;
+    private static final int ANSWER_BYTES = 24;
+
+    /** How often we look whether a program speaks that has not connected. */
+    private static final int LOOK_MILLIS = 100;
+
+    /** What the library finds out, in the order of its numbers. */
+    private static final List<String> MISFITS = List.of(
+            "has connected to another program, and that does not live in virtual time",
+            "has threads that do not live in virtual time",
+            "runs on Erlang's virtual machine, which virtual time does not suit");
+
+    /** Stands for the end of the process among its connections. */
+    private static final Connection END = new Connection(null, 0, false);
+
+    private final StdinBuffer stdin;
+    private final Pipe stdout;
+    private final Pipe stderr;
+    private final String node;
+    private final long startNanos;
+    private final Process process;
+    private final String library;
+    private final long number;
+    private final BlockingQueue<Connection> connections = new LinkedBlockingQueue<>();
+    private final ByteBuffer question = ByteBuffer.allocateDirect(QUESTION_BYTES).order(ByteOrder.nativeOrder());
+    private final ByteBuffer answer = ByteBuffer.allocateDirect(ANSWER_BYTES).order(ByteOrder.nativeOrder());
+    private volatile Connection connection;
+    /** The time and the seed of the last answer. A transfer repeats them. */
+    private long answeredNanos;
+    private long answeredSeed;
+
+    /**
+     * What a program says when all its threads wait: until when, in nanoseconds of its clock; how many bytes it has not
+     * read on stdin; whether there are programs that it has started, and whether they run; whether there may be
+     * something on stdout or stderr; and whether the program itself has written to stdout.
+     */
+    public record Question(long untilNanos, int unread, boolean hasChildren, boolean childrenRun, boolean hasSpoken,
+                           boolean hasLogged, boolean speaksItself) {
+
+        /** Before the program has waited for the first time, nothing is known. */
+        public static final Question UNASKED = new Question(0, 0, true, false, false, false, false);
+    }
+
+    /** @param startNanos what its clock shows while it starts */
+    public PreloadProcess(NodeContext around, LaunchSpec launch, Path library, long startNanos) throws IOException {
+        this.node = around.id();
+        this.startNanos = startNanos;
+        this.library = library.getFileName().toString();
+        ShimSocket server = ShimSocket.instance();
+        number = server.register(this::connect);
+        ProcessBuilder builder = launch.builder(around.disk().get());
+        Map<String, String> environment = builder.environment();
+        environment.merge("LD_PRELOAD", library.toString(), (given, ours) -> ours + ":" + given);
+        environment.put("VIRTUAL_TIME_SOCKET", server.path().toString());
+        environment.put("VIRTUAL_TIME_NODE", "%020d".formatted(number)); // of one length, because addresses follow it
+        environment.put("VIRTUAL_TIME_SEED", "%20s".formatted(Long.toUnsignedString(around.random().seed())));
+        environment.put("VIRTUAL_TIME_PID", " ".repeat(10));
+        calmGo(environment);
+        synchronized (connections) { // the program may connect before we know its process
+            process = Children.start(builder);
+        }
+        process.onExit().thenRun(() -> connections.add(END));
+        stdin = new StdinBuffer(process.getOutputStream());
+        stdout = new Pipe(process.getInputStream());
+        stderr = new Pipe(process.getErrorStream());
+        PipeDrainer.add(stdout);
+        PipeDrainer.add(stderr);
+    }
+
+    /** Go's runtime otherwise interrupts its threads at random moments. */
+    public static void calmGo(Map<String, String> environment) {
+        environment.put("GOMAXPROCS", "1");
+        environment.merge("GODEBUG", "asyncpreemptoff=1", (given, ours) -> given + "," + ours);
+    }
+
+    @Override
+    public OutputStream stdin() {
+        return stdin;
+    }
+
+    @Override
+    public Pipe stdout() {
+        return stdout;
+    }
+
+    @Override
+    public Pipe stderr() {
+        return stderr;
+    }
+
+    /** Called by the time server's thread. */
+    private void connect(Connection program) {
+        synchronized (connections) {
+            if (program.isReader() && !input(program.pid()).equals(input(process.pid()))) {
+                program.close(); // its stdin is another one, and it goes on
+                return;
+            }
+        }
+        if (!program.isReader()) {
+            program.begin(startNanos);
+        }
+        connections.add(program);
+        if (program.isReader() && connection != null) {
+            connection.close(); // which ends our wait for the program that has started it
+        }
+    }
+
+    /** What a process reads on stdin; empty if it has ended. */
+    private static String input(long pid) {
+        try {
+            return Files.readSymbolicLink(Path.of("/proc/" + pid + "/fd/0")).toString();
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    @Override
+    public void answer(long nanos, long seed) {
+        answeredNanos = nanos;
+        answeredSeed = seed;
+        stdin.refill();
+        answer.clear().putLong(nanos).putLong(seed).putLong(stdin.heldBytes()).flip();
+        try {
+            connection.channel().write(answer);
+        } catch (IOException e) {
+            // It has ended, and asks no more.
+        }
+    }
+
+    @Override
+    public Question listen() throws IOException, InterruptedException {
+        while (true) {
+            if (connection == null) {
+                connection = connections.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            }
+            if (connection == END) {
+                return null;
+            } else if (connection == null) {
+                findOutsider();
+            } else if (connection.isReader() && connection.pid() == process.pid()) {
+                throw new SimulationAbortedException(node,
+                        "is a shell that reads its messages, and what it starts lives in real time",
+                        null);
+            } else if (connection.isReader()) {
+                refuse(connection.pid(), "starts another program that reads its messages");
+                connection.close();
+                connection = null;
+            } else if (connections.stream().noneMatch(Connection::isReader) && read(connection.channel())) {
+                if (question.get(15) != 0) {
+                    throw new SimulationAbortedException(node, MISFITS.get(question.get(15) - 1), null);
+                }
+                stdin.notePipe(question.getInt(8), question.getInt(16));
+                if (question.getInt(20) == 0) {
+                    return new Question(question.getLong(0), question.getInt(8) + stdin.heldBytes(),
+                            question.get(12) > 0, question.get(12) > 1, question.get(13) != 0 || stdout.isBuffering(),
+                            question.get(14) != 0, question.get(13) == 1);
+                }
+                transfer();
+            } else {
+                connection.close(); // it has ended, or another program has taken its place or reads its messages
+                connection = null;
+            }
+        }
+    }
+
+    /** Empties stdout and stderr and refills stdin within the program's turn: see {@code virtual_time/pipes.c}. */
+    private void transfer() throws IOException {
+        stdout.drain();
+        stderr.drain();
+        answer(answeredNanos, answeredSeed);
+    }
+
+    /**
+     * Looks for a program that reads the messages and is not in virtual time: it is linked statically, or was started
+     * with an environment of its own. It has replaced our process, or is a child of it.
+     */
+    @Override
+    public void findOutsider() throws IOException {
+        String input = input(process.pid());
+        List<ProcessHandle> programs = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+        for (ProcessHandle program : programs) {
+            if (isOutside(program.pid()) && input(program.pid()).equals(input)) {
+                refuse(program.pid(), "reads its messages outside of virtual time");
+            }
+        }
+    }
+
+    /** Ends the simulation because of a program that reads the messages, unless that has just ended. */
+    private void refuse(long pid, String why) {
+        LaunchSpec reader;
+        try {
+            reader = LaunchSpec.of(pid);
+        } catch (IOException e) {
+            if (e instanceof NoSuchFileException || ProcessHandle.of(pid).isEmpty()) {
+                return;
+            }
+            reader = null; // it may not be looked at
+        }
+        throw new SimulationAbortedException(node, why, reader);
+    }
+
+    private boolean isOutside(long pid) {
+        try {
+            Path process = Path.of("/proc/" + pid);
+            return CpuActivityProbe.hasState(process, 'S') // it is not about to load the library
+                    && !Files.readString(process.resolve("maps")).contains(library);
+        } catch (IOException e) {
+            return false; // it has ended
+        }
+    }
+
+    /** Reads a question; returns false if the program has gone. */
+    private boolean read(SocketChannel channel) {
+        question.clear();
+        try {
+            while (question.hasRemaining() && channel.read(question) >= 0) {
+                // the next part
+            }
+        } catch (IOException e) {
+            // It has gone, too.
+        }
+        return !question.hasRemaining();
+    }
+
+    @Override
+    public int exitValue() {
+        return process.exitValue();
+    }
+
+    @Override
+    public ProcessHandle program() {
+        Connection current = connection;
+        return current == null || current == END ? process.toHandle()
+                : ProcessHandle.of(current.pid()).orElse(process.toHandle());
+    }
+
+    /** Empty if it has ended, or may not be looked at. */
+    @Override
+    public Optional<LaunchSpec> answering() {
+        try {
+            return Optional.of(LaunchSpec.of(program().pid()));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void kill(boolean isAlone) {
+        ShimSocket.instance().forget(number);
+        PipeDrainer.remove(stdout);
+        PipeDrainer.remove(stderr);
+        if (isAlone && program().pid() == process.pid()) {
+            Children.killAlone(process);
+        } else {
+            Children.kill(process);
+        }
+        Stream.concat(Stream.ofNullable(connection), connections.stream()).filter(each -> each != END)
+                .forEach(Connection::close);
+    }
+
+    /**
+     * A program's stdout or stderr, with a buffer. Reading never blocks: it returns what had been written at the last
+     * call of {@link #goOn}, and then 0.
+     */
+    public static final class Pipe extends InputStream {
+
+        /** What a program may write in one turn. A backlog of this size must be read before the program goes on. */
+        private static final int BACKLOG_BYTES = 1 << 20;
+
+        private final InputStream in;
+        private final ByteQueue buffer = new ByteQueue();
+        private int readable;
+        private long count;
+
+        public Pipe(InputStream in) {
+            this.in = in;
+        }
+
+        public synchronized boolean hasMore() throws IOException {
+            return isBuffering() || in.available() > 0;
+        }
+
+        synchronized boolean isBuffering() {
+            return buffer.available() > 0;
+        }
+
+        public synchronized boolean isBacklogged() {
+            return buffer.available() >= BACKLOG_BYTES;
+        }
+
+        /** Moves what is in the pipe into the buffer. */
+        public synchronized void drain() throws IOException {
+            byte[] bytes = new byte[in.available()];
+            buffer.add(bytes, 0, in.readNBytes(bytes, 0, bytes.length));
+        }
+
+        public synchronized void goOn() throws IOException {
+            drain();
+            readable = buffer.available();
+        }
+
+        /** How many bytes have been read. */
+        public long count() {
+            return count;
+        }
+
+        @Override
+        public int read() {
+            throw new UnsupportedOperationException("this stream is read in pieces");
+        }
+
+        @Override
+        public synchronized int read(byte[] to, int from, int most) {
+            int read = buffer.read(to, from, Math.min(readable, most));
+            readable -= read;
+            count += read;
+            return read;
+        }
+    }
+}

@@ -1,0 +1,244 @@
+package bench.program;
+
+import module java.base;
+import bench.base.io.AtomicFile;
+import bench.base.io.FileTree;
+import bench.base.term.ShownPath;
+import bench.program.go.GoBuild;
+import bench.program.java.Build;
+import bench.program.java.Compiler;
+import bench.program.java.FastStart;
+import bench.program.java.JBang;
+import bench.program.java.MavenOrGradleProject;
+import bench.program.java.Sources;
+import java.util.jar.Attributes.Name;
+import tools.jackson.core.JacksonException;
+
+/**
+ * Builds each script once. JBang resolves the script's directives. As long as the directives stay the same, the
+ * compiler in this process does the rest, so a rebuild after an edit takes a fraction of a second.
+ */
+public final class Builder {
+
+    private static final Pattern UNKNOWN_HELPER = Pattern.compile(
+            "symbol: +(variable|class) Maelstrom\\b|package Maelstrom ");
+    private static final Pattern UNKNOWN_CLASS = Pattern.compile("symbol: +(?:variable|class) (\\w+)");
+    private static final Pattern NOT_FOUND = Pattern.compile("error: (cannot find symbol|package \\S+ does not exist)");
+    private static final Pattern OLD_JACKSON = Pattern.compile(
+            "package com\\.fasterxml\\.jackson\\.(core|databind)\\S* does not exist");
+    private static final Pattern MISPLACED_HELPER = Pattern.compile("there is no file \\S*\\bMaelstrom\\.java");
+    private static final String NEW_SYNTAX = "import module java.base"; // every file of the helper begins with it
+    private static final String JACKSON = "tools.jackson.core:jackson-databind:3.2.4";
+
+    private final Cache cache;
+    private final JBang jbang;
+
+    /** @param jbang the command that starts JBang */
+    public Builder(Cache cache, Path jbang) {
+        this.cache = cache;
+        this.jbang = new JBang(jbang);
+    }
+
+    /** Builds a script if anything has changed since its last build. */
+    public Build build(Path script) {
+        Sources sources = sources(script.toAbsolutePath().normalize());
+        return cache.exclusively(() -> {
+            Optional<JBang.Info> plain = sources.isPlain ? resolve(sources) : Optional.empty();
+            return plain.isPresent() ? compile(sources, plain.get()) : buildWithJBang(sources);
+        });
+    }
+
+    /** Builds a program if it is a Java script. */
+    public Optional<Build> build(Program program) {
+        return program instanceof Program.JavaFile ? Optional.of(build(program.file())) : Optional.empty();
+    }
+
+    /** What the system can start, if the program is no Java script. */
+    public Path executable(Program program) {
+        return program instanceof Program.GoPackage source
+                ? cache.exclusively(() -> new GoBuild(cache).build(source)) : program.file();
+    }
+
+    /**
+     * Builds a Go program so that a library can be preloaded into it.
+     *
+     * @throws NotSimulatableException if that fails
+     */
+    public Path dynamicallyLinked(Program.GoPackage source) {
+        return cache.exclusively(() -> new GoBuild(cache).buildDynamic(source));
+    }
+
+    public Cache cache() {
+        return cache;
+    }
+
+    /** A script that moved to another folder, or is a copy from one, includes the helper by a wrong path. */
+    private Sources sources(Path script) {
+        try {
+            return Sources.of(script);
+        } catch (BuildException e) {
+            throw !MISPLACED_HELPER.matcher(e.getMessage()).find() ? e : new BuildException(
+                    e.getMessage() + "\nFrom there, the helper is: //SOURCES " + helper(script));
+        }
+    }
+
+    /** What a script includes as its helper. */
+    private String helper(Path script) {
+        String path = script.getParent().relativize(jbang.home().resolve("Maelstrom.java")).toString();
+        return path.matches("[\\w./-]+") ? path : "\"" + path + "\"";
+    }
+
+    /** An executable that starts a node directly. The first call takes two seconds, to make nodes start fast. */
+    public Path launcher(Build build) {
+        return cache.exclusively(() -> new FastStart(build, cache).launcher());
+    }
+
+    /** What starts a node of this build. It takes no preparation, so the node may start slowly. */
+    public List<String> command(Build build) {
+        try {
+            return new FastStart(build, cache).command();
+        } catch (IOException e) {
+            throw new BuildException("cannot use the cache folder " + cache.folder() + ": " + e.getMessage());
+        }
+    }
+
+    /** Lets JBang fetch and build everything that it needs to run a script offline, by itself. */
+    public void prepare(Path script) {
+        cache.exclusively(() -> {
+            jbang.build(script);
+            return script;
+        });
+    }
+
+    /** JBang's information on the script; empty if the compiler in this process cannot build it. */
+    private Optional<JBang.Info> resolve(Sources sources) throws IOException {
+        if (sources.needsOnly(Runtime.version().feature(), JACKSON)) {
+            List<Path> jackson = ownJackson();
+            if (!jackson.isEmpty()) {
+                return Optional.of(new JBang.Info(null, jackson, Build.Jdk.current().home(),
+                        List.of("-g", "-parameters"), List.of()));
+            }
+        }
+        Path answer = cache.place("answers", sources.directivesKey() + ".json");
+        Optional<JBang.Info> info = known(answer);
+        if (info.isEmpty()) {
+            info = known(AtomicFile.write(answer, jbang.info(sources.script)));
+        }
+        return info.filter(found -> found.jdk().equals(Build.Jdk.current()));
+    }
+
+    /** The bench's own copy of the helper's library: most scripts need no other, and so neither JBang nor a network. */
+    private static List<Path> ownJackson() throws IOException {
+        Path libraries = Path.of(System.getProperty("bench.build", "")).resolve("lib");
+        if (!Files.exists(libraries.resolve("jackson-databind-" + JACKSON.replaceFirst(".*:", "") + ".jar"))) {
+            return List.of();
+        }
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(libraries, "jackson-*.jar")) {
+            return StreamSupport.stream(jars.spliterator(), false).sorted(Comparator.reverseOrder()).toList();
+        }
+    }
+
+    private static Optional<JBang.Info> known(Path answer) throws IOException {
+        try {
+            return Files.exists(answer)
+                    ? Optional.of(JBang.Info.parse(Files.readString(answer))).filter(JBang.Info::complete)
+                    : Optional.empty();
+        } catch (JacksonException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Build compile(Sources sources, JBang.Info info) throws IOException {
+        String key = sources.key(info.identity(), FastStart.OPTIONS);
+        return publish(key, sources, info, jar -> {
+            try {
+                Compiler.compile(sources, info.resolvedDependencies(), info.compileOptions(), jar);
+            } catch (BuildException e) {
+                throw new BuildException(explained(e.getMessage(), sources, info));
+            }
+        });
+    }
+
+    /** What the compiler says. If a directive is missing, names it; without Jackson, the rest are 60 lines of noise. */
+    private String explained(String messages, Sources sources, JBang.Info info) {
+        Path script = sources.script;
+        boolean hasJackson = info.resolvedDependencies().stream()
+                .anyMatch(jar -> jar.getFileName().toString().startsWith("jackson-databind-3"));
+        if (messages.contains("package tools.jackson") && !hasJackson) {
+            return ShownPath.of(script) + ": the helper needs Jackson 3; to include it, add this line at the top of "
+                    + "the script: //DEPS " + JACKSON;
+        }
+        String first = Compiler.firstErrors(messages);
+        if (messages.contains("bad file name")) {
+            return first + "\nThe file's name is also the name of a class: use only letters, digits and _, do not "
+                    + "begin with a digit, and take no word that Java itself uses, such as throws";
+        }
+        Optional<MavenOrGradleProject> project = sources.packageLine()
+                .flatMap(_ -> MavenOrGradleProject.around(script));
+        if (project.isPresent() && NOT_FOUND.matcher(messages).find()) {
+            return first + "\n" + project.get().advice();
+        }
+        if (OLD_JACKSON.matcher(messages).find()) {
+            return first + "\nThe helper brings Jackson 3: import tools.jackson instead of com.fasterxml.jackson";
+        }
+        if (UNKNOWN_HELPER.matcher(messages).find()) {
+            String advice = "To include the helper, add this line at the top of the script: //SOURCES ";
+            return first + "\n" + sources.hidingHelper().map(line -> (line.startsWith("import")
+                    ? "Maelstrom is in no package, and needs no import" : "A class in a package cannot use Maelstrom")
+                    + ": remove the line '" + line + "'").orElseGet(() -> advice + helper(script));
+        }
+        return first + UNKNOWN_CLASS.matcher(messages).results().map(unknown -> unknown.group(1) + ".java").distinct()
+                .filter(name -> Files.exists(script.resolveSibling(name)))
+                .map(name -> "\n%s lies beside the script: add //SOURCES %s".formatted(name, name))
+                .collect(Collectors.joining());
+    }
+
+    private Build buildWithJBang(Sources sources) throws IOException {
+        try {
+            jbang.build(sources.script);
+        } catch (BuildException e) {
+            throw !e.getMessage().contains(NEW_SYNTAX) ? e : new BuildException(ShownPath.of(sources.script)
+                    + ": the helper needs Java 25 or newer; write this line at the top of the script: //JAVA 25+");
+        }
+        JBang.Info info = JBang.Info.parse(jbang.info(sources.script));
+        // The jar stands in for files that only JBang knows.
+        String key = Cache.key(List.of(info.identity(), FastStart.OPTIONS, Files.readAllBytes(info.applicationJar())));
+        return publish(key, sources, info, jar -> Files.copy(info.applicationJar(), jar));
+    }
+
+    private interface JarMaker {
+        void make(Path jar) throws IOException;
+    }
+
+    private Build publish(String key, Sources sources, JBang.Info info, JarMaker maker) throws IOException {
+        Path folder = cache.place("builds", key);
+        Path jar = folder.resolve("script.jar");
+        if (!isJar(jar)) {
+            Path work = cache.workFolder();
+            try {
+                maker.make(work.resolve(jar.getFileName()));
+                FileTree.delete(folder);
+                Files.move(work, folder, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                FileTree.delete(work);
+            }
+            cache.prune();
+        }
+        Files.setLastModifiedTime(folder, FileTime.from(Instant.now())); // it is in use, and stays in the cache
+        List<String> options = Stream.concat(sources.needsPreview() ? Stream.of("--enable-preview") : Stream.empty(),
+                info.runtimeOptions().stream()).toList();
+        try (JarFile file = new JarFile(jar.toFile())) {
+            return new Build(sources.script, jar, info.resolvedDependencies(),
+                    file.getManifest().getMainAttributes().getValue(Name.MAIN_CLASS), options, info.jdk(),
+                    file.getEntry("Maelstrom.class") != null);
+        }
+    }
+
+    private static boolean isJar(Path file) {
+        try (JarFile jar = new JarFile(file.toFile())) {
+            return jar.getManifest() != null;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}

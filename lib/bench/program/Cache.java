@@ -1,0 +1,137 @@
+package bench.program;
+
+import module java.base;
+import bench.base.io.FileTree;
+import bench.base.io.TemporaryFolder;
+
+/**
+ * The user's folder for downloads and builds. Several commands may use it at once. Whatever has its final name is
+ * complete, because it was assembled elsewhere and then moved.
+ */
+public record Cache(Path folder) {
+
+    /** How a line on stderr begins that is no complaint. */
+    public static final String WAITING = "maelstrom: waiting for another command that builds in ";
+
+    private static final int KEPT_BUILDS = 20;
+    private static final int KEPT_ANSWERS = 100;
+    private static final int KEPT_ARCHIVE_FILES = 2 * 5; // an archive of 24 MB, and its checksum
+
+    private static final int SILENT_WAIT_MILLIS = 1000;
+    private static final int RETRY_MILLIS = 20;
+
+    /** A build that was used within this time may still be in use: a test can last 1,000,000 s, almost 12 days. */
+    private static final Duration LONGEST_RUN = Duration.ofDays(14);
+
+    /** A work folder older than this was left behind by a killed command, because no command works that long. */
+    private static final Duration LONGEST_WORK = Duration.ofHours(1);
+
+    /** The folder that {@code lib/bin/maelstrom} found; otherwise the one that it would look at first. */
+    public static Cache open() {
+        String home = System.getProperty("user.home");
+        String parent = System.getenv().getOrDefault("XDG_CACHE_HOME", home + "/.cache");
+        return at(Path.of(System.getProperty("bench.cache", parent + "/gossip-glomers")));
+    }
+
+    /** The given folder, or a temporary one for this process if that cannot be written to. */
+    public static Cache at(Path folder) {
+        try {
+            Files.createDirectories(folder);
+            return Files.isWritable(folder) ? new Cache(folder.toRealPath()) : temporary();
+        } catch (IOException e) {
+            return temporary();
+        }
+    }
+
+    private static Cache temporary() {
+        try {
+            return new Cache(TemporaryFolder.create("gossip-glomers-").path()); // it lasts until the JVM ends
+        } catch (IOException e) {
+            throw new InstallException("maelstrom: cannot write to a cache folder: " + e.getMessage());
+        }
+    }
+
+    public interface Action<T> {
+        T run() throws IOException;
+    }
+
+    /** Runs an action while no other thread or process runs one; fails if the disk is full, for example. */
+    public <T> T exclusively(Action<T> action) {
+        synchronized (Cache.class) {
+            try (FileChannel file = FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE,
+                    StandardOpenOption.WRITE); FileLock _ = lock(file)) {
+                return action.run();
+            } catch (IOException e) {
+                throw new BuildException("cannot use the cache folder " + folder + ": " + e.getMessage());
+            }
+        }
+    }
+
+    /** Waits for other commands, with a message if that takes more than a moment. */
+    private FileLock lock(FileChannel file) throws IOException {
+        for (int waited = 0; waited < SILENT_WAIT_MILLIS; waited += RETRY_MILLIS) {
+            FileLock lock = file.tryLock();
+            if (lock != null) {
+                return lock;
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
+        }
+        System.err.println(WAITING + folder);
+        return file.lock();
+    }
+
+    /** A new folder in which to assemble files, on the same disk as their final place. */
+    public Path workFolder() throws IOException {
+        return Files.createTempDirectory(folder, "work");
+    }
+
+    /** A name for what is built from these parts. Byte arrays count as they are, anything else as its text. */
+    public static String key(List<?> parts) {
+        MessageDigest digest = sha256();
+        for (Object part : parts) {
+            byte[] bytes = part instanceof byte[] array ? array : part.toString().getBytes();
+            digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, bytes.length));
+            digest.update(bytes);
+        }
+        return HexFormat.of().formatHex(digest.digest(), 0, 16);
+    }
+
+    public static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every Java platform has SHA-256", e);
+        }
+    }
+
+    /** The place of one of the {@code builds}, start-up {@code archives}, or {@code answers} of JBang, by its key. */
+    public Path place(String kind, String key) throws IOException {
+        return Files.createDirectories(folder.resolve(kind)).resolve(key);
+    }
+
+    /** Removes what was not used for long, and everything that killed processes left behind. */
+    void prune() throws IOException {
+        prune(place("builds", ""), "", KEPT_BUILDS, LONGEST_RUN);
+        prune(place("answers", ""), "", KEPT_ANSWERS, Duration.ZERO);
+        prune(place("archives", ""), "", KEPT_ARCHIVE_FILES, Duration.ZERO);
+        prune(folder, "work", 0, LONGEST_WORK);
+    }
+
+    /** Removes all entries of a folder but the newest, and those that are younger than this. */
+    private static void prune(Path folder, String prefix, int kept, Duration age) throws IOException {
+        FileTime oldest = FileTime.from(Instant.now().minus(age));
+        try (Stream<Path> entries = Files.list(folder)) {
+            entries.filter(entry -> entry.getFileName().toString().startsWith(prefix))
+                    .sorted(Comparator.comparing(Cache::lastModified).reversed()).skip(kept)
+                    .filter(entry -> lastModified(entry).compareTo(oldest) < 0).toList().forEach(FileTree::delete);
+        }
+    }
+
+    private static FileTime lastModified(Path file) {
+        try {
+            return Files.getLastModifiedTime(file);
+        } catch (IOException e) {
+            return FileTime.fromMillis(0);
+        }
+    }
+}

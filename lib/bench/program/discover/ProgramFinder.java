@@ -1,0 +1,145 @@
+package bench.program.discover;
+
+import module java.base;
+import bench.base.io.LenientText;
+import bench.program.ExecDiagnostics;
+import bench.program.Program;
+import bench.program.go.GoSource;
+
+/**
+ * Finds the programs in somebody's project, wherever its language keeps them: {@code echo.py}, {@code echo/main.js},
+ * {@code cmd/echo/main.go}, {@code target/debug/echo}, {@code build/libs/echo.jar}.
+ */
+public final class ProgramFinder {
+
+    /** How sure it is that a file is a program. */
+    public enum Sign {
+        /** It says so: a first line, a run bit, a format that systems start. */
+        CERTAIN,
+        /** It is source code that an interpreter runs, if it is not only a part of a program. */
+        SOURCE,
+        /** It must be compiled first. */
+        UNBUILT
+    }
+
+    /**
+     * A program.
+     *
+     * @param name  what it is called: the name of its file, or what the project calls it
+     * @param words what starts it, with absolute paths
+     */
+    public record Found(String name, Path file, List<String> words, Sign sign) {
+    }
+
+    /** Only one person's folder has such a file: tools look for it at the top of a project. */
+    private static final Pattern PROJECT_FILE = Pattern.compile("Cargo\\.toml|go\\.(mod|work)|package\\.json"
+            + "|deno\\.jsonc?|pyproject\\.toml|setup\\.py|pom\\.xml|(build|settings)\\.gradle(\\.kts)?|build\\.sbt"
+            + "|project\\.clj|deps\\.edn|mix\\.exs|rebar\\.config|gleam\\.toml|Gemfile"
+            + "|composer\\.json|stack\\.yaml|dune-project"
+            + "|CMakeLists\\.txt|meson\\.build|build\\.zig|Package\\.swift|pubspec\\.yaml|shard\\.yml|Project\\.toml"
+            + "|.*\\.(csproj|fsproj|sln|slnx|cabal|nimble|rockspec|opam)");
+
+    /** Folders with parts of programs, with what tools have fetched, and with the results of runs. */
+    private static final Set<String> LEFT_OUT = Set.of("store", "lib", "node_modules", "vendor", "venv", "env", "deps",
+            "site-packages", "__pycache__", "__MACOSX", "incremental", "CMakeFiles", "obj", "test", "tests", "spec",
+            "doc", "docs", "examples", "benches", "scripts", "tools");
+
+    /** Swift builds into this one. */
+    private static final String HIDDEN_OUTPUT = ".build";
+
+    /** On a drive of Windows, every file has the run bit. */
+    private static final Pattern DATA = Pattern.compile("(?i).*\\.(md|markdown|txt|rst|adoc|toml|json|jsonl|lock|ya?ml"
+            + "|xml|ini|cfg|csv|tsv|html?|css|png|jpe?g|gif|svg|pdf|docx?|pptx?|xlsx?|ipynb|zip|t?gz|tar|log|edn"
+            + "|scenario|o|a|so(\\.[0-9]+)*|dylib|rlib|rmeta|d|pdb|class|hi|cm[ioxat]+|beam|pyc)"
+            + "|(?i)[^.]*(readme|license|makefile)");
+
+    /** A shell script that starts Maelstrom is no node. */
+    private static final Pattern TESTER = Pattern.compile("(?m)^[^#\\n]*\\bmaelstrom\\S*\\s+test\\s");
+
+    private static final Pattern PACKAGE = Pattern.compile("(?m)^package\\s");
+    private static final int HEAD_BYTES = 10_000;
+    private static final int DEEPEST = 12;
+    private static final int MOST_FILES = 20_000;
+
+    private ProgramFinder() {
+    }
+
+    /** Whether a folder is the top of a project. */
+    public static boolean isProject(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.anyMatch(file -> PROJECT_FILE.matcher(file.getFileName().toString()).matches());
+        }
+    }
+
+    /** The programs in this folder, and below it if asked for. */
+    public static List<Found> in(Path top, boolean isDeep) throws IOException {
+        Map<Path, Found> found = new TreeMap<>();
+        for (Path file : Program.allIn(top)) {
+            of(file, true).ifPresent(program -> found.put(program.file(), program));
+        }
+        List<Found> named = new ArrayList<>();
+        int[] files = {0};
+        Files.walkFileTree(top, Set.of(), isDeep ? DEEPEST : 1, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path each, BasicFileAttributes attributes) {
+                return each.equals(top) || !isLeftOut(each) ? FileVisitResult.CONTINUE : FileVisitResult.SKIP_SUBTREE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                of(file, file.getParent().equals(top)).ifPresent(program -> found.putIfAbsent(program.file(), program));
+                named.addAll(ManifestEntryPoints.of(file));
+                return ++files[0] < MOST_FILES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException why) {
+                return FileVisitResult.CONTINUE;
+            }
+        });
+        return Stream.concat(found.values().stream(), named.stream()).toList();
+    }
+
+    private static boolean isLeftOut(Path folder) {
+        String name = folder.getFileName().toString();
+        return name.startsWith(".") && !name.equals(HIDDEN_OUTPUT) || LEFT_OUT.contains(name)
+                || name.equals("build") && folder.getParent().endsWith("debug") // Cargo's own
+                || name.equals("build") && folder.getParent().endsWith("release");
+    }
+
+    /** The program that a file is, or belongs to; empty if it is none. */
+    private static Optional<Found> of(Path file, boolean isOnTop) throws IOException {
+        String name = file.getFileName().toString();
+        if (name.endsWith(".go") || Files.isDirectory(file)) {
+            boolean isOne = GoSource.of(file, List.of()).isPresent() && (isOnTop || GoSource.hasMain(file));
+            Path program = isOnTop ? file : GoSource.alone(file);
+            return isOne ? Optional.of(found(program, List.of(program.toString()), Sign.CERTAIN)) : Optional.empty();
+        }
+        if (!Files.isRegularFile(file) || !Files.isReadable(file) && !Files.isExecutable(file)
+                || DATA.matcher(name).matches()) {
+            return Optional.empty();
+        }
+        if (name.endsWith(".java")) {
+            boolean isPart = !isOnTop && PACKAGE.matcher(LenientText.head(file, HEAD_BYTES)).find();
+            return Optional.of(found(file, List.of(file.toString()), isPart ? Sign.UNBUILT : Sign.CERTAIN));
+        }
+        Optional<Found> program = ExecDiagnostics.starter(file).map(starter -> found(file,
+                Stream.concat(starter.stream(), Stream.of(file.toString())).toList(),
+                ExecDiagnostics.isProgram(file) ? Sign.CERTAIN : Sign.SOURCE));
+        return program.isPresent() ? program.filter(_ -> !isTester(file))
+                : ExecDiagnostics.isUnbuilt(file) ? Optional.of(found(file, List.of(file.toString()), Sign.UNBUILT))
+                        : Optional.empty();
+    }
+
+    private static boolean isTester(Path file) {
+        try {
+            return TESTER.matcher(LenientText.head(file, HEAD_BYTES)).find();
+        } catch (IOException e) {
+            return false; // it can be started, but not read
+        }
+    }
+
+    private static Found found(Path file, List<String> words, Sign sign) {
+        return new Found(file.getFileName().toString(), file, words, sign);
+    }
+}

@@ -1,0 +1,55 @@
+package bench.program.discover;
+
+import module java.base;
+import bench.program.Program;
+import bench.program.java.Sources;
+
+/** Finds the files that a program is made of, also for a command that names none of them: {@code python3 -m node}. */
+public final class WatchedFiles {
+
+    /** Folders with what tools have made or fetched, and with the results of runs. */
+    private static final Set<String> LEFT_OUT = Set.of("store", "target", "build", "dist", "out", "bin", "obj", "deps",
+            "node_modules", "vendor", "venv", "__pycache__", "_build");
+    private static final Pattern SOURCE = Pattern.compile(".*\\.(?:py|rb|pl|php|lua|jl|[cm]?[jt]sx?|exs?|erl|gleam|go"
+            + "|clj[cs]?|rs|java|kts?|scala|cs|fsx?|[ch]|cc|[ch]pp|hs|zig|swift|mli?|nim|cr|dart|lisp|scm|rkt|sh"
+            + "|toml)");
+    private static final int MOST_FILES = 500;
+    private static final int DEEPEST = 8;
+
+    private WatchedFiles() {
+    }
+
+    /**
+     * The files that a program names, or a script includes. If it names none but what is installed, or a folder in Go,
+     * also the sources under the folder where it is started.
+     */
+    public static List<Path> of(Program program, Path folder) {
+        if (program instanceof Program.JavaFile) {
+            return Sources.mentionedBy(program.file());
+        }
+        List<Path> own = program.files().stream().filter(file -> !isInstalled(file)).toList();
+        boolean isPackage = program instanceof Program.GoPackage && Files.isDirectory(program.file());
+        return !own.isEmpty() && !isPackage ? own
+                : Stream.concat(program.files().stream(), in(folder, DEEPEST).limit(MOST_FILES)).distinct().toList();
+    }
+
+    /** Whether a file lies where the system looks for programs. */
+    public static boolean isInstalled(Path file) {
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .anyMatch(entry -> Path.of(entry).equals(file.getParent()));
+    }
+
+    /** What a node writes, such as its state, is no source: a run would never end. */
+    private static Stream<Path> in(Path folder, int depth) {
+        return Stream.ofNullable(folder.toFile().listFiles()).flatMap(Stream::of).map(File::toPath).sorted()
+                .flatMap(file -> {
+                    String name = file.getFileName().toString();
+                    if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+                        return depth == 1 || name.startsWith(".") || LEFT_OUT.contains(name) ? Stream.of()
+                                : in(file, depth - 1);
+                    }
+                    return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && SOURCE.matcher(name).matches()
+                            ? Stream.of(file) : Stream.of();
+                });
+    }
+}

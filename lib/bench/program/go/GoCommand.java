@@ -1,0 +1,56 @@
+package bench.program.go;
+
+import module java.base;
+import bench.base.os.Children;
+
+/**
+ * Runs the {@code go} command in a folder. The folder matters, because its {@code go.mod} can select another toolchain.
+ *
+ * @param environment variables in addition to this process's
+ */
+public record GoCommand(Path go, Path folder, Map<String, String> environment) {
+
+    /** Lines that report progress, or name the package whose errors follow. */
+    private static final Pattern NO_ERROR = Pattern.compile("# .*|go: downloading .*|\\s*");
+
+    /** How the command ended, with its stdout and its stderr. */
+    public record Result(boolean isSuccess, String out, String errors) {
+
+        public String firstError() {
+            return errors.lines().filter(NO_ERROR.asMatchPredicate().negate()).findFirst()
+                    .orElse("go failed without a message").strip();
+        }
+    }
+
+    public GoCommand with(String variable, String value) {
+        Map<String, String> more = new HashMap<>(environment);
+        more.put(variable, value);
+        return new GoCommand(go, folder, more);
+    }
+
+    public Result run(List<String> arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(go.toAbsolutePath().toString()));
+        command.addAll(arguments);
+        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+        builder.environment().putAll(environment);
+        // Go prefers $PWD if it leads to the same folder. Through a link, paths in an overlay would then not match.
+        builder.environment().put("PWD", folder.toAbsolutePath().toString());
+        Process process;
+        try {
+            process = Children.start(builder);
+        } catch (IOException e) {
+            return new Result(false, "", e.getMessage());
+        }
+        FutureTask<byte[]> errors = new FutureTask<>(process.getErrorStream()::readAllBytes);
+        Thread.ofPlatform().daemon().start(errors);
+        try {
+            String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return new Result(Children.await(process) == 0, out, new String(errors.get(), StandardCharsets.UTF_8));
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package bench.program.go;
+
+import module java.base;
+import bench.base.io.LenientText;
+import bench.program.Program;
+
+/** Finds the source of a node in Go behind what is typed: a folder, a file, or {@code go run ./cmd/broadcast}. */
+public final class GoSource {
+
+    /** The flags of {@code go build} that have a value in the next word. */
+    private static final Set<String> WITH_VALUE = Set.of("-C", "-p", "-asmflags", "-buildmode", "-compiler",
+            "-gccgoflags", "-gcflags", "-installsuffix", "-ldflags", "-mod", "-modfile", "-overlay", "-pgo", "-pkgdir",
+            "-tags", "-toolexec", "-exec");
+
+    private static final Pattern MAIN = Pattern.compile("(?m)^func\\s+main\\s*\\(");
+    private static final int LONGEST_FILE = 1 << 20;
+
+    private GoSource() {
+    }
+
+    /** The words after {@code go run}; empty if this is something that only Go itself understands. */
+    public static Optional<Program> run(List<String> words, Path folder) {
+        int target = 0;
+        while (target < words.size() && words.get(target).startsWith("-")) {
+            target += WITH_VALUE.contains(words.get(target)) ? 2 : 1;
+        }
+        if (target >= words.size()) {
+            return Optional.empty();
+        }
+        List<String> flags = words.subList(0, target);
+        int end = target;
+        while (end < words.size() && words.get(end).endsWith(".go")) {
+            end++;
+        }
+        List<String> targets = words.subList(target, Math.max(end, target + 1));
+        Path named = folder.resolve(targets.getFirst()).toAbsolutePath().normalize();
+        return !Files.exists(named) ? Optional.empty() : Optional.of(new Program.GoPackage(named,
+                words.subList(target + targets.size(), words.size()), folder.toAbsolutePath().normalize(), targets,
+                flags));
+    }
+
+    /** The program in a folder, or behind one of its files; empty if there is none. */
+    public static Optional<Program.GoPackage> of(Path path, List<String> args) {
+        Path file = path.toAbsolutePath().normalize();
+        boolean isFolder = Files.isDirectory(file);
+        Path folder = isFolder ? file : file.getParent();
+        List<Path> mains = mainsIn(folder);
+        if (mains.isEmpty() || !isFolder && !file.toString().endsWith(".go")) {
+            return Optional.empty();
+        }
+        // A folder may have several small programs, one a file.
+        boolean isAlone = !isFolder && mains.size() > 1;
+        List<String> targets = isAlone ? List.of(file.getFileName().toString()) : isInModule(folder) ? List.of(".")
+                : filesIn(folder).stream().map(each -> each.getFileName().toString()).toList();
+        return Optional.of(new Program.GoPackage(file, args, folder, targets, List.of()));
+    }
+
+    /** What names the program of this file alone: its folder, or the file if others there are programs, too. */
+    public static Path alone(Path file) {
+        return mainsIn(file.getParent()).size() > 1 ? file : file.getParent();
+    }
+
+    private static List<Path> mainsIn(Path folder) {
+        return filesIn(folder).stream().filter(GoSource::hasMain).toList();
+    }
+
+    /** The files in Go of a folder, without tests. */
+    public static List<Path> filesIn(Path folder) {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> file.toString().endsWith(".go") && !file.toString().endsWith("_test.go")
+                    && Files.isRegularFile(file)).sorted().toList();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    public static boolean hasMain(Path file) {
+        try {
+            return MAIN.matcher(LenientText.head(file, LONGEST_FILE)).find();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static boolean isInModule(Path folder) {
+        return Stream.iterate(folder, Objects::nonNull, Path::getParent)
+                .anyMatch(each -> Files.exists(each.resolve("go.mod")));
+    }
+}

@@ -1,0 +1,238 @@
+package bench.program.java;
+
+import module java.base;
+import bench.base.io.FileTree;
+import bench.base.os.Children;
+import bench.program.Cache;
+import bench.program.ShellWords;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.channels.FileChannel.MapMode;
+
+/**
+ * Makes the shell script that starts a node of a build, and what lets the node start fast: a start-up archive of the
+ * classes of the JDK, of the script's libraries and of the helper, in the form that the JVM needs in memory. The JVM
+ * maps this file instead of reading and checking each class, which more than halves the CPU time from the start of a
+ * node to its {@code init_ok}. Its classes are linked ahead of time, which takes off another fifth. The archive omits
+ * the script's own classes, so it stays valid after an edit, and serves all scripts with the same libraries.
+ *
+ * <p>The JVM refuses an archive of another JVM or of other jars, and then starts without one. It does not notice
+ * damage, so a checksum is kept next to the file.
+ */
+public final class FastStart {
+
+    /** For Linux only. On macOS this provider uses the user's formats, such as "9,94", even for {@link Locale#ROOT}. */
+    private static final String FEW_LOCALES = "-Djava.locale.providers=HOST";
+
+    /**
+     * Many nodes start at once on few cores, and nodes are short-lived. That is why they use only the fast compiler
+     * (C1), and only for code that runs often; a collector without threads of its own; and a young generation so small
+     * that a node takes 70 MB, not 160. They use only the host's locale data, because reading Java's own, which Jackson
+     * triggers, takes a tenth of the start. The JVM must print nothing on stdout, between the messages. The script's
+     * assertions count, because a test that ignores a failed one is none.
+     */
+    public static final List<String> OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=3",
+            "-XX:+UseSerialGC", "-Xms16m", "-Xmn8m", FEW_LOCALES,
+            "-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Xlog:all=error:stderr", "-ea:...");
+
+    /** The time that a node has in a test, too. */
+    private static final int INIT_SECONDS = 10;
+    private static final int END_SECONDS = 5;
+    private static final Duration DUMP = Duration.ofSeconds(60);
+
+    /** Twice the size of an archive. */
+    private static final long ROOM_MB = 50;
+
+    private static final String INIT = """
+            {"src":"c1","dest":"n0","body":{"type":"init","node_id":"n0","node_ids":["n0","n1","n2"],"msg_id":1}}
+            """;
+
+    /** The jars of scripts that did not answer init. One command can ask for a launcher several times. */
+    private static final Set<Path> SILENT = ConcurrentHashMap.newKeySet();
+
+    private final Build build;
+    private final Cache cache;
+    /** Ours, except those for which the script has its own: a JVM with two collectors does not start. */
+    private final List<String> common;
+    private final List<String> java;
+    /** The jars whose classes are in the archive. */
+    private final List<Path> archived;
+
+    public FastStart(Build build, Cache cache) throws IOException {
+        this.build = build;
+        this.cache = cache;
+        List<String> inPlace = build.jdk().equals(Build.Jdk.current()) ? ofLauncher("bench.in-place") : List.of();
+        Set<String> given = build.options().stream().map(FastStart::subject).collect(Collectors.toSet());
+        if (!System.getProperty("os.name").equals("Linux") || needsLocales(build)) {
+            given.add(FEW_LOCALES);
+        }
+        this.common = OPTIONS.stream().filter(option -> !given.contains(subject(option))).toList();
+        this.java = Stream.of(List.of(build.jdk().java().toString()), common, inPlace, ofLauncher("bench.huge-pages"),
+                        build.options())
+                .flatMap(List::stream).toList();
+        this.archived = new ArrayList<>(build.libraries());
+        helper().ifPresent(archived::add);
+    }
+
+    /** Whether a node may write numbers or dates in another way than in English, as it would under JBang. */
+    private static boolean needsLocales(Build build) throws IOException {
+        return !System.getProperty("user.language", "en").matches("en|c")
+                || build.options().stream().anyMatch(option -> option.startsWith("-Duser."))
+                || Files.isRegularFile(build.script())
+                        && Files.readString(build.script(), StandardCharsets.ISO_8859_1).contains("Locale");
+    }
+
+    /** Options that {@code lib/bin/maelstrom} has found for the bench's own Java. */
+    private static List<String> ofLauncher(String property) {
+        return Stream.of(System.getProperty(property, "").split(" ")).filter(Predicate.not(String::isEmpty)).toList();
+    }
+
+    /** What an option is about: the collector, the size of the heap, or something of its own. */
+    private static String subject(String option) {
+        return option.replaceFirst("-XX:.Use\\w+GC", "GC").replaceFirst("-Xm.*", "-Xm");
+    }
+
+    /** The script that starts a node. */
+    public Path launcher() throws IOException {
+        String name = build.script().getFileName().toString().replaceFirst("\\.java$", "");
+        Path launcher = build.jar().resolveSibling(name);
+        List<String> options = archiveOption(true);
+        if (!options.isEmpty() || !Files.exists(launcher)) {
+            write(launcher, node(options));
+        }
+        return launcher;
+    }
+
+    /** What starts a node at once. If nothing has been prepared for it, the node starts slowly. */
+    public List<String> command() throws IOException {
+        return node(archiveOption(false));
+    }
+
+    /** The helper of this bench in a jar of its own, if the script includes the same one. */
+    private Optional<Path> helper() throws IOException {
+        Path own = Path.of(System.getProperty("bench.build", "")).resolve("lib/helper.jar");
+        return Files.exists(own) && helperClasses(own).equals(helperClasses(build.jar()))
+                ? Optional.of(own)
+                : Optional.empty();
+    }
+
+    /** Their names and checksums. */
+    private static Map<String, Long> helperClasses(Path jar) throws IOException {
+        try (JarFile file = new JarFile(jar.toFile())) {
+            return file.stream().filter(entry -> entry.getName().matches("Maelstrom.*\\.class"))
+                    .collect(Collectors.toMap(JarEntry::getName, JarEntry::getCrc));
+        }
+    }
+
+    private List<String> node(List<String> options) {
+        List<Path> classpath = Stream.concat(archived.stream(), Stream.of(build.jar())).toList();
+        return java(options, classpath, build.mainClass());
+    }
+
+    private List<String> java(List<String> options, List<Path> classpath, String... mainClass) {
+        return Stream.of(java, options, List.of("-cp", Compiler.join(classpath)), List.of(mainClass))
+                .flatMap(List::stream).toList();
+    }
+
+    private void write(Path launcher, List<String> command) throws IOException {
+        Path work = Files.writeString(cache.workFolder().resolve("launcher"),
+                "#!/bin/sh\nexec " + ShellWords.join(command) + " \"$@\"\n");
+        Files.setPosixFilePermissions(work, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.move(work, launcher, StandardCopyOption.ATOMIC_MOVE);
+        Files.delete(work.getParent());
+    }
+
+    /** The JVM option for a start-up archive; none if there is none, or none can be made. */
+    private List<String> archiveOption(boolean mayMake) throws IOException {
+        if (build.libraries().isEmpty()) {
+            return List.of(); // the JDK's own archive is enough
+        }
+        List<Object> parts = new ArrayList<>(List.of(build.jdk(), common));
+        for (Path jar : archived) {
+            parts.addAll(List.of(jar, Files.size(jar), Files.getLastModifiedTime(jar)));
+        }
+        Path archive = cache.place("archives", Cache.key(parts) + ".jsa");
+        Path checksum = archive.resolveSibling(archive.getFileName() + ".crc32c");
+        boolean intact = Files.exists(archive) && Files.exists(checksum)
+                && Files.readString(checksum).equals(checksum(archive));
+        if (!intact && (!mayMake || SILENT.contains(build.jar()))) {
+            return List.of();
+        } else if (!intact) {
+            System.err.println("maelstrom: preparing nodes to start fast (once for these libraries)");
+            String reason = makeArchive(archive, checksum);
+            if (reason != null) {
+                System.err.println("maelstrom: cannot prepare them: " + reason + ". Nodes take twice as long to start; "
+                        + "the next run tries again.");
+                return List.of();
+            }
+        }
+        return List.of("-XX:SharedArchiveFile=" + archive);
+    }
+
+    /** Makes the archive of what a node loads until {@code init_ok}; returns null, or why that failed. */
+    private String makeArchive(Path archive, Path checksum) throws IOException {
+        if (Files.getFileStore(cache.folder()).getUsableSpace() < ROOM_MB << 20) {
+            return cache.folder() + " has no room for " + ROOM_MB + " MB";
+        }
+        Path work = cache.workFolder();
+        try {
+            Path classes = work.resolve("classes");
+            if (!answersInit(node(List.of("-XX:DumpLoadedClassList=" + classes)), work)) {
+                SILENT.add(build.jar());
+                return "its node does not answer init";
+            }
+            Path made = work.resolve("archive");
+            List<String> options = List.of("-Xshare:dump", "-XX:+AOTClassLinking",
+                    "-XX:SharedClassListFile=" + classes, "-XX:SharedArchiveFile=" + made);
+            if (!succeeds(java(options, archived), work) || !Files.exists(made)) {
+                return "the JVM cannot write its archive to " + cache.folder();
+            }
+            Path sum = Files.writeString(work.resolve("checksum"), checksum(made));
+            Files.move(made, archive, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(sum, checksum, StandardCopyOption.ATOMIC_MOVE);
+            return null;
+        } finally {
+            FileTree.delete(work);
+        }
+    }
+
+    /** Runs a node until it has answered init, and lets it end: the JVM adds to its list of classes as it ends. */
+    private static boolean answersInit(List<String> command, Path folder) throws IOException {
+        Process node = start(command, folder, Redirect.PIPE);
+        CompletableFuture.delayedExecutor(INIT_SECONDS, TimeUnit.SECONDS).execute(() -> Children.kill(node));
+        try {
+            node.getOutputStream().write(INIT.getBytes(StandardCharsets.UTF_8));
+            node.getOutputStream().flush();
+            boolean answers = node.inputReader().readLine() != null;
+            node.getOutputStream().close();
+            node.onExit().completeOnTimeout(node, END_SECONDS, TimeUnit.SECONDS).join();
+            return answers;
+        } catch (IOException e) {
+            return false; // the node ended before it read a line, or was killed
+        } finally {
+            Children.kill(node);
+            node.onExit().join();
+        }
+    }
+
+    private static boolean succeeds(List<String> command, Path folder) throws IOException {
+        try {
+            return Children.await(start(command, folder, Redirect.DISCARD), DUMP).equals(OptionalInt.of(0));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private static Process start(List<String> command, Path folder, Redirect output) throws IOException {
+        return Children.start(new ProcessBuilder(command).directory(folder.toFile())
+                .redirectOutput(output).redirectError(Redirect.DISCARD));
+    }
+
+    private static String checksum(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file)) {
+            CRC32C checksum = new CRC32C();
+            checksum.update(channel.map(MapMode.READ_ONLY, 0, channel.size()));
+            return HexFormat.of().toHexDigits(checksum.getValue());
+        }
+    }
+}

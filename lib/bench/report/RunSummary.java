@@ -1,0 +1,186 @@
+package bench.report;
+
+import module java.base;
+import bench.check.Status;
+import bench.history.format.EdnMap;
+import bench.history.format.Keyword;
+import bench.report.explain.Story;
+import bench.run.result.Figures;
+import bench.run.storage.Store.StoredCommand;
+import bench.run.storage.Store;
+
+/**
+ * What a stored run comes to, in one line of a list. A file that is broken, or still being written, leaves its part
+ * empty and is named in {@link #trouble}.
+ */
+public final class RunSummary {
+
+    /** The name of a run's folder; real Maelstroms add the offset of the time zone. */
+    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS[XX]");
+    private static final DateTimeFormatter SHOWN = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
+
+    /** So many runs are looked at, at most, before a verdict is printed. */
+    private static final int MOST_BEFORE = 100;
+
+    private final StoredRun run;
+    private final Set<String> troubles = new LinkedHashSet<>();
+    private final Optional<StoredCommand> command;
+    private final Optional<Subject> subject;
+
+    /** What a run has tested: the options without the seed, and the last file on the command line of a node. */
+    record Subject(Map<String, String> options, Path script) {
+
+        static Subject of(StoredCommand command) {
+            Map<String, String> options = optionsOf(command.command());
+            List<String> files = new ArrayList<>(List.of(options.remove("--bin")));
+            command.command().stream().dropWhile(word -> !word.equals("--")).filter(word -> Path.of(word).isAbsolute())
+                    .forEach(files::add);
+            return new Subject(options, Path.of(files.getLast()));
+        }
+
+        String test() {
+            return options.entrySet().stream().map(option -> option.getKey() + " " + option.getValue())
+                    .collect(Collectors.joining(" "));
+        }
+    }
+
+    /**
+     * A level that runs are held against: the options of its test, with fly.io's limits, as {@code test.edn} has them;
+     * the fewest messages that anyone has published, or null; and what that took.
+     */
+    public record Level(String name, String title, Map<String, String> options, Double best, String note) {
+
+        static final String LIMITS = "--max-(msgs-per-op|median|latency)";
+
+        /** The level with this test; or else, because fly.io's own commands have no limits, with other limits. */
+        static Optional<Level> of(Map<String, String> options, List<Level> levels) {
+            return levels.stream().filter(level -> level.options().equals(options)).findFirst()
+                    .or(() -> levels.stream()
+                            .filter(level -> unlimited(level.options()).equals(unlimited(options))).findFirst());
+        }
+
+        private static Map<String, String> unlimited(Map<String, String> options) {
+            return options.entrySet().stream().filter(option -> !option.getKey().matches(LIMITS))
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        }
+
+        /** One level for two that have the same test. */
+        public Level and(Level next) {
+            return new Level(name + ", " + next.name, next.title, options, next.best == null ? best : next.best,
+                    next.note);
+        }
+
+        public Map<Keyword, Object> toMap() {
+            return Keyword.map("name", name, "title", title, "limits", Map.of("messages", limit("msgs-per-op"),
+                    "median", limit("median"), "max", limit("latency")), "best", best, "note", note);
+        }
+
+        /** 0 if there is none. */
+        private double limit(String name) {
+            return Double.parseDouble(options.getOrDefault("--max-" + name, "0"));
+        }
+    }
+
+    public RunSummary(StoredRun run) {
+        this.run = run;
+        this.command = read("test.edn", () -> StoredCommand.read(run.folder()), Optional.empty());
+        this.subject = read("test.edn", () -> command.map(Subject::of), Optional.empty());
+    }
+
+    /** What a run comes to, by the names of its parts. */
+    public static Map<Keyword, Object> of(StoredRun run, Path store, List<Level> levels) {
+        return new RunSummary(run).toMap(store, levels);
+    }
+
+    /** The options of a command in {@code test.edn}, each with its value, or an empty one; without the seed. */
+    public static Map<String, String> optionsOf(List<String> command) {
+        Map<String, String> options = new LinkedHashMap<>();
+        String last = "";
+        for (String word : command.stream().skip(1).takeWhile(each -> !each.equals("--")).toList()) {
+            boolean isName = word.startsWith("-") && !last.equals("--bin");
+            options.put(isName ? word : last, isName ? "" : word);
+            last = isName ? word : "";
+        }
+        options.remove("--seed");
+        return options;
+    }
+
+    /**
+     * The messages for each operation in the run before, of the same test and script. Empty if there is none, or if
+     * either run gave wrong answers, because a node that loses values needs few messages.
+     */
+    public static Optional<Double> messagesBefore(FinishedRun now, Path folder) {
+        Optional<Subject> subject = now.command().map(Subject::of);
+        if (subject.isEmpty() || !now.isRight()) {
+            return Optional.empty();
+        }
+        return new StoredRun(folder).before().stream().limit(MOST_BEFORE).map(RunSummary::new)
+                .filter(run -> run.subject.equals(subject))
+                .map(run -> new FinishedRun(now.workload(), run.results(), List.of())).filter(FinishedRun::isRight)
+                .findFirst().map(run -> run.figures().msgsPerOp());
+    }
+
+    private EdnMap results() {
+        return run.has("results.edn") ? read("results.edn", run::results, EdnMap.NONE) : EdnMap.NONE;
+    }
+
+    private <T> T read(String file, Callable<T> reader, T otherwise) {
+        try {
+            return reader.call();
+        } catch (Exception e) { // a broken file may break its reader in any way
+            troubles.add(file + " cannot be read: " + (e instanceof IOException io ? Store.reason(io)
+                    : e instanceof IllegalArgumentException ? e.getMessage() : "it has an unknown form"));
+            return otherwise;
+        }
+    }
+
+    /** The summary as JSON has it. Scripts are named from the folder that the store is in. */
+    public Map<Keyword, Object> toMap(Path store, List<Level> levels) {
+        EdnMap results = results();
+        Figures figures = read("results.edn", () -> Figures.of(results), Figures.NONE);
+        String verdict = verdict();
+        return Keyword.map(
+                "folder", store.relativize(run.folder()).toString(),
+                "began", began(),
+                "workload", run.workload(),
+                "level", subject.flatMap(each -> Level.of(each.options(), levels)).map(Level::name).orElse(null),
+                "test", subject.map(Subject::test).orElse(null),
+                "file", subject.map(each -> each.script().toString()).orElse(null),
+                "script", subject.map(each -> shown(each.script(), store.getParent())).orElse(null),
+                "engine", command.map(StoredCommand::engine).orElse(null),
+                "verdict", verdict,
+                "story", read("stories.edn", () -> story(Story.read(run.folder()), results), null),
+                "messages", figures.msgsPerOp(),
+                "median", figures.medianMillis(),
+                "max", figures.maxMillis(),
+                "hasReport", run.has("report.html"),
+                "trouble", troubles.isEmpty() ? null : String.join("; ", troubles));
+    }
+
+    /** In local time; null if the folder has another name. */
+    private String began() {
+        try {
+            TemporalAccessor time = NAME.parseBest(run.name(), OffsetDateTime::from, LocalDateTime::from);
+            return SHOWN.format(time instanceof OffsetDateTime abroad
+                    ? abroad.atZoneSameInstant(ZoneId.systemDefault()) : time);
+        } catch (DateTimeParseException e) {
+            return null;
+        }
+    }
+
+    private static String shown(Path script, Path home) {
+        return (script.startsWith(home) ? home.relativize(script) : script.getFileName()).toString();
+    }
+
+    /** The first story in a line, or what a valid run leaves open. */
+    private static String story(List<Story> stories, EdnMap results) {
+        return !stories.isEmpty() ? stories.getFirst().brief()
+                : results.get(FinishedRun.WARNING, String.class).map("Warning: "::concat).orElse(null);
+    }
+
+    /** A run gets its report last. Without one and without results, it is going on, or somebody has stopped it. */
+    private String verdict() {
+        return run.ending().filter(_ -> run.has("results.edn") || run.has("report.html")).map(Status::toString)
+                .orElse("unfinished");
+    }
+}

@@ -1,0 +1,2 @@
+/** Prints the progress and the result of one run. Begin with {@link Summary}. */
+package bench.report.console;

@@ -1,0 +1,146 @@
+package bench.report.explain;
+
+import module java.base;
+import bench.base.text.Times;
+import bench.check.Phrases;
+import bench.history.Event;
+import bench.history.FaultTarget;
+import bench.history.Partition;
+import bench.history.Skew;
+import bench.history.format.Keyword;
+
+/** The faults of a run with their times: cuts, outages of nodes, and everything else that the nemesis did. */
+public final class FaultHistory {
+
+    public final List<PastCut> cuts = new ArrayList<>();
+    private final List<Event.Fault> beginnings = new ArrayList<>();
+    private final List<Outage> outages = new ArrayList<>();
+    private final List<String> others = new ArrayList<>();
+    /** By the name of the fault; kills and pauses by that and the node, as in {@code kill n0}. */
+    private final Map<String, Begun> begun = new LinkedHashMap<>();
+
+    /** A fault that has begun but not ended. */
+    private record Begun(long nanos, FaultTarget target) {
+    }
+
+    /** A node was killed or paused, until it worked again; {@link Long#MAX_VALUE} if it never did. */
+    public record Outage(String node, boolean isKill, long fromNanos, long toNanos) {
+
+        /** Such as {@code n0 was killed at 3.2 s and started again at 3.7 s}. */
+        public String describe() {
+            return "%s was %s at %s%s".formatted(node, what(), Times.seconds(fromNanos), toNanos == Long.MAX_VALUE ? ""
+                    : " and %s at %s".formatted(isKill ? "started again" : "went on", Times.seconds(toNanos)));
+        }
+
+        private String what() {
+            return isKill ? "killed" : "paused";
+        }
+
+        private String line() {
+            return "%s: %s, %s".formatted(what(), node, toNanos == Long.MAX_VALUE
+                    ? "from " + Times.seconds(fromNanos) + " on" : Times.span(fromNanos, toNanos));
+        }
+    }
+
+    /** A partition of the network, with its times. */
+    public record PastCut(long fromNanos, long toNanos, Partition cut) {
+
+        public boolean overlaps(long from, long to) {
+            return fromNanos <= to && from <= toNanos;
+        }
+
+        public boolean isBetween(String a, String b) {
+            return cut.drops(a, b) || cut.drops(b, a);
+        }
+
+        public String span() {
+            return Times.span(fromNanos, toNanos);
+        }
+    }
+
+    /** Notes a fault. Kills and pauses last until the node works again, others until the nemesis ends them. */
+    public void note(long nanos, Event.Fault event) {
+        String fault = event.fault();
+        if (!event.begins()) {
+            end(fault, nanos);
+            return;
+        }
+        beginnings.add(event);
+        if (fault.equals("kill") || fault.equals("pause")) {
+            event.target().nodes().forEach(node -> begun.put(fault + " " + node,
+                    new Begun(nanos, FaultTarget.of(node))));
+        } else {
+            begun.put(fault, new Begun(nanos, event.target()));
+        }
+    }
+
+    /** Notes the end of an outage. Only kills by the nemesis are one: the bench kills all nodes at the end. */
+    void note(long nanos, Event.NodeChange change) {
+        switch (change.state()) {
+            case STARTED -> end("kill " + change.node(), nanos);
+            case RESUMED -> end("pause " + change.node(), nanos);
+            case KILLED, PAUSED, DEAF, CRASHED -> { }
+        }
+    }
+
+    private void end(String fault, long nanos) {
+        Begun since = begun.remove(fault);
+        if (since == null) {
+            return;
+        }
+        switch (since.target()) {
+            case Partition cut -> cuts.add(new PastCut(since.nanos(), nanos, cut));
+            case Skew skew -> others.add(fault + ": " + skew.describe() + ", " + Times.span(since.nanos(), nanos));
+            case FaultTarget.Nodes(List<String> nodes) when nodes.isEmpty() ->
+                    others.add(fault + ": " + Times.span(since.nanos(), nanos));
+            case FaultTarget.Nodes(List<String> nodes) ->
+                    outages.add(new Outage(nodes.getFirst(), fault.startsWith("kill "), since.nanos(), nanos));
+        }
+    }
+
+    /** The faults as the page shows them: in words, and the nodes that each hits, as the smaller sides of a cut. */
+    public List<Map<Keyword, Object>> shown(List<String> nodes) {
+        return beginnings.stream().map(fault -> shown(fault, nodes)).toList();
+    }
+
+    private static Map<Keyword, Object> shown(Event.Fault fault, List<String> nodes) {
+        if (fault.target() instanceof Partition cut) {
+            List<List<String>> sides = cut.sides(nodes);
+            String words = sides.isEmpty() ? Phrases.plain(cut.shape()) + " (each node hears only some others)"
+                    : cut.describe(nodes);
+            return Keyword.map("words", "cut: " + words, "nodes", sides.stream().limit(Math.max(0, sides.size() - 1))
+                    .flatMap(List::stream).toList());
+        }
+        Collection<String> hit = fault.target().nodes();
+        String words = fault.target() instanceof Skew skew ? " of " + skew.describe()
+                : hit.stream().map(node -> " " + node).collect(Collectors.joining());
+        return Keyword.map("words", fault.fault() + words, "nodes", nodes.stream().filter(hit::contains).toList());
+    }
+
+    /** Ends all open faults, at the end of the run. A node that is down by then never worked again. */
+    public void close(long nanos) {
+        List.copyOf(begun.keySet()).forEach(fault -> end(fault, fault.contains(" ") ? Long.MAX_VALUE : nanos));
+        outages.sort(Comparator.comparingLong(Outage::fromNanos));
+    }
+
+    /** The outages of a node between two moments. */
+    Stream<Outage> outages(String node, long fromNanos, long toNanos) {
+        return outages.stream().filter(outage -> outage.node().equals(node)
+                && outage.fromNanos() <= toNanos && fromNanos <= outage.toNanos());
+    }
+
+    /** When a node was killed between two moments, the first time. */
+    public Optional<Outage> kill(String node, long fromNanos, long toNanos) {
+        return outages(node, fromNanos, toNanos).filter(Outage::isKill).findFirst();
+    }
+
+    boolean hasKills() {
+        return outages.stream().anyMatch(Outage::isKill);
+    }
+
+    /** All faults, one line each. */
+    List<String> lines(List<String> nodes) {
+        return Stream.of(cuts.stream().map(past -> "cut: %s, %s".formatted(past.cut().describe(nodes), past.span())),
+                outages.stream().map(Outage::line), others.stream()).flatMap(lines -> lines).toList();
+    }
+}

@@ -1,0 +1,220 @@
+package bench.report.explain;
+
+import module java.base;
+import bench.base.text.Nouns;
+import bench.check.DurabilityChecker;
+import bench.check.Violation.Clients;
+import bench.check.Violation;
+import bench.history.Event;
+import bench.history.History;
+import bench.history.Journal;
+import bench.history.Op;
+import bench.net.Message;
+import bench.net.Service;
+import bench.report.explain.log.LoggedMistakes;
+import bench.report.explain.trace.Carriers;
+import bench.report.explain.trace.VersionTrace;
+
+/** What stories need to know about a run: which client belongs to which node, and the faults with their times. */
+public final class Run {
+
+    private static final String ERROR = "\"type\":\"error\"";
+    private static final int MOST_NODES = 6;
+    static final String REPLY = "\"in_reply_to\"";
+
+    public final History history;
+    private final Consumer<Journal> events;
+    private final Set<String> nodes = new LinkedHashSet<>();
+    private final Map<Integer, Event.Operation> lastOfProcess = new HashMap<>();
+    public final FaultHistory faults = new FaultHistory();
+    private final Set<String> services = new TreeSet<>();
+    private final Map<String, Map<String, Integer>> refusals = new TreeMap<>();
+    final Map<String, Deafness> deafness = new LinkedHashMap<>();
+    public final VersionTrace copies = new VersionTrace(this);
+    public final LoggedMistakes log = new LoggedMistakes();
+    /** By node: the first answer to its own request, if it did no more work. Usually its loop waits for it. */
+    final Map<String, Answer> lastAnswers = new HashMap<>();
+    /** The nodes that went on after such an answer, so their loops wait for none. */
+    private final Set<String> listening = new HashSet<>();
+    private final Map<String, Long> lastReplies = new HashMap<>();
+    /** When each value of a set was first given to a node. */
+    private final Map<Object, Long> additions = new HashMap<>();
+    private Carriers.ValueFields valueFields;
+    private final Map<Long, String> answering = new HashMap<>();
+    /** Values that were there before anybody had written them. */
+    final Optional<Violation> leftOver;
+    /** Whether there is a journal; otherwise all that is known of the run is its history. */
+    boolean isKnown;
+    private boolean nodesTalked;
+    private long endNanos;
+    /** Of the bodies of messages between nodes and services; lost ones count, too. */
+    long bytesBetweenServers;
+
+    /** A node's output is not read from this time on. */
+    record Deafness(long nanos, String why) {
+    }
+
+    /** A node or a service answered what a node had asked. */
+    record Answer(long nanos, String sender) {
+    }
+
+    /** @param events replays all events of the run to a journal, any number of times */
+    public Run(History history, Consumer<Journal> events) {
+        this.history = history;
+        this.events = events;
+        this.leftOver = DurabilityChecker.leftOver(history);
+        events.accept(this::note);
+        faults.close(endNanos);
+    }
+
+    private void note(long nanos, Event event) {
+        isKnown = true;
+        endNanos = Math.max(endNanos, nanos);
+        switch (event) {
+            case Event.Send send -> noteSend(nanos, send);
+            case Event.Recv(long id, String _, String dest) when answering.containsKey(id) -> {
+                Answer answer = new Answer(nanos, answering.remove(id));
+                if (!listening.contains(dest)) {
+                    lastAnswers.putIfAbsent(dest, answer);
+                }
+            }
+            case Event.Operation operation -> {
+                Op op = operation.op();
+                lastOfProcess.put(op.process(), operation);
+                if (op.isInvoke() && Carriers.ADDITIONS.contains(op.f())) {
+                    additions.putIfAbsent(op.value(), op.time());
+                }
+            }
+            case Event.NodeChange change -> {
+                nodes.add(change.node());
+                faults.note(nanos, change);
+                if (change.state() == Event.State.DEAF) {
+                    deafness.putIfAbsent(change.node(), new Deafness(nanos, change.why()));
+                }
+            }
+            case Event.Fault fault -> faults.note(nanos, fault);
+            case Event.Log _ -> log.record(nanos, event);
+            default -> { }
+        }
+    }
+
+    private void noteSend(long nanos, Event.Send send) {
+        String src = send.src();
+        String dest = send.dest();
+        String body = send.body();
+        boolean toNode = nodes.contains(dest);
+        nodesTalked |= toNode && nodes.contains(src);
+        if (Message.isBetweenServers(src, dest)) {
+            bytesBetweenServers += body.getBytes(StandardCharsets.UTF_8).length;
+        }
+        if (toNode && Service.NAMES.contains(src) && body.contains(ERROR)) {
+            refusals.computeIfAbsent(src, _ -> new TreeMap<>()).merge(dest, 1, Integer::sum);
+        }
+        if (Service.NAMES.contains(dest)) {
+            services.add(dest);
+        }
+        boolean isReply = body.contains(REPLY);
+        if ((isReply || Service.NAMES.contains(dest)) // what it tells other nodes may come from a timer
+                && lastAnswers.remove(src) != null) {
+            listening.add(src);
+        }
+        if (isReply) {
+            lastReplies.put(src, nanos);
+        }
+        if (isReply && isToNode(src, dest)) {
+            answering.put(send.id(), src);
+        }
+    }
+
+    /** Whether this is a message to a node that no client sent. */
+    public boolean isToNode(String src, String dest) {
+        return !Message.isClient(src) && nodes.contains(dest);
+    }
+
+    public void replay(Journal listener) {
+        events.accept(listener);
+    }
+
+    public List<String> nodes() {
+        return List.copyOf(nodes);
+    }
+
+    /** In which fields messages carry the values of a set. */
+    public Carriers.ValueFields valueFields() {
+        valueFields = valueFields == null ? Carriers.valueFields(additions, nodes, events) : valueFields;
+        return valueFields;
+    }
+
+    /** The node that received an operation; null if the journal does not say. */
+    public String nodeOf(Op op) {
+        Event.Operation last = lastOfProcess.get(op.process());
+        return last == null ? null : last.node();
+    }
+
+    /** What the client of an operation asked last before it ended, and what the node sent it since; or nothing. */
+    List<Event.Send> exchange(Op end) {
+        List<Event.Send> sent = new ArrayList<>();
+        Event.Operation last = lastOfProcess.get(end.process());
+        replay((nanos, event) -> {
+            if (last != null && nanos <= end.time() && event instanceof Event.Send send) {
+                if (send.src().equals(last.client())) {
+                    sent.clear();
+                    sent.add(send);
+                } else if (!sent.isEmpty() && send.src().equals(last.node()) && send.dest().equals(last.client())) {
+                    sent.add(send);
+                }
+            }
+        });
+        return sent;
+    }
+
+    /** When a node sent its last reply, if it had served clients, and they then asked in vain for several things. */
+    OptionalLong lastReply(String node) {
+        long nanos = lastReplies.getOrDefault(node, Long.MAX_VALUE);
+        List<Op> ofNode = history.clientOps().filter(op -> node.equals(nodeOf(op))).toList();
+        boolean isStuck = ofNode.stream().anyMatch(Op::isOk) && ofNode.stream()
+                .filter(op -> op.isInvoke() && op.time() > nanos).map(Op::f).distinct().count() > 1;
+        return isStuck ? OptionalLong.of(nanos) : OptionalLong.empty();
+    }
+
+    public Clients clients() {
+        return op -> nodeOf(op) == null ? Clients.BY_PROCESS.of(op) : nodeOf(op) + "'s client";
+    }
+
+    /** A sentence if no node ever sent another one a message; it names the services that they share. */
+    public Optional<String> silence() {
+        return nodesTalked || nodes.size() == 1 ? Optional.empty() : Optional.of(services.isEmpty()
+                ? "The nodes never sent each other a message."
+                : "The nodes never sent each other a message; they share " + Nouns.list(List.copyOf(services)) + ".");
+    }
+
+    /** Whether several nodes had no way to learn from each other: they neither talked nor used a service. */
+    public boolean sharesNothing() {
+        return silence().isPresent() && usesNoService();
+    }
+
+    public boolean usesNoService() {
+        return services.isEmpty();
+    }
+
+    /** Whether all that nodes can know of each other comes from this service. */
+    public boolean sharesOnly(String service) {
+        return silence().isPresent() && services.equals(Set.of(service));
+    }
+
+    /** The services that answered nodes with errors, and how often; one line each. Of many nodes, all together. */
+    public List<String> refusals() {
+        return refusals.entrySet().stream().map(each -> each.getValue().size() > MOST_NODES
+                ? "%s answered %d nodes with an error, %s in all.".formatted(each.getKey(), each.getValue().size(),
+                        Nouns.times(each.getValue().values().stream().mapToInt(count -> count).sum()))
+                : "%s answered with an error: %s.".formatted(each.getKey(), each.getValue().entrySet().stream()
+                        .map(node -> "%s %s".formatted(node.getKey(), Nouns.times(node.getValue())))
+                        .collect(Collectors.joining(", ")))).toList();
+    }
+
+    /** Why the node of an operation was deaf before the operation ended; empty if it was not. */
+    Optional<String> deafness(Op op) {
+        return Optional.ofNullable(deafness.get(nodeOf(op))).filter(deaf -> deaf.nanos <= op.time())
+                .map(Deafness::why);
+    }
+}

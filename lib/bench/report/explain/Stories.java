@@ -1,0 +1,319 @@
+package bench.report.explain;
+
+import module java.base;
+import bench.base.text.Nouns;
+import bench.base.text.Times;
+import bench.check.Anomaly;
+import bench.check.Phrases;
+import bench.check.Verdict;
+import bench.check.Violation;
+import bench.history.History;
+import bench.history.Journal;
+import bench.history.Op;
+import bench.history.OpError;
+import bench.history.Recording;
+import bench.history.format.Json;
+import bench.node.NodeFailure;
+import bench.report.explain.broadcast.LostValue;
+import bench.report.explain.counter.WrongTotal;
+import bench.report.explain.kafka.SlowPollExplainer;
+import bench.report.explain.log.CrashExplainer;
+import bench.report.explain.register.FailedWriteExplainer;
+import bench.report.explain.trace.Carriers;
+import bench.report.explain.trace.Delivery;
+import bench.report.explain.trace.ReorderingExplainer;
+import bench.report.explain.trace.VersionTrace;
+import bench.report.explain.txn.DivergedReplicasExplainer;
+import bench.report.explain.txn.TxnAnomalyExplainer;
+import bench.run.result.Judge;
+import bench.run.storage.Store;
+
+/** Tells what went wrong in a run, based on its history and its journal. */
+public final class Stories {
+
+    /** Anomalies whose stories tell of cuts, kills and silence themselves. */
+    private static final Set<String> TELL_THEMSELVES = Set.of("lost", "duplicate-id");
+
+    /** Anomalies whose first value stands in no message. That of all others is a key, an id or an element. */
+    private static final Set<String> WITHOUT_SUBJECT = Set.of("wrong-total", "never-succeeded", Judge.LIMITS);
+
+    /** Anomalies that a node can have without any word from others. */
+    private static final Set<String> OF_ONE_NODE =
+            Set.of("never-succeeded", "no-answers", "echo-mismatch", "unavailable");
+
+    /** Anomalies of nodes that took the same changes in different orders. */
+    private static final Set<String> OF_AN_ORDER = Set.of("inconsistent-offsets", "duplicate", "diverged-replicas",
+            "not-linearizable", "incompatible-order");
+
+    /** Anomalies that have other causes than a node which began with old values. */
+    private static final Set<String> WITHOUT_OLD_VALUES = Set.of("left-over", "forgotten-key", "never-succeeded",
+            "no-answers", "unavailable", "echo-mismatch", "duplicate-id", "lost", Judge.LIMITS,
+            Violation.NOTHING_TO_JUDGE);
+
+    private static final Set<Integer> REFUSALS = Set.of(10, 12);
+
+    private static final Comparator<Violation> CAUSES_FIRST =
+            Comparator.comparingInt(violation -> Anomaly.named(violation.anomaly()).rank());
+
+    private static final int MOST_MISTAKES = 3;
+
+    private static final int MOST_LINES_OF_AN_EFFECT = 3;
+
+    private final String workload;
+    public final Run run;
+
+    /** @param events replays all events of the run to a journal, any number of times */
+    public Stories(String workload, History history, Consumer<Journal> events) {
+        this.workload = workload;
+        this.run = new Run(history, events);
+    }
+
+    /** A story for each violation, in the order of the verdicts. That there is nothing to judge is told only alone. */
+    public List<Story> tell(Map<String, Verdict> verdicts) {
+        List<Violation> violations = verdicts.values().stream()
+                .flatMap(verdict -> verdict.violations().stream().sorted(CAUSES_FIRST)).toList();
+        Set<String> found = violations.stream().map(Violation::anomaly).collect(Collectors.toSet());
+        Set<Op> neverSucceeded = violations.stream().filter(violation -> violation.anomaly().equals("never-succeeded"))
+                .flatMap(violation -> violation.operations().stream()).collect(Collectors.toSet());
+        violations.stream().filter(TxnAnomalyExplainer::areIn).flatMap(Stories::versionsIn).forEach(run.copies::expect);
+        return violations.stream().filter(violation -> !isToldBy(neverSucceeded, violation))
+                .filter(violation -> found.size() == 1 || !violation.anomaly().equals(Violation.NOTHING_TO_JUDGE))
+                .filter(violation -> Collections.disjoint(Anomaly.named(violation.anomaly()).causes(), found))
+                .map(violation -> UnsupportedOpNote.in(tell(violation), violation, verdicts, run.history)).toList();
+    }
+
+    /** All stories of transactions share one search through the journal, which must know what they will ask. */
+    private static Stream<VersionTrace.Version> versionsIn(Violation violation) {
+        return violation.anomaly().equals("diverged-replicas") ? DivergedReplicasExplainer.versionsIn(violation)
+                : TxnAnomalyExplainer.versionsIn(violation);
+    }
+
+    /** An operation that failed every time is told once, also where a checker misses its result. */
+    private static boolean isToldBy(Set<Op> neverSucceeded, Violation violation) {
+        return !violation.anomaly().equals("never-succeeded") && !violation.operations().isEmpty()
+                && neverSucceeded.containsAll(violation.operations());
+    }
+
+    /**
+     * The story of a run that a node has broken.
+     *
+     * @param log the last lines of the node's log
+     */
+    public Story tell(NodeFailure broken, List<String> log) {
+        return CrashExplainer.tell(broken, run, log);
+    }
+
+    /** What the reader of a run must know if not all of its events could be kept. */
+    public static Optional<Story> incompleteness(Recording recording) {
+        return recording.failure().map(failure -> new Story(List.of(
+                "The journal is incomplete: the report may lack messages, and stories may not tell of them.",
+                "It could not be written: " + Store.reason(failure) + "."), List.of(), List.of()));
+    }
+
+    /** All faults of a run with their times, one line each, such as {@code cut: n2 | n0 n1, 0 to 9.94 s}. */
+    public List<String> faults() {
+        return run.faults.lines(run.nodes());
+    }
+
+    /** The bytes that nodes and services sent each other, for each operation of a client. */
+    public double bytesPerOperation() {
+        return (double) run.bytesBetweenServers / Math.max(1, run.history.invocations().count());
+    }
+
+    /** Says what most messages were, if there were far too many for each operation. */
+    public Optional<String> excess(double messagesPerOperation) {
+        return Traffic.excess(messagesPerOperation, run::replay);
+    }
+
+    /** The mistakes that nodes have logged. */
+    public List<String> mistakes() {
+        return run.log.lines();
+    }
+
+    /** Whom nobody listened to any more, and since when: one line for all nodes with one mistake, the first few. */
+    public List<String> deafness() {
+        return run.deafness.entrySet().stream().collect(Collectors.groupingBy(
+                        deaf -> Phrases.withoutValues(deaf.getValue().why()),
+                        LinkedHashMap::new, Collectors.toList())).values().stream().limit(MOST_MISTAKES)
+                .map(same -> "Maelstrom stopped listening to %s at %.3f s, because %s.".formatted(
+                        Nouns.list(same.stream().map(Map.Entry::getKey).toList(), 1),
+                        same.getFirst().getValue().nanos() / 1e9, same.getFirst().getValue().why())).toList();
+    }
+
+    /** Tells no more than the most lines; the circumstances yield first, and never how much else is wrong. */
+    private Story tell(Violation violation) {
+        List<String> others = violation.others().lines();
+        return told(violation).shortened(Story.MOST_LINES - others.size()).and(others);
+    }
+
+    private Story told(Violation violation) {
+        List<String> hint = isPlaceholder(violation) ? Hints.named("placeholder")
+                : Anomaly.named(violation.anomaly()).hint();
+        Story usual = new Story(violation.proof().lines(run.clients()), hint,
+                violation.operations().stream().map(Op::index).toList(),
+                new Story.Clues(subject(violation), List.of(), List.of()));
+        if (run.leftOver.isPresent() && !isPlaceholder(run.leftOver.get())
+                && !WITHOUT_OLD_VALUES.contains(violation.anomaly())) {
+            Violation cause = run.leftOver.get();
+            return usual.shortened(MOST_LINES_OF_AN_EFFECT).and(cause.proof().lines(run.clients()))
+                    .withHint(Anomaly.named(cause.anomaly()).hint());
+        }
+        Story story = run.isKnown ? withRun(usual, violation) : usual;
+        boolean isExplained = !run.isKnown || !story.clues().messages().isEmpty();
+        return isExplained ? story : withOrder(story, violation).and(circumstances(violation));
+    }
+
+    /** What all messages mention that matter, as a filter takes it; empty if there is nothing. */
+    private static String subject(Violation violation) {
+        Object value = violation.values().isEmpty() || WITHOUT_SUBJECT.contains(violation.anomaly()) ? null
+                : violation.values().getFirst();
+        return value instanceof String text ? text : value instanceof Number ? Json.write(value) : "";
+    }
+
+    /** Whether a key read 0 or a text before anybody had written it: a slip of its own, which explains nothing else. */
+    private static boolean isPlaceholder(Violation violation) {
+        return violation.anomaly().equals("left-over")
+                && (violation.values().getLast().equals(0L) || violation.values().getLast() instanceof String);
+    }
+
+    /** Adds which change overtook another one, if that explains the violation. */
+    private Story withOrder(Story told, Violation violation) {
+        return !OF_AN_ORDER.contains(violation.anomaly()) ? told : ReorderingExplainer.of(violation, run)
+                .map(line -> told.and(List.of(line)).withHint(Hints.named("overtaken"))).orElse(told);
+    }
+
+    /** Adds what the run tells beyond the words of the checker and of {@link Anomaly}, which are the usual ones. */
+    private Story withRun(Story usual, Violation violation) {
+        Op first = violation.operations().isEmpty() ? null : violation.operations().getFirst();
+        return switch (violation.anomaly()) {
+            case "lost" -> new LostValue(violation, run).tell(usual);
+            case "wrong-total" -> new WrongTotal(violation, run).tell(usual);
+            case "diverged-replicas" -> violation.values().isEmpty() ? usual
+                    : new DivergedReplicasExplainer(violation, run).tell(withHintOfRun(usual, violation));
+            case "not-linearizable" -> new FailedWriteExplainer(violation, run).tell(usual)
+                    .orElseGet(() -> withHintOfRun(usual, violation));
+            case Judge.LIMITS -> usual.and(Traffic.behind(violation, run));
+            case "duplicate-id" -> usual.and(repeatedId(violation))
+                    .withHint(Hints.ofId(violation.values().getFirst()).orElse(usual.hint()));
+            case "echo-mismatch" -> first.isOk() ? usual.and(strangeEcho(violation))
+                    : usual.withHint(Hints.ofFailure(first, run, workload));
+            case "never-succeeded", "no-answers", "unavailable" ->
+                    first == null ? usual : usual.withHint(Hints.ofFailure(first, run, workload));
+            case "unseen" -> SlowPollExplainer.in(run.history)
+                    .map(line -> usual.and(List.of(line)).withHint(Hints.named("slow-polls")))
+                    .orElseGet(() -> usual.and(failedPoll(first)));
+            default -> TxnAnomalyExplainer.areIn(violation)
+                    ? new TxnAnomalyExplainer(violation, run).tell(withHintOfRun(usual, violation))
+                    : withHintOfRun(usual, violation);
+        };
+    }
+
+    private Story withHintOfRun(Story usual, Violation violation) {
+        return hintOfRun(violation).map(Hints::named).map(usual::withHint).orElse(usual);
+    }
+
+    /** The name of a hint that fits this run better than the usual one. */
+    private Optional<String> hintOfRun(Violation violation) {
+        return Optional.ofNullable(switch (violation.anomaly()) {
+            case "inconsistent-offsets" -> nodesOf("send", violation) > 1 ? "two-counts" : null;
+            case "poll-skip", "int-poll-skip" -> hadIt(violation) ? "left-out" : null;
+            case "diverged-replicas" -> run.sharesOnly("lww-kv") ? "two-replicas" : null;
+            case "forgotten-key" -> run.faults.hasKills() ? null : "own-store";
+            case "not-linearizable" -> run.sharesOnly("lww-kv") ? "two-replicas"
+                    : violation.operations().getLast().f().equals("cas") ? "cas" : null;
+            case "stale-read", "stale-initial-read", "cyclic-causality", "divergent-order" ->
+                    run.silence().isPresent() && !run.usesNoService() ? "old-copy" : null;
+            default -> null;
+        });
+    }
+
+    /** How many nodes handled the operations of this kind that prove a violation. */
+    private long nodesOf(String f, Violation violation) {
+        return violation.operations().stream().filter(op -> op.f().equals(f)).map(run::nodeOf).distinct().count();
+    }
+
+    /** A poll after this send that may have returned its message in vain. */
+    private List<String> failedPoll(Op send) {
+        return run.history.clientOps()
+                .filter(op -> op.f().equals("poll") && op.error() != null && op.time() > send.time())
+                .reduce((_, last) -> last).stream()
+                .map(last -> "What failed polls returned does not count, such as that of " + run.clients().at(last)
+                        + Phrases.because(last) + ".").toList();
+    }
+
+    /** Whether the node of a poll had acknowledged the skipped message before the poll began. */
+    private boolean hadIt(Violation skip) {
+        Op sent = skip.operations().stream().filter(op -> op.f().equals("send")).findFirst().orElseThrow();
+        Op polled = skip.operations().stream().filter(op -> op.f().equals("poll")).toList().getLast();
+        String node = run.nodeOf(sent);
+        return sent.isOk() && sent.index() < run.history.invocationOf(polled).index()
+                && node != null && node.equals(run.nodeOf(polled));
+    }
+
+    /** How an id could be given out twice: what happened to its node in between, or who told another node. */
+    private List<String> repeatedId(Violation violation) {
+        List<String> lines = new ArrayList<>();
+        Op first = violation.operations().get(0);
+        Op second = violation.operations().get(1);
+        String node = run.nodeOf(first);
+        if (Objects.equals(node, run.nodeOf(second))) {
+            lines.add(run.faults.kill(node, first.time(), second.time())
+                    .map(kill -> "In between " + kill.describe() + ".")
+                    .orElse("In between %s was not restarted.".formatted(node)));
+        } else {
+            run.silence().ifPresent(lines::add);
+        }
+        Carriers carriers = new Carriers(run, violation.values().getFirst(), _ -> true);
+        violation.operations().stream().limit(2).forEach(op -> carriers.to(run.nodeOf(op)).stream()
+                .filter(Delivery::arrived).filter(carrier -> carrier.received() <= op.time())
+                .max(Comparator.comparing(Delivery::received))
+                .ifPresent(carrier -> lines.add("%s got it from %s, in a message of type %s at %s.".formatted(
+                        run.nodeOf(op), carrier.src(), carrier.type(), Times.seconds(carrier.received())))));
+        return lines;
+    }
+
+    /** To which other request an echo may belong that differs from what was sent. */
+    private List<String> strangeEcho(Violation violation) {
+        int index = violation.operations().getFirst().index();
+        return run.history.invocations()
+                .filter(other -> other.index() < index && other.value().equals(violation.values().getLast()))
+                .max(Comparator.comparing(Op::index)).stream()
+                .map(other -> "That is what %s had sent, in another request: does one variable serve both?"
+                        .formatted(run.clients().at(other)))
+                .toList();
+    }
+
+    /** What else happened between the operations that prove a violation: cuts, kills, and silence between nodes. */
+    private List<String> circumstances(Violation violation) {
+        if (TELL_THEMSELVES.contains(violation.anomaly()) || violation.operations().isEmpty()
+                || isRefusal(violation.operations().getFirst()) || isOfOneNode(violation)) {
+            return List.of();
+        }
+        long from = violation.operations().stream().map(run.history::invocationOf)
+                .mapToLong(Op::time).min().orElseThrow();
+        long to = violation.operations().stream().mapToLong(Op::time).max().orElseThrow();
+        List<String> lines = new ArrayList<>();
+        run.faults.cuts.stream().filter(_ -> !run.sharesNothing()) // otherwise a cut takes nothing from them
+                .filter(past -> past.overlaps(from, to) && !past.cut().isEmpty())
+                .min(Comparator.comparingLong(FaultHistory.PastCut::fromNanos))
+                .ifPresent(past -> lines.add("Meanwhile the network was cut: %s, %s.".formatted(
+                        past.cut().describe(run.nodes()), past.span())));
+        run.nodes().stream().flatMap(node -> run.faults.outages(node, from, to)).findFirst()
+                .ifPresent(outage -> lines.add("Meanwhile " + outage.describe() + "."));
+        if (!OF_ONE_NODE.contains(violation.anomaly()) || !run.sharesNothing()) {
+            run.silence().ifPresent(lines::add);
+        }
+        return lines;
+    }
+
+    /** Whether a node has no handler for the request, or no such key: the network has no part in that. */
+    private static boolean isRefusal(Op op) {
+        return Hints.lacksKey(op) || op.error() instanceof OpError.Reply(int code, _) && REFUSALS.contains(code);
+    }
+
+    /** Whether transactions got in each other's way that succeeded on one node; the network has no part in that. */
+    private boolean isOfOneNode(Violation violation) {
+        return violation.operations().stream().allMatch(op -> op.f().equals("txn") && op.isOk())
+                && violation.operations().stream().map(run::nodeOf).distinct().count() == 1;
+    }
+}

@@ -1,0 +1,37 @@
+package bench.report.explain;
+
+import module java.base;
+import bench.check.Status;
+import bench.check.Verdict;
+import bench.check.Violation;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.OpError;
+
+/** What holds of all other operations if one kind never succeeded. The node may not be meant to have that kind. */
+final class UnsupportedOpNote {
+
+    private static final int NOT_SUPPORTED = 10;
+
+    private UnsupportedOpNote() {
+    }
+
+    /** The same story, with what is right in front. */
+    static Story in(Story told, Violation violation, Map<String, Verdict> verdicts, History history) {
+        Verdict workload = verdicts.get("workload");
+        List<String> succeeded = history.clientOps().filter(Op::isOk).map(Op::f).distinct().sorted().toList();
+        if (!violation.anomaly().equals("never-succeeded") || workload == null || workload.valid() != Status.VALID
+                || succeeded.isEmpty()) {
+            return told;
+        }
+        String right = !history.invocations().allMatch(op -> op.f().matches("read|write|cas")) ? "All else is right"
+                : succeeded.size() > 1 ? "Reads and writes are linearizable" : "All " + succeeded.getFirst()
+                        + "s are linearizable";
+        List<String> text = new ArrayList<>(told.text());
+        text.set(0, right + ", but " + text.getFirst().replaceFirst("^N", "n"));
+        boolean isLeftOut = violation.operations().getFirst().error() instanceof OpError.Reply(int code, _)
+                && code == NOT_SUPPORTED;
+        return told.withText(text).withHint(isLeftOut
+                ? Hints.named("left-out-on-purpose", violation.values().getFirst()) : told.hint());
+    }
+}

@@ -1,0 +1,2 @@
+/** Explains a lost value of a broadcast or a set. */
+package bench.report.explain.broadcast;

@@ -1,0 +1,2 @@
+/** Explains failures of Kafka-style logs. */
+package bench.report.explain.kafka;

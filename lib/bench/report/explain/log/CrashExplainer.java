@@ -1,0 +1,91 @@
+package bench.report.explain.log;
+
+import module java.base;
+import bench.base.text.Nouns;
+import bench.base.text.Times;
+import bench.check.Phrases;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.node.NodeFailure;
+import bench.report.explain.Hints;
+import bench.report.explain.Run;
+import bench.report.explain.Story;
+import bench.report.html.Excerpt;
+
+/** Tells why a node broke the test: the exception in its log, and the last message that it got before. */
+public final class CrashExplainer implements Journal {
+
+    /** What the simulator says of a script that threw an exception. */
+    private static final Pattern WITH_CAUSE = Pattern.compile("exited with status \\d+: (.+)", Pattern.DOTALL);
+
+    private final NodeFailure broken;
+    private final Optional<LoggedMistakes.Thrown> thrown;
+    private final Map<Long, Event.Send> underWay = new HashMap<>();
+    private Event.Send last;
+    private long lastNanos;
+    private OptionalLong ended = OptionalLong.empty();
+    private final List<String> others = new ArrayList<>();
+
+    private CrashExplainer(NodeFailure broken, Run run) {
+        this.broken = broken;
+        this.thrown = run.log.lastException(broken.node());
+        run.replay(this);
+    }
+
+    /** @param log the last lines of the node's log */
+    public static Story tell(NodeFailure broken, Run run, List<String> log) {
+        return new CrashExplainer(broken, run).tell(log);
+    }
+
+    @Override
+    public void record(long nanos, Event event) {
+        switch (event) {
+            case Event.Send send when send.dest().equals(broken.node()) -> underWay.put(send.id(), send);
+            case Event.Recv recv when underWay.containsKey(recv.id()) && isBefore(nanos) -> {
+                last = underWay.remove(recv.id());
+                lastNanos = nanos;
+            }
+            case Event.NodeChange(String node, Event.State state, String _) when state == Event.State.CRASHED -> {
+                if (node.equals(broken.node())) {
+                    ended = OptionalLong.of(nanos);
+                } else {
+                    others.add(node);
+                }
+            }
+            default -> { }
+        }
+    }
+
+    /** A node that has logged its exception takes no more messages, though it may get some until its end is noticed. */
+    private boolean isBefore(long nanos) {
+        return ended.isEmpty() && (thrown.isEmpty() || nanos <= thrown.get().nanos());
+    }
+
+    private Story tell(List<String> log) {
+        Matcher withCause = WITH_CAUSE.matcher(broken.reason());
+        Optional<String> cause = withCause.matches() ? Optional.of(withCause.group(1))
+                : thrown.map(exception -> Phrases.plain(exception.text()));
+        List<String> lines = new ArrayList<>();
+        if (ended.isPresent() && cause.isPresent()) {
+            lines.add("%s crashed: %s".formatted(broken.node(), cause.get()));
+            lines.add("It %s at %s.".formatted(broken.reason().replaceFirst("(?s): .*", ""),
+                    Times.seconds(thrown.map(LoggedMistakes.Thrown::nanos).orElse(ended.getAsLong()))));
+        } else {
+            lines.add(broken.node() + " " + broken.reason());
+            cause.ifPresent(exception -> lines.add("It had logged: " + exception));
+        }
+        if (last != null) {
+            lines.add("Its last message (%s) came from %s at %s.".formatted(
+                    Phrases.plain(Excerpt.type(last)), last.src(), Times.seconds(lastNanos)));
+        }
+        if (!others.isEmpty()) {
+            lines.add("%s crashed, too.".formatted(Nouns.list(others, 2)));
+        }
+        String whole = String.join("\n", log);
+        List<String> hint = new ArrayList<>(LoggedMistakes.cause(whole).stream().toList());
+        SourceLocation.in(whole).or(() -> SourceLocation.in(broken.reason()))
+                .ifPresent(place -> hint.addAll(Hints.named("place", place.line(), place.file())));
+        return new Story(lines, hint, List.of(),
+                new Story.Clues("", last == null ? List.of() : List.of(last.id()), log));
+    }
+}

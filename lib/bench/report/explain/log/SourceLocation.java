@@ -1,0 +1,32 @@
+package bench.report.explain.log;
+
+import module java.base;
+
+/** The line of a program that failed, as the usual languages name it below an exception. */
+record SourceLocation(String file, int line) {
+
+    /** Such as {@code File "a.py", line 7}, {@code (a.java:7)}, {@code a.js:7:12}, {@code a.cs:line 7}. */
+    private static final Pattern PLACE = Pattern.compile("([^\\s\"'():]+\\.(?:java|kt|scala|clj|py|m?js|cjs|ts|go|rs|rb"
+            + "|cc?|cpp|cs|fs|php|pl|pm|lua|exs?|erl|ml|hs|swift|zig|nim|cr|jl|rkt|scm|dart|tcl|sh))"
+            + "(?:\", line |:line |:| line | on line )(\\d+)");
+
+    /** Where libraries and the languages themselves are, and the helper. */
+    private static final Pattern OF_OTHERS = Pattern.compile("(?:/usr/(?:local/)?(?:lib|share|go)|/go/(?:src|pkg)/"
+            + "|site-packages|node_modules|/rustc/|/\\.cargo/|^(?:Maelstrom|Thread|Method)\\.java$).*");
+
+    private static final String LAST_CALL_LAST = "most recent call last";
+
+    /** The place in the program's own code that was reached last; empty if the log names none. */
+    static Optional<SourceLocation> in(String log) {
+        List<SourceLocation> places = new ArrayList<>();
+        for (Matcher place = PLACE.matcher(log); place.find();) {
+            String path = place.group(1);
+            if (!OF_OTHERS.matcher(path).find() && place.group(2).length() < 7) {
+                places.add(new SourceLocation(path.substring(path.lastIndexOf('/') + 1),
+                        Integer.parseInt(place.group(2))));
+            }
+        }
+        return places.isEmpty() ? Optional.empty()
+                : Optional.of(log.contains(LAST_CALL_LAST) ? places.getLast() : places.getFirst());
+    }
+}

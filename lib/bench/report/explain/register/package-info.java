@@ -1,0 +1,2 @@
+/** Explains failures of linearizable registers. */
+package bench.report.explain.register;

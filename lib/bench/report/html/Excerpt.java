@@ -1,0 +1,190 @@
+package bench.report.html;
+
+import module java.base;
+import bench.base.text.Nouns;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.history.Op;
+import bench.history.format.Json;
+import bench.net.Message;
+import bench.report.FinishedRun;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Selects what the page shows of a journal that is too large. Log lines get a tenth of the page, and long values of
+ * operations are cut. To make the messages fit, it leaves out long replies to clients, then all long bodies, and then
+ * messages between nodes. Of these it keeps a sample, all lost messages, and all messages around the operations of a
+ * story. It counts what it leaves out, so that the page's totals stay right.
+ */
+public final class Excerpt {
+
+    private static final int LONG_BODY = 300;
+    private static final int MOST_CHARACTERS = 300;
+    private static final long AROUND_NANOS = 1_000_000_000;
+    private static final long SECOND_NANOS = 1_000_000_000;
+    /** The approximate size of an event's lines without its text. */
+    private static final int EVENT_BYTES = 150;
+    private static final int SHARE_OF_LOGS = 10;
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    private final Consumer<Journal> events;
+    private final long mostLogBytes;
+    private final Set<Integer> marks = new HashSet<>();
+    private final List<Long> markedNanos = new ArrayList<>();
+    /** The messages that are lost, or that a story names. */
+    private final Set<Long> kept = new HashSet<>();
+    private final Map<Kind, Integer> left = new TreeMap<>(
+            Comparator.comparing(Kind::second).thenComparing(Kind::type).thenComparing(Kind::src));
+    private long toClients;
+    private long longBodies;
+    private long messages;
+    private long logLines;
+    private long logBytes;
+    /** Of all messages if long replies to clients are short, if all long bodies are, and of those between servers. */
+    private long bytesWithShortAnswers;
+    private long bytesWithShortBodies;
+    private long serverBytes;
+    private long operationBytes;
+    private long allLogBytes;
+    private boolean shortensAll;
+    private long keepsOneIn = 1;
+
+    /** The key by which omitted messages are counted. */
+    record Kind(long second, String type, String src) {
+    }
+
+    /** What was omitted, in words for people; the messages between nodes are counted by kind. */
+    record Omission(List<String> words, boolean nodesHearAll, Map<Kind, Integer> messages) {
+
+        static final Omission NONE = new Omission(List.of(), true, Map.of());
+    }
+
+    /**
+     * Decides what to leave out.
+     *
+     * @param events replays all events of the run to a journal
+     */
+    Excerpt(Consumer<Journal> events, FinishedRun run, long maxBytes) {
+        this.events = events;
+        this.mostLogBytes = maxBytes / SHARE_OF_LOGS;
+        run.stories().forEach(story -> {
+            marks.addAll(story.operations());
+            kept.addAll(story.clues().messages());
+        });
+        events.accept(this::measure);
+        long forMessages = maxBytes - operationBytes - Math.min(allLogBytes, mostLogBytes);
+        shortensAll = bytesWithShortAnswers > forMessages;
+        if (shortensAll && bytesWithShortBodies > forMessages) {
+            long forServers = Math.max(maxBytes / 10, forMessages - (bytesWithShortBodies - serverBytes));
+            keepsOneIn = Math.ceilDiv(serverBytes, forServers);
+        }
+    }
+
+    private void measure(long nanos, Event event) {
+        switch (event) {
+            case Event.Send send -> {
+                int whole = EVENT_BYTES + send.body().length();
+                int shortened = EVENT_BYTES + Math.min(LONG_BODY, send.body().length());
+                bytesWithShortAnswers += Message.isClient(send.dest()) ? shortened : whole;
+                bytesWithShortBodies += shortened;
+                serverBytes += isBetweenServers(send) ? shortened : 0;
+            }
+            case Event.Lost loss -> kept.add(loss.id());
+            case Event.Operation operation -> {
+                operationBytes += EVENT_BYTES + Json.write(shorten(operation).op().value()).length();
+                if (marks.contains(operation.op().index())) {
+                    markedNanos.add(nanos);
+                }
+            }
+            case Event.Log log -> allLogBytes += EVENT_BYTES + log.line().length();
+            default -> { }
+        }
+    }
+
+    /** Copies to the journal what the page will show, once, and returns what it has left out. */
+    Omission copy(Journal page) {
+        Set<Long> leftOut = new HashSet<>();
+        events.accept((nanos, event) -> {
+            switch (event) {
+                case Event.Send send when leavesOut(send, nanos) -> {
+                    leftOut.add(send.id());
+                    messages++;
+                    left.merge(new Kind(nanos / SECOND_NANOS, type(send), send.src()), 1, Integer::sum);
+                }
+                case Event.Send send -> page.record(nanos, shorten(send));
+                case Event.Recv recv when leftOut.contains(recv.id()) -> { }
+                case Event.Operation operation -> page.record(nanos, shorten(operation));
+                case Event.Log log when leavesOut(log) -> logLines++;
+                default -> page.record(nanos, event);
+            }
+        });
+        List<String> words = new ArrayList<>();
+        if (toClients > 0) {
+            words.add("the content of " + Nouns.count(toClients, "long message") + " to clients");
+        }
+        if (longBodies > 0) {
+            words.add("the content of " + Nouns.count(longBodies, "other long message"));
+        }
+        if (messages > 0) {
+            words.add(Nouns.count(messages, "message") + (" between servers (it shows one in %d, all lost ones, and "
+                    + "all within 1 s of an operation that a story points to; the sums count all)")
+                    .formatted(keepsOneIn));
+        }
+        if (logLines > 0) {
+            words.add(Nouns.count(logLines, "line") + " that nodes logged");
+        }
+        return new Omission(words, longBodies == 0 && messages == 0, left);
+    }
+
+    private boolean leavesOut(Event.Send send, long nanos) {
+        return isBetweenServers(send) && send.id() % keepsOneIn != 0 && !kept.contains(send.id())
+                && markedNanos.stream().noneMatch(marked -> Math.abs(marked - nanos) <= AROUND_NANOS);
+    }
+
+    private boolean leavesOut(Event.Log log) {
+        logBytes += EVENT_BYTES + log.line().length();
+        return logBytes > mostLogBytes;
+    }
+
+    private static boolean isBetweenServers(Event.Send send) {
+        return Message.isBetweenServers(send.src(), send.dest());
+    }
+
+    private Event.Send shorten(Event.Send send) {
+        boolean toClient = Message.isClient(send.dest());
+        if (send.body().length() <= LONG_BODY || !toClient && !shortensAll) {
+            return send;
+        }
+        if (toClient) {
+            toClients++;
+        } else {
+            longBodies++;
+        }
+        return new Event.Send(send.id(), send.src(), send.dest(), JSON.createObjectNode().put("type", type(send))
+                .put("left out", "%,d characters".formatted(send.body().length())).toString());
+    }
+
+    public static String type(Event.Send send) {
+        return JSON.readTree(send.body()).path("type").asString("");
+    }
+
+    /** The operation with the first items of its value, as many as fit. A set stays a list, as the page needs it. */
+    private static Event.Operation shorten(Event.Operation operation) {
+        Op op = operation.op();
+        List<?> items = op.value() instanceof List<?> list ? list : Arrays.asList(op.value());
+        int shown = 0;
+        for (int characters = 0; shown < items.size(); shown++) {
+            characters += Json.write(items.get(shown)).length();
+            if (characters > MOST_CHARACTERS) {
+                break;
+            }
+        }
+        if (shown == items.size()) {
+            return operation;
+        }
+        List<Object> first = new ArrayList<>(items.subList(0, shown));
+        first.add("… and %,d more".formatted(items.size() - shown));
+        return new Event.Operation(new Op(op.index(), op.time(), op.type(), op.process(), op.f(), first, op.error(),
+                op.flags()), operation.node(), operation.client());
+    }
+}

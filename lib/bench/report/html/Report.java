@@ -1,0 +1,162 @@
+package bench.report.html;
+
+import module java.base;
+import bench.base.Version;
+import bench.base.io.AtomicFile;
+import bench.base.io.Resource;
+import bench.history.History;
+import bench.history.Recording;
+import bench.history.format.JournalFile;
+import bench.history.format.Json;
+import bench.history.format.Keyword;
+import bench.report.FinishedRun;
+import bench.report.explain.Run;
+import bench.report.explain.Story;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Writes {@code report.html}, the page that shows a run: the verdict, the stories, and a diagram of all messages. The
+ * page is one file and needs no network. It contains the compressed journal and draws everything from it. Data of a run
+ * can never become markup: the journal is base64, and the headline is JSON without any {@code <}.
+ */
+public final class Report {
+
+    private static final String REPORT = "report.html";
+    private static final Pattern STYLE = Pattern.compile("<link rel=\"stylesheet\" href=\"([^\"]+)\">");
+    private static final Pattern SCRIPT = Pattern.compile("<script src=\"([^\"]+)\"></script>");
+
+    private Report() {
+    }
+
+    /** Writes the report into a run's folder, which has {@code journal.jsonl}, and maybe {@code why.json}. */
+    public static Path write(Path folder, FinishedRun run) throws IOException {
+        return write(folder, run, Recording.MAX_TEXT_BYTES);
+    }
+
+    /** @param maxBytes the most bytes of the journal in the page; the rest is left out */
+    public static Path write(Path folder, FinishedRun run, long maxBytes) throws IOException {
+        Path file = folder.resolve("journal.jsonl");
+        return write(folder, run, new Run(new History(List.of()), journal -> JournalFile.read(file, journal)),
+                Files.size(file) <= maxBytes ? Optional.of(Files.readAllBytes(file)) : Optional.empty(), maxBytes);
+    }
+
+    /**
+     * The same for a run that has just ended, and is still in memory.
+     *
+     * @param known what has been found out already
+     */
+    public static Path write(Path folder, FinishedRun run, Run known, Recording recording) throws IOException {
+        return recording.failure().isPresent() ? write(folder, run) // the page shows as much as the file has
+                : write(folder, run, known, recording.text(), Recording.MAX_TEXT_BYTES);
+    }
+
+    /** @param text that of the journal; empty if it is too long */
+    private static Path write(Path folder, FinishedRun run, Run known, Optional<byte[]> text, long maxBytes)
+            throws IOException {
+        Excerpt.Omission omission = Excerpt.Omission.NONE;
+        ByteArrayOutputStream journal = new ByteArrayOutputStream();
+        try (OutputStream packed = new Packed(journal)) {
+            if (text.isPresent()) {
+                packed.write(text.get());
+            } else {
+                try (JournalFile.Writer writer = new JournalFile.Writer(packed)) {
+                    omission = new Excerpt(known::replay, run, maxBytes).copy(writer);
+                }
+            }
+        }
+        // The headline comes last, because no place for something else may be found in its texts.
+        return Files.writeString(folder.resolve("report.html"), template()
+                .replace("{{journal}}", Base64.getEncoder().encodeToString(journal.toByteArray()))
+                .replace("{{head}}", head(run, omission, why(folder), SuggestedCommands.after(folder, run), known)));
+    }
+
+    /**
+     * The headline and what else the page cannot tell from the journal, as JSON for a script element. It contains no
+     * {@code <}, so no text in it can end the element.
+     */
+    private static String head(FinishedRun run, Excerpt.Omission omission, Object why, Object steps,
+                               Run known) {
+        List<Map<Keyword, Object>> omitted = new ArrayList<>();
+        omission.messages().forEach((kind, count) -> omitted.add(Keyword.map("second", kind.second(),
+                "type", kind.type(), "src", kind.src(), "count", count)));
+        return Json.write(Keyword.map("title", run.workload(), "ending", run.ending().toString(),
+                "facts", run.facts().stream().map(fact -> List.of(fact.name(), fact.value())).toList(),
+                "stories", run.stories().stream().map(Story::toMap).toList(), "why", why, "steps", steps,
+                "leftOut", omission.words(), "nodesHearAll", omission.nodesHearAll(), "omitted", omitted,
+                "valueFields", omission.nodesHearAll() ? known.valueFields().all() : List.of(),
+                "faults", known.faults.shown(known.nodes())))
+                .replace("<", "\\u003c");
+    }
+
+    /** The answer of {@code maelstrom why} if the folder has one, otherwise null. */
+    private static Object why(Path folder) throws IOException {
+        Path file = folder.resolve("why.json");
+        if (!Files.exists(file)) {
+            return null;
+        }
+        JsonNode why = JsonMapper.shared().readTree(Files.readString(file));
+        Version.check(file, why.path(Version.FIELD).asLong(0));
+        Map<String, Object> answer = JsonMapper.shared().readerForMapOf(Object.class).readValue(why);
+        answer.putIfAbsent("sentence", sentenceOfOlder(why));
+        return answer;
+    }
+
+    /** An old {@code why.json} has only the parts of the sentence. */
+    private static String sentenceOfOlder(JsonNode why) {
+        String step = why.path("step").asString("");
+        return "At %.3f s%s, %d of %d futures fail; a moment before, %d.".formatted(
+                why.path("after").path("nanos").asLong() / 1e9, step.isEmpty() ? "" : ", when " + step,
+                why.path("after").path("failures").asInt(), why.path("futures").asInt(),
+                why.path("before").path("failures").asInt());
+    }
+
+    /** Compresses fast. A journal is so repetitive that thorough compression would gain little. */
+    private static final class Packed extends GZIPOutputStream {
+        Packed(OutputStream out) throws IOException {
+            super(out, 1 << 16);
+            def.setLevel(4);
+        }
+    }
+
+    /**
+     * The report page without a run. Assembling it takes a cold JVM 100 ms, too much for a run of 500 ms. So the
+     * training run after a build stores it there, and a package has it: those who use a package may not write into it.
+     */
+    private static String template() throws IOException {
+        String build = System.getProperty("bench.build");
+        Path kept = build == null ? null : Path.of(build, REPORT);
+        boolean isKept = kept != null && Files.isReadable(kept);
+        String html = isKept ? Files.readString(kept) : assemble(REPORT);
+        if (!isKept && kept != null && Files.notExists(kept) && Files.isWritable(kept.getParent())) {
+            AtomicFile.write(kept, html);
+        }
+        return html;
+    }
+
+    /** Writes the report page without a run where {@code bench.build} will be. */
+    public static void writeTemplate(Path build) throws IOException {
+        AtomicFile.write(build.resolve(REPORT), assemble(REPORT));
+    }
+
+    /** A page with its styles and scripts inside. */
+    static String assemble(String page) {
+        String html = Resource.text("bench/report/html/page/" + page);
+        html = STYLE.matcher(html).replaceAll(link -> inside("style", link.group(1)));
+        return SCRIPT.matcher(html).replaceAll(link -> inside("script", link.group(1)));
+    }
+
+    private static String inside(String tag, String name) {
+        String text = name.contains("/") ? library(name) : Resource.text("bench/report/html/page/" + name);
+        return Matcher.quoteReplacement("<" + tag + ">\n" + text + "\n</" + tag + ">");
+    }
+
+    /** A file of a library, by the WebJar's group and artifact, and its path there. Each copy needs the licence. */
+    private static String library(String name) {
+        String[] parts = name.split("/", 3);
+        String version = Resource.text("META-INF/maven/" + parts[0] + "/" + parts[1] + "/pom.properties").lines()
+                .filter(line -> line.startsWith("version=")).findFirst().orElseThrow().substring("version=".length());
+        String folder = "META-INF/resources/webjars/" + parts[1] + "/" + version + "/";
+        return "/*\n" + Resource.text(folder + "LICENSE").strip() + "\n*/\n" + Resource.text(folder + parts[2]);
+    }
+}

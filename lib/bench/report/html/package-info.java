@@ -1,0 +1,5 @@
+/**
+ * The web pages: the {@link Report} of one run, and the list of all runs that {@code maelstrom serve} shows. Their
+ * scripts and styles are in {@code page}.
+ */
+package bench.report.html;

@@ -1,0 +1,274 @@
+package bench.run.client;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.History;
+import bench.history.Journal;
+import bench.history.Op;
+import bench.history.OpError;
+import bench.net.EventLoop;
+import bench.run.Plan;
+import bench.workload.ClientStep;
+import bench.workload.Workload.Invocation;
+import bench.workload.Workload;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Lets processes perform a generator's operations, like Jepsen's interpreter. Each thread talks to one node and
+ * performs one operation at a time. After an operation whose outcome is unknown, the thread continues as a new process,
+ * whose number is larger by the concurrency.
+ */
+public final class Interpreter {
+
+    /** How soon a generator that had nothing to do is asked again, unless something happens before. */
+    private static final long PENDING_NANOS = 1_000_000;
+
+    /** A replay would not know which of two events in the same nanosecond was the first. */
+    private static final long AFTERWARDS_NANOS = 1_000;
+
+    private final EventLoop loop;
+    private final boolean asksInBursts;
+    private final Workload workload;
+    private final History.Recorder recorder;
+    private final RandomGenerator random;
+    private final Supplier<RpcClient> connections;
+    private final Conduct conduct;
+    private final Journal journal;
+    private final List<Worker> workers = new ArrayList<>();
+    private Phase phase;
+
+    /** What workers are currently doing. */
+    private interface Phase {
+
+        /** Begins the operations that can begin now. */
+        void proceed();
+
+        /** Called for each operation that begins or ends. */
+        void update(int thread, Op op);
+
+        /** See {@link Interpreter#hurry}. */
+        default void hurry() {
+        }
+    }
+
+    /** @param connections makes a new client in the network */
+    public Interpreter(EventLoop loop, boolean asksInBursts, Workload workload, Workload.Settings settings,
+                       History.Recorder recorder, RandomGenerator random, Supplier<RpcClient> connections,
+                       Conduct conduct,
+                       Journal journal) {
+        this.loop = loop;
+        this.asksInBursts = asksInBursts;
+        this.workload = workload;
+        this.recorder = recorder;
+        this.random = random;
+        this.connections = connections;
+        this.conduct = conduct;
+        this.journal = journal;
+        for (int thread = 0; thread < settings.concurrency(); thread++) {
+            workers.add(new Worker(thread, settings.nodeOf(thread)));
+        }
+    }
+
+    /** Performs operations with this mean pause, none for 0, up to the limit; calls {@code done} at the end. */
+    public void run(Workload.Generator generator, long meanPauseNanos, long limitNanos, Runnable done) {
+        long endNanos = loop.now() + limitNanos;
+        Stagger pace = new Stagger(random, meanPauseNanos, asksInBursts);
+        phase = new Phase() {
+            private long alarmNanos = -1;
+            private boolean over;
+
+            /** Begins the operations that can begin now, and arranges the next call. */
+            @Override
+            public void proceed() {
+                if (over) {
+                    return;
+                }
+                long nextOpNanos = Math.max(pace.dueNanos(), loop.now());
+                if (asksInBursts && nextOpNanos >= endNanos && loop.now() < endNanos) {
+                    callAgainAt(endNanos);
+                } else if (nextOpNanos >= endNanos || generator.isDone()) {
+                    if (workers.stream().allMatch(Worker::isFree)) { // otherwise the next completion calls again
+                        over = true;
+                        done.run();
+                    }
+                } else if (nextOpNanos > loop.now()) {
+                    callAgainAt(nextOpNanos);
+                } else {
+                    dispatch(new ArrayList<>(workers.stream().filter(Worker::isFree).toList()));
+                }
+            }
+
+            @Override
+            public void update(int thread, Op op) {
+                generator.update(thread, op);
+            }
+
+            @Override
+            public void hurry() {
+                if (!over && pace.hurry(loop.now() + AFTERWARDS_NANOS)) {
+                    callAgainAt(pace.dueNanos());
+                }
+            }
+
+            private void dispatch(List<Worker> free) {
+                Collections.shuffle(free, Random.from(random));
+                for (Worker worker : free) {
+                    Invocation invocation = generator.next(worker.thread, loop.now());
+                    if (invocation != null) {
+                        pace.noteOperation(loop.now());
+                        loop.soon(this::proceed);
+                        worker.invoke(invocation);
+                        return;
+                    }
+                }
+                if (!free.isEmpty()) { // otherwise the next completion calls again
+                    callAgainAt(loop.now() + PENDING_NANOS);
+                }
+            }
+
+            private void callAgainAt(long nanos) {
+                if (nanos != alarmNanos) {
+                    alarmNanos = nanos;
+                    loop.at(nanos, this::proceed);
+                }
+            }
+        };
+        phase.proceed();
+    }
+
+    /** Lets the next burst of operations begin now, if the {@link Stagger} allows it. */
+    public void hurry() {
+        phase.hurry();
+    }
+
+    /** Performs each of these operations at its time, and calls {@code done} when all have ended. */
+    public void play(List<Plan.Call> calls, Runnable done) {
+        phase = new Phase() {
+            private int left = calls.size();
+
+            @Override
+            public void proceed() {
+                workers.stream().filter(worker -> worker.isFree() && !worker.due.isEmpty())
+                        .forEach(worker -> worker.invoke(worker.due.remove()));
+            }
+
+            @Override
+            public void update(int thread, Op op) {
+                if (!op.isInvoke() && --left == 0) {
+                    loop.soon(done);
+                }
+            }
+        };
+        calls.forEach(call -> loop.at(call.nanos(), () -> {
+            worker(call).due.add(call.invocation());
+            phase.proceed();
+        }));
+        if (calls.isEmpty()) {
+            done.run();
+        }
+    }
+
+    private Worker worker(Plan.Call call) {
+        return workers.stream().filter(worker -> worker.node.equals(call.node())).skip(call.worker()).findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the plan asks for worker %d of %s".formatted(call.worker(), call.node())));
+    }
+
+    /** A thread with its client. Its process changes after each operation whose outcome is unknown. */
+    private final class Worker {
+
+        private final int thread;
+        private final String node;
+        /** The operations of a plan that wait because the worker is busy. */
+        private final Queue<Invocation> due = new ArrayDeque<>();
+        private int process;
+        private Workload.Client client;
+        private RpcClient rpc;
+        private Invocation current;
+
+        private Worker(int thread, String node) {
+            this.thread = thread;
+            this.node = node;
+            this.process = thread;
+        }
+
+        boolean isFree() {
+            return current == null;
+        }
+
+        /** Performs an operation; the worker must be free. */
+        void invoke(Invocation invocation) {
+            current = invocation;
+            if (client == null) { // as in Jepsen, there is none before the first operation
+                if (rpc != null) { // as in Jepsen, an old one stays in the network until the next operation
+                    rpc.close();
+                }
+                client = workload.client();
+                rpc = connections.get();
+            }
+            record(Op.Type.INVOKE, invocation.value(), null);
+            perform(client.invoke(invocation));
+        }
+
+        private void perform(ClientStep action) {
+            switch (action) {
+                case ClientStep.Ask ask -> rpc.call(node, ask.request(), workload.timeoutMillis(),
+                        answer -> take(ask, answer));
+                case ClientStep.Done(Object value) -> complete(Op.Type.OK, value, null);
+                case ClientStep.Crash _ -> info(null);
+            }
+        }
+
+        private void take(ClientStep.Ask ask, RpcClient.Answer answer) {
+            switch (answer) {
+                case RpcClient.Reply reply -> {
+                    ClientStep next;
+                    try {
+                        next = ask.take(reply.body());
+                    } catch (ClientStep.MalformedReply e) {
+                        note(Conduct.Offence.MALFORMED, ask.request(), e.getMessage());
+                        info(new OpError.Malformed(e.getMessage()));
+                        return;
+                    }
+                    perform(next);
+                }
+                case RpcClient.Failure failure -> fail(failure.definite(),
+                        new OpError.Reply(failure.code(), failure.text()));
+                case RpcClient.Silence(boolean isExcused, boolean isTotal) -> {
+                    if (!isExcused && isTotal) {
+                        note(Conduct.Offence.SILENCE, ask.request(), ask.request().toString());
+                    }
+                    fail(false, new OpError.Timeout());
+                }
+            }
+        }
+
+        private void note(Conduct.Offence offence, ObjectNode request, String example) {
+            conduct.note(node, offence, request.path("type").asString(), loop.now(), example);
+        }
+
+        private void fail(boolean definite, OpError error) {
+            complete(workload.failsOn(current.f(), definite) ? Op.Type.FAIL : Op.Type.INFO, current.value(), error);
+        }
+
+        private void info(OpError error) {
+            complete(Op.Type.INFO, current.value(), error);
+        }
+
+        private void complete(Op.Type type, Object value, OpError error) {
+            record(type, value, error);
+            if (type == Op.Type.INFO) {
+                process += workers.size();
+                client = workload.reusesClients() ? client : null;
+            }
+            current = null;
+            phase.proceed();
+        }
+
+        private void record(Op.Type type, Object value, OpError error) {
+            Op op = recorder.add(loop.now(), type, process, current.f(), value, error, current.flags());
+            journal.record(op.time(), new Event.Operation(op, node, rpc.id()));
+            phase.update(thread, op);
+        }
+    }
+}

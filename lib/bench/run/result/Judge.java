@@ -1,0 +1,148 @@
+package bench.run.result;
+
+import module java.base;
+import bench.check.Anomaly;
+import bench.check.Checker;
+import bench.check.DurabilityChecker;
+import bench.check.LivenessChecker;
+import bench.check.Stats;
+import bench.check.Status;
+import bench.check.Verdict;
+import bench.check.Violation;
+import bench.history.History;
+import bench.history.format.EdnMap;
+import bench.history.format.Keyword;
+import bench.run.TestOptions;
+import bench.run.TestRun;
+import bench.workload.Workload;
+
+/** Runs all checkers on a finished test and combines their verdicts. */
+public final class Judge {
+
+    /** The name of the verdict on fly.io's limits, and of its anomaly. */
+    public static final String LIMITS = "limits";
+
+    /** The limit of the number of messages. */
+    public static final String MSGS_PER_OP = "msgs-per-op";
+
+    private Judge() {
+    }
+
+    /** Runs a checker. If the checker itself fails, its verdict is unknown, and the other verdicts stand. */
+    private static Verdict check(Checker checker, History history) {
+        try {
+            return checker.check(history);
+        } catch (RuntimeException | StackOverflowError e) {
+            return Verdict.unknown(Keyword.map("error", e.toString()),
+                    "The bench's checker failed on this history, which is kept: " + e);
+        }
+    }
+
+    /** The verdicts by their names in Maelstrom's results, and our own: the audit and limits. */
+    public static Map<String, Verdict> judge(TestOptions options, TestRun.Outcome outcome) {
+        long operations = outcome.history().invocations().count();
+        Map<String, Verdict> verdicts = judge(options, outcome.history());
+        verdicts.put("net", new Verdict(Status.VALID, outcome.stats().toMap(operations), List.of()));
+        verdicts.putAll(outcome.audit());
+        if (outcome.history().ops().stream().anyMatch(op -> op.f().equals("start-kill"))) {
+            // Maelstrom takes a read that fails for no read at all, and so finds a store right that keeps nothing.
+            DurabilityChecker.forgotten(outcome.history()).ifPresent(found ->
+                    verdicts.put("memory", Verdict.of(Map.of(), List.of(found))));
+        }
+        Map<?, ?> latencies = stableLatencies(verdicts.get("workload"));
+        verdicts.put(LIMITS, limits(options.limits(), outcome.stats().serverMessagesPerOp(operations),
+                millis(latencies.get(0.5)), millis(latencies.get(1))));
+        return verdicts;
+    }
+
+    /** The verdicts that a history alone allows. */
+    public static Map<String, Verdict> judge(TestOptions options, History history) {
+        Workload workload = options.newWorkload();
+        Map<String, Verdict> verdicts = new LinkedHashMap<>();
+        verdicts.put("stats", check(new Stats(workload.mayAlwaysFail()), history));
+        verdicts.put("availability", check(Stats.availability(options.availability()), history));
+        verdicts.put("workload", check(workload.checker(), history));
+        return verdicts;
+    }
+
+    /** Adds to the others what Maelstrom accepts, although the author of the node would want to know it. */
+    public static Map<String, Verdict> advice(History history, Workload.Settings settings,
+                                              Map<String, Verdict> others) {
+        Map<String, Verdict> advice = new LinkedHashMap<>();
+        LivenessChecker.in(history, op -> settings.nodeOf(op.process())).ifPresent(found ->
+                advice.put("answers", Verdict.of(Map.of(), List.of(found))));
+        DurabilityChecker.nothingRead(history).ifPresent(found ->
+                advice.put("reads", Verdict.of(Map.of(), List.of(found))));
+        List<Violation> kept = Stream.of(DurabilityChecker.leftOver(history), DurabilityChecker.forgotten(history))
+                .flatMap(Optional::stream).toList();
+        if (!kept.isEmpty()) {
+            advice.put("memory", Verdict.of(Map.of(), kept));
+        }
+        advice.putAll(others);
+        return advice;
+    }
+
+    /** What somebody must know who sees only that a run is valid, in a few words; empty if there is nothing. */
+    public static String warning(boolean isDeaf, Map<String, Verdict> advice) {
+        return Stream.concat(isDeaf ? Stream.of("a deaf node") : Stream.of(), advice.values().stream()
+                .flatMap(verdict -> verdict.violations().stream())
+                .map(violation -> Anomaly.named(violation.anomaly()).noun())).distinct()
+                .collect(Collectors.joining(", "));
+    }
+
+    public static Status overall(Map<String, Verdict> verdicts) {
+        return verdicts.values().stream().map(Verdict::valid).reduce(Status.VALID, Status::and);
+    }
+
+    /** The content of {@code results.edn}: each verdict, the overall one, and advice that does not count. */
+    public static EdnMap results(Map<String, Verdict> verdicts, Map<String, Verdict> advice) {
+        Map<Keyword, Object> results = byKeyword(verdicts);
+        if (!advice.isEmpty()) {
+            results.put(Keyword.of("advice"), byKeyword(advice));
+        }
+        results.put(Keyword.of("valid?"), overall(verdicts).edn());
+        return new EdnMap(results);
+    }
+
+    private static Map<Keyword, Object> byKeyword(Map<String, Verdict> verdicts) {
+        Map<Keyword, Object> map = new LinkedHashMap<>();
+        verdicts.forEach((name, verdict) -> map.put(Keyword.of(name), verdict.toMap()));
+        return map;
+    }
+
+    /** The quantiles (0 to 1) of a set's stable latencies in milliseconds; empty if the workload has none. */
+    public static Map<?, ?> stableLatencies(Verdict workload) {
+        return workload.fields().child("stable-latencies").map();
+    }
+
+    /** Compares figures with fly.io's limits, which a run must stay below. A missing figure (null) exceeds one. */
+    public static Verdict limits(TestOptions.Limits limits, Double msgsPerOp, Double medianMillis, Double maxMillis) {
+        Map<Keyword, Object> details = new LinkedHashMap<>();
+        List<Violation> violations = new ArrayList<>();
+        compare(MSGS_PER_OP, "There were %s messages between servers for each operation; the limit is %s.",
+                limits.maxMsgsPerOp(), msgsPerOp, details, violations);
+        compare("median", "The median stable latency is %s ms; the limit is %s ms.",
+                limits.maxMedianMillis(), medianMillis, details, violations);
+        compare("max-latency", "The largest stable latency is %s ms; the limit is %s ms.",
+                limits.maxLatencyMillis(), maxMillis, details, violations);
+        return Verdict.of(details, violations);
+    }
+
+    private static Double millis(Object latency) {
+        return latency instanceof Number number ? number.doubleValue() : null;
+    }
+
+    private static void compare(String name, String sentence, Double limit, Double reached,
+                                Map<Keyword, Object> details, List<Violation> violations) {
+        if (limit != null) {
+            details.put(Keyword.of(name), Keyword.map("limit", limit, "reached", reached));
+            if (reached == null || reached >= limit && reached > 0) {
+                String text = reached != null ? sentence.formatted(Figures.digits(reached, limit),
+                        Figures.digits(limit, reached)) + (reached > limit ? "" : " A run must stay below it.")
+                        : "There is no figure to hold against the limit %s of %s.".formatted(
+                                Figures.digits(limit), name);
+                violations.add(new Violation(LIMITS, List.of(name), List.of(), _ -> List.of(text)));
+            }
+        }
+    }
+}

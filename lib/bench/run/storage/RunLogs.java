@@ -1,0 +1,139 @@
+package bench.run.storage;
+
+import module java.base;
+import bench.base.term.Printable;
+import bench.history.Event;
+import bench.history.Journal;
+
+/** What a run writes down while it goes on: what nodes log, in files, and the messages, on the console. */
+public final class RunLogs {
+
+    private RunLogs() {
+    }
+
+    /** Prints messages as they are sent or received: {@code --log-net-send} and {@code --log-net-recv}. */
+    public static final class NetLog implements Journal {
+
+        private final PrintStream out;
+        private final boolean sends;
+        private final boolean receipts;
+        private final Map<Long, String> underWay = new HashMap<>();
+
+        public NetLog(PrintStream out, boolean sends, boolean receipts) {
+            this.out = out;
+            this.sends = sends;
+            this.receipts = receipts;
+        }
+
+        @Override
+        public void record(long nanos, Event event) {
+            switch (event) {
+                case Event.Send(long id, String src, String dest, String body) -> {
+                    underWay.put(id, body);
+                    print(sends, nanos, "send", src, dest, body);
+                }
+                case Event.Recv(long id, String src, String dest) ->
+                        print(receipts, nanos, "recv", src, dest, body(id));
+                case Event.Lost(long id, String src, String dest, Event.Cause why) ->
+                        print(receipts, nanos, "lost (" + why.name().toLowerCase() + ")", src, dest, body(id));
+                default -> { }
+            }
+        }
+
+        /** The body of a message, the first time that it arrives. Bodies of a whole run would fill the memory. */
+        private String body(long id) {
+            String body = underWay.remove(id);
+            return body == null ? "(for the second time)" : body;
+        }
+
+        private void print(boolean wanted, long nanos, String what, String src, String dest, String body) {
+            if (wanted) {
+                out.printf("%.3f s  %s %s -> %s %s%n", nanos / 1e9, what, src, dest, Printable.text(body));
+            }
+        }
+    }
+
+    /** Writes what nodes log to {@code node-logs/}, each line with its time in the history. */
+    public static final class NodeLogs implements Journal, AutoCloseable {
+
+        private final Store store;
+        private final PrintStream echo;
+        private final Map<String, Writer> writers = new LinkedHashMap<>();
+        private boolean closed;
+
+        /** @param echo also gets every line, with the node's name; may be null */
+        public NodeLogs(Store store, PrintStream echo) {
+            this.store = store;
+            this.echo = echo;
+        }
+
+        @Override
+        public synchronized void record(long nanos, Event event) {
+            if (!closed && event instanceof Event.Log(String node, String line)) {
+                String time = "%.3f s  ".formatted(nanos / 1e9);
+                if (echo != null) {
+                    echo.println(time + node + ": " + Printable.text(line));
+                }
+                write(node, time + line + "\n");
+            }
+        }
+
+        /** Writes a line. If that fails, the test goes on, because it is not the node's fault. */
+        private void write(String node, String text) {
+            try {
+                if (!writers.containsKey(node)) {
+                    writers.put(node, Store.writer(Store.nodeLog(store.folder(), node)));
+                }
+                writers.get(node).write(text);
+            } catch (IOException e) {
+                store.note(e);
+            }
+        }
+
+        @Override
+        public synchronized void close() {
+            closed = true;
+            for (Writer writer : writers.values()) {
+                try {
+                    writer.close();
+                } catch (IOException e) {
+                    store.note(e);
+                }
+            }
+        }
+    }
+
+    /** Passes everything on, but limits what a node logs: a node that floods its log must not fill the disk. */
+    public static final class LogLimit implements Journal {
+
+        private static final long MEGA = 1_000_000;
+        /** A test sets less, and need not write as much. */
+        private static final long MAX_CHARACTERS = Integer.getInteger("bench.log.megabytes", 50) * MEGA;
+
+        /** What a line costs in the files besides its text. Empty lines can fill a disk, too. */
+        private static final int LINE_CHARACTERS = 80;
+
+        private final Journal journal;
+        private final Map<String, Long> lengths = new ConcurrentHashMap<>();
+
+        public LogLimit(Journal journal) {
+            this.journal = journal;
+        }
+
+        @Override
+        public void record(long nanos, Event event) {
+            if (!(event instanceof Event.Log(String node, String line))) {
+                journal.record(nanos, event);
+                return;
+            }
+            long length = LINE_CHARACTERS + line.length();
+            long all = lengths.merge(node, length, Long::sum);
+            if (all <= MAX_CHARACTERS) {
+                journal.record(nanos, event);
+            } else if (all - length <= MAX_CHARACTERS) {
+                journal.record(nanos, new Event.Log(node, "(the node logged more than " + MAX_CHARACTERS / MEGA
+                        + " MB; the rest is left out)"));
+            }
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package bench.run.stress;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.net.Message;
+
+/**
+ * Notices when a timer makes a node send to another server. Simulated work takes no time, so any other message leaves
+ * in the nanosecond in which its cause has arrived.
+ */
+public final class TimerSendDetector implements Journal {
+
+    private final Runnable listener;
+    private final Map<String, Long> lastArrivalNanos = new HashMap<>();
+
+    public TimerSendDetector(Runnable listener) {
+        this.listener = listener;
+    }
+
+    @Override
+    public void record(long nanos, Event event) {
+        if (event instanceof Event.Recv recv) {
+            lastArrivalNanos.put(recv.dest(), nanos);
+        } else if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())
+                && lastArrivalNanos.getOrDefault(send.src(), nanos) < nanos) {
+            listener.run();
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package bench.search;
+
+import module java.base;
+import bench.base.Version;
+import bench.base.text.Times;
+import bench.history.Event;
+import bench.history.Op;
+import bench.history.format.Json;
+import bench.net.Message;
+import bench.scenario.Steps;
+import bench.search.why.NoReturn.Chance;
+import bench.search.why.NoReturn;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Says why a run failed, on the console and in a file for the report: draws the chance of failure over time, and names
+ * the step after which the run is bound to fail.
+ */
+final class WhyText {
+
+    private static final int ROWS = 5;
+    private static final int COLUMN = 2;
+    private static final int LONGEST_BODY = 100;
+
+    private WhyText() {
+    }
+
+    static void print(PrintStream out, NoReturn.Answer answer, Steps steps) {
+        if (!answer.isCertainFromTheStart()) {
+            chart(out, answer.chances());
+            out.println();
+        }
+        out.println(sentence(answer, steps) + "\n");
+    }
+
+    /** The answer in a sentence, which may have two lines. */
+    static String sentence(NoReturn.Answer answer, Steps steps) {
+        Chance after = answer.after();
+        if (answer.isCertainFromTheStart()) {
+            return "It fails in every future: no fault is needed, and no message has to be late.";
+        } else if (after.failures() == answer.before().failures()) {
+            return "No single step decides it: there is no moment after which it fails more often.";
+        }
+        String step = steps.at(after.nanos()).isEmpty() ? "the run began"
+                : describe(telling(steps.at(after.nanos())), steps);
+        return "At %.3f s, when %s,\n%d of %d futures fail; a moment before, %d.".formatted(after.nanos() / 1e9, step,
+                after.failures(), after.futures(), answer.before().failures());
+    }
+
+    /** One column for each moment, so that even a quick jump is visible. */
+    private static void chart(PrintStream out, List<Chance> chances) {
+        out.println("The chance of failure, if everything after a moment had gone differently:\n");
+        for (int row = ROWS; row >= 0; row--) {
+            StringBuilder line = new StringBuilder("%5d %% |".formatted(100 * row / ROWS));
+            for (Chance chance : chances) {
+                boolean here = Math.round((double) ROWS * chance.failures() / chance.futures()) == row;
+                line.append(here ? "●" : " ").append(" ".repeat(COLUMN - 1));
+            }
+            out.println(line.toString().stripTrailing());
+        }
+        String last = Times.seconds(chances.getLast().nanos());
+        out.println("        +" + "-".repeat(COLUMN * chances.size()));
+        out.println("         0 s" + " ".repeat(Math.max(1, COLUMN * chances.size() - 3 - last.length())) + last);
+    }
+
+    /**
+     * Writes {@code why.json} for the report: the sentence that the console shows, and the chance of failure over time.
+     * A chance is a moment in nanoseconds, like in the history, and how many of the futures from there fail.
+     */
+    static void write(Path folder, NoReturn.Answer answer, Steps steps) throws IOException {
+        ObjectNode json = JsonMapper.shared().createObjectNode().put(Version.FIELD, Version.FILES);
+        json.put("futures", answer.after().futures());
+        var chances = json.putArray("chances");
+        answer.chances().forEach(chance -> put(chances.addObject(), chance));
+        put(json.putObject("before"), answer.before());
+        put(json.putObject("after"), answer.after());
+        json.put("sentence", sentence(answer, steps).replace('\n', ' '));
+        Files.writeString(folder.resolve("why.json"), json.toPrettyString() + "\n");
+    }
+
+    private static void put(ObjectNode json, Chance chance) {
+        json.put("nanos", chance.nanos()).put("failures", chance.failures());
+    }
+
+    // ---- a step in words ----
+
+    /** The most telling of the events of one moment. */
+    static Event telling(List<Event> events) {
+        return events.stream().min(Comparator.comparingInt(WhyText::rank)).orElseThrow();
+    }
+
+    /** Faults come before what nodes and clients do. */
+    private static int rank(Event event) {
+        return switch (event) {
+            case Event.Lost _, Event.Late _ -> 0;
+            case Event.NodeChange _ -> 1;
+            case Event.Fault _ -> 2;
+            case Event.Recv(_, String src, String dest) -> Message.isBetweenServers(src, dest) ? 3 : 5;
+            case Event.Operation _ -> 4;
+            case Event.Send _ -> 6;
+            case Event.Log _ -> 7;
+        };
+    }
+
+    /** The event as a clause to follow "when". */
+    static String describe(Event event, Steps steps) {
+        return switch (event) {
+            case Event.Lost(long id, String src, String dest, Event.Cause why) ->
+                    "the message from %s to %s was lost%s: %s".formatted(src, dest, cause(why, dest), body(id, steps));
+            case Event.Late(long id, String src, String dest, _) ->
+                    "the message from %s to %s was late: %s".formatted(src, dest, body(id, steps));
+            case Event.NodeChange(String node, Event.State state, _) -> switch (state) {
+                case STARTED -> node + " started";
+                case KILLED -> node + " was killed";
+                case PAUSED -> node + " was stopped";
+                case RESUMED -> node + " went on";
+                case DEAF -> node + " was no longer heard";
+                case CRASHED -> node + " crashed";
+            };
+            case Event.Fault(String fault, boolean begins, _) ->
+                    "the fault \"" + fault + "\" " + (begins ? "began" : "ended");
+            case Event.Recv(long id, String src, String dest) -> "%s received from %s: %s".formatted(dest, src,
+                    body(id, steps));
+            case Event.Send(long id, String src, String dest, _) -> "%s sent %s: %s".formatted(src, dest,
+                    body(id, steps));
+            case Event.Operation(Op op, String node, _) -> "a client of %s %s %s %s".formatted(node,
+                    op.isInvoke() ? "asked for" : "learned the outcome of", op.f(), Json.write(op.value()));
+            case Event.Log(String node, String line) -> node + " logged " + line;
+        };
+    }
+
+    private static String cause(Event.Cause why, String dest) {
+        return switch (why) {
+            case CUT -> " in the cut";
+            case LOSS -> "";
+            case DEAD -> ", because " + dest + " was dead";
+        };
+    }
+
+    private static String body(long id, Steps steps) {
+        String body = steps.body(id);
+        return body.length() <= LONGEST_BODY ? body : body.substring(0, LONGEST_BODY) + "…";
+    }
+}

@@ -1,0 +1,276 @@
+package bench.search.exhaustive;
+
+import module java.base;
+import bench.check.Status;
+import bench.engine.sim.Player;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.history.Op;
+import bench.net.Message;
+import bench.net.nemesis.Fates.Mishap;
+import bench.run.Plan;
+import bench.run.TestOptions;
+import bench.run.TestRun;
+import bench.run.result.Reason;
+import bench.search.exhaustive.ExhaustiveResult.Level;
+
+/**
+ * Plays every run of a scenario in which a few messages are lost or late: first the run without any, then all runs with
+ * one such message, with two, and so on. A late message comes after a step of its receiver, and each later step is
+ * tried. So its receiver sees it in every order. (The field calls this bounded model checking without stored states.)
+ *
+ * <p>A node cannot be copied in the middle of a run, so each run begins at the start. The choices of a run are made in
+ * the order of time: a message is taken away when it is sent, and it may be given back at a later moment. A run shows
+ * which choices can follow its own last one. So the runs form a tree, and each is reached once.
+ *
+ * <p>Messages are lost or late only while Maelstrom would inject faults: up to the quiet period before the final
+ * operations, or up to the end of the last operation.
+ *
+ * @param players    one for each thread
+ * @param options    the scenario's, with its plan
+ * @param isTimeOver says when to stop
+ * @param progress   told after each run what has been played of its level, by one thread at a time
+ */
+public record Exhaustive(List<Player> players, TestOptions options, BooleanSupplier isTimeOver,
+                         Consumer<Level> progress) {
+
+    /** The same search, but all messages that are sent before the scenario's final operations can be lost or late. */
+    public Exhaustive withLaterEnd() {
+        Plan later = options.plan().withLaterEnd(TestRun.RECOVERY_NANOS);
+        return new Exhaustive(players, options.withPlan(later), isTimeOver, progress);
+    }
+
+    /** @param mostMessages how many messages may be lost or late in one run */
+    public ExhaustiveResult explore(int mostMessages) throws InterruptedException {
+        Search first = new Search(0);
+        Search last = first;
+        List<Level> levels = new ArrayList<>(List.of(first.run()));
+        while (levels.getLast().isComplete() && levels.getLast().runs() > 0 && levels.size() <= mostMessages) {
+            last = new Search(levels.size());
+            levels.add(last.run());
+        }
+        return new ExhaustiveResult(first.choices, first.sent, List.copyOf(levels),
+                Optional.ofNullable(last.counterexample));
+    }
+
+    /** Plays all runs with one number of messages lost or late. The threads share its numbered branches. */
+    private final class Search {
+
+        private final int messages;
+        private long runs;
+        private long undecided;
+        /** How many messages can be lost or late in the last run. */
+        private int choices;
+        /** How many messages there are in the last run. */
+        private int sent;
+        private boolean timeIsOver;
+        private ExhaustiveResult.Counterexample counterexample;
+        private long failingBranch = Long.MAX_VALUE;
+
+        private Search(int messages) {
+            this.messages = messages;
+        }
+
+        /** Plays the runs. It can be called only once. */
+        private Level run() throws InterruptedException {
+            try (ExecutorService pool = Executors.newFixedThreadPool(players.size())) {
+                for (Future<?> done : IntStream.range(0, players.size())
+                        .mapToObj(share -> pool.submit(new Worker(this, share))).toList()) {
+                    done.get();
+                }
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+            }
+            return level();
+        }
+
+        private Level level() {
+            return new Level(messages, runs, undecided, !timeIsOver && counterexample == null);
+        }
+
+        /** Branches with a smaller number than the failing one go on, so every search finds the same run. */
+        private synchronized boolean isOver(long branch) {
+            timeIsOver |= isTimeOver.getAsBoolean();
+            return timeIsOver || branch >= failingBranch;
+        }
+
+        private synchronized void take(long branch, Plan plan, Player.Judged run, int choicesLeft, int messagesSent) {
+            choices = choicesLeft;
+            sent = messagesSent;
+            // If a message is missing, an operation may fail, which may be the only one of its kind.
+            Reason reason = (messages > 0 ? run.without("stats") : run).reason();
+            runs++;
+            if (reason.ending() == Status.UNKNOWN) {
+                undecided++;
+            } else if (!reason.isValid() && branch < failingBranch) {
+                failingBranch = branch;
+                counterexample = new ExhaustiveResult.Counterexample(plan, reason);
+            }
+            progress.accept(level());
+        }
+    }
+
+    /** One thread. All of them play the short runs that lead to branches, and each takes its share of these. */
+    private final class Worker implements Runnable {
+
+        private final Search search;
+        private final int share;
+        private long branches;
+
+        private Worker(Search search, int share) {
+            this.search = search;
+            this.share = share;
+        }
+
+        @Override
+        public void run() {
+            if (search.messages > 0 || isMine()) {
+                explore(Choices.Branch.NONE, search.messages);
+            }
+        }
+
+        private boolean isMine() {
+            return branches++ % players.size() == share;
+        }
+
+        /** @param left how many more messages will be taken away */
+        private void explore(Choices.Branch branch, int left) {
+            if (search.isOver(branches)) {
+                return;
+            }
+            Plan plan = plan(branch);
+            Choices choices = new Choices();
+            Player.Judged run = players.get(share).play(options.withPlan(plan), choices);
+            long endNanos = Math.min(options.plan().finalNanos() - TestRun.RECOVERY_NANOS, choices.endNanos);
+            List<Choices.Arrival> sent = choices.arrivals(branch.id(), branch.nanos(), endNanos);
+            if (left == 0) {
+                search.take(branches, plan, run, sent.size(), choices.count());
+            }
+            for (Choices.Arrival lost : branch.lost()) {
+                choices.returns(lost, branch.nanos(), endNanos)
+                        .forEach(nanos -> explore(branch.delaying(lost, nanos), left));
+            }
+            for (Choices.Arrival message : sent) {
+                if (left > 1 || left == 1 && isMine()) {
+                    explore(branch.losing(message), left - 1);
+                }
+            }
+        }
+
+        private Plan plan(Choices.Branch branch) {
+            List<Mishap> mishaps = new ArrayList<>(options.plan().mishaps());
+            mishaps.addAll(branch.mishaps());
+            return options.plan().withMishaps(mishaps);
+        }
+    }
+
+    /**
+     * Records what could have gone otherwise in a run: the messages that could have been lost, and the moments at which
+     * a lost one could still have come.
+     *
+     * <p>Messages from and to clients are not among them. Maelstrom neither loses nor delays these, so a node may rely
+     * on that.
+     */
+    private static final class Choices implements Journal {
+
+        /** A late message comes this soon after a step of its receiver: before the next one, unless that is as near. */
+        private static final long AFTERWARDS_NANOS = 1_000;
+
+        private final Map<String, Long> counts = new HashMap<>();
+        private final Map<Long, Arrival> underWay = new HashMap<>();
+        private final SortedSet<Arrival> arrivals = new TreeSet<>(Comparator.comparingLong(Arrival::id));
+        private final Map<String, TreeSet<Long>> steps = new HashMap<>();
+        /** When the last operation ended. */
+        long endNanos;
+
+        /** A message that arrived, with its number in the network, which grows with time, and that on its link. */
+        record Arrival(long id, String src, String dest, long number, long sentNanos, long arrivedNanos) {
+
+            private Arrival at(long nanos) {
+                return new Arrival(id, src, dest, number, sentNanos, nanos);
+            }
+        }
+
+        @Override
+        public void record(long nanos, Event event) {
+            switch (event) {
+                case Event.Send(long id, String src, String dest, _) -> {
+                    step(src, nanos);
+                    if (Message.isBetweenServers(src, dest)) {
+                        long number = counts.merge(src + " " + dest, 1L, Long::sum);
+                        underWay.put(id, new Arrival(id, src, dest, number, nanos, nanos));
+                    }
+                }
+                case Event.Recv(long id, _, String dest) -> {
+                    step(dest, nanos);
+                    if (underWay.containsKey(id)) {
+                        arrivals.add(underWay.remove(id).at(nanos));
+                    }
+                }
+                case Event.Log(String node, _) -> step(node, nanos);
+                case Event.Operation(Op op, _, _) -> endNanos = op.isInvoke() ? endNanos : nanos;
+                default -> { }
+            }
+        }
+
+        /** To receive, send or log something is a step, and what comes before a step may change it. */
+        private void step(String who, long nanos) {
+            steps.computeIfAbsent(who, _ -> new TreeSet<>()).add(nanos);
+        }
+
+        /**
+         * The messages that were sent after the one with this number and between these times, in the order of sending.
+         */
+        List<Arrival> arrivals(long id, long fromNanos, long toNanos) {
+            return arrivals.stream().filter(arrival ->
+                    arrival.id > id && arrival.sentNanos >= fromNanos && arrival.sentNanos <= toNanos).toList();
+        }
+
+        /** How many messages between nodes and services arrived. */
+        int count() {
+            return arrivals.size();
+        }
+
+        /** The moments just after each step that its receiver did later than this message could arrive. */
+        List<Long> returns(Arrival lost, long fromNanos, long toNanos) {
+            return steps.getOrDefault(lost.dest, new TreeSet<>()).stream()
+                    .filter(nanos -> nanos > lost.arrivedNanos && nanos >= fromNanos && nanos <= toNanos)
+                    .map(nanos -> nanos + AFTERWARDS_NANOS).toList();
+        }
+
+        /**
+         * The choices that make a run, in the order of time: messages that are taken away, and some that are given back
+         * later. It knows the last choice, the last message that was taken away (-1 for none), and those that are still
+         * lost.
+         */
+        record Branch(List<Mishap> mishaps, long nanos, long id, List<Arrival> lost) {
+
+            static final Branch NONE = new Branch(List.of(), 0, -1, List.of());
+
+            /** The same, and then a message is taken away. */
+            Branch losing(Arrival message) {
+                return new Branch(with(mishaps, loss(message)), message.sentNanos(), message.id(), with(lost, message));
+            }
+
+            /** The same, and then a lost message is given back. */
+            Branch delaying(Arrival message, long untilNanos) {
+                Mishap delay = new Mishap.Delay(message.src(), message.dest(), message.number(), untilNanos);
+                return new Branch(with(without(mishaps, loss(message)), delay), untilNanos, id, without(lost, message));
+            }
+
+            private static Mishap loss(Arrival message) {
+                return new Mishap.Loss(message.src(), message.dest(), message.number());
+            }
+
+            private static <T> List<T> with(List<T> list, T element) {
+                List<T> more = new ArrayList<>(list);
+                more.add(element);
+                return more;
+            }
+
+            private static <T> List<T> without(List<T> list, T element) {
+                return list.stream().filter(each -> !each.equals(element)).toList();
+            }
+        }
+    }
+}

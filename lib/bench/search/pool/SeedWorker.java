@@ -1,0 +1,64 @@
+package bench.search.pool;
+
+import module java.base;
+import bench.base.os.CpuAffinity;
+import bench.engine.Engine.Request;
+import bench.engine.Engines.SimEngine;
+import bench.engine.sim.Player;
+import bench.history.Journal;
+import bench.node.jvm.NodeConsole;
+import bench.run.TestOptions;
+import bench.scenario.Scenario;
+import bench.search.seeds.Tally;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Plays tests of a program that another process asks for: a {@link Job} a line. It answers each with a line, which
+ * is a {@link Tally}, or the folder of the stored run.
+ */
+public record SeedWorker(SimEngine engine, Request program) {
+
+    static final JsonMapper JSON = JsonMapper.shared();
+
+    /**
+     * @param run      its number, which is not always its seed
+     * @param scenario the text of the test's plan, whose values would lose their types in JSON; null if it has none
+     */
+    record Job(long run, TestOptions test, String scenario, boolean isToBeStored) {
+
+        static Job of(long run, TestOptions test, boolean isToBeStored) {
+            String scenario = test.plan() == null ? null : new Scenario("", test, List.of(), "").write();
+            return new Job(run, test.withPlan(null), scenario, isToBeStored);
+        }
+
+        TestOptions options() {
+            return scenario == null ? test : test.withPlan(Scenario.read("the scenario", scenario, test).plan());
+        }
+    }
+
+    /** Answers the jobs on stdin until it ends. */
+    public void serve() throws IOException, InterruptedException {
+        BufferedReader in = new BufferedReader(new InputStreamReader(System.in));
+        PrintStream out = NodeConsole.benchOut();
+        Player player = null;
+        for (String line = in.readLine(); line != null; line = in.readLine()) {
+            Job job = JSON.readValue(line, Job.class);
+            TestOptions test = job.options();
+            Request request = program.withOptions(test);
+            if (player == null) {
+                player = engine.player(request);
+                if (!engine.sharesJvm(request)) {
+                    CpuAffinity.stay(Integer.parseInt(System.getenv().getOrDefault(Crew.Worker.NUMBER, "0")));
+                }
+            }
+            if (job.isToBeStored()) {
+                out.println(engine.silently(request).store().orElseThrow());
+            } else {
+                Player.Judged run = player.play(test, Journal.NOBODY);
+                // If a scenario's message is lost, an operation may fail, which may be the only one of its kind.
+                out.println(Tally.of(job.run(), test.plan() == null ? run : run.without("stats")).toLine());
+            }
+            out.flush();
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package bench.search.seeds;
+
+import module java.base;
+import bench.net.nemesis.Fates.Latency.Distribution;
+import bench.net.nemesis.Fates.Latency;
+import bench.run.TestOptions;
+import bench.workload.Workload.Settings;
+
+/**
+ * A challenge as it is, and under other conditions: only those that it asks for, or each mix of faults at each latency.
+ * Its runs are numbered. Run 1 is the first variant on seed 1, run 2 the second variant on seed 1, and so on; after the
+ * last variant comes the first one on seed 2.
+ *
+ * <p>All variants but the first are shorter than the challenge, and have at most 100 operations a second. A fault takes
+ * a few operations to do its harm: ten short runs under ten faults show more than one long run.
+ *
+ * <p>A variant asks no more than a correct script can give:
+ *
+ * <ul>
+ * <li>Fly.io's limits hold only for the challenge as it is.
+ * <li>A client may wait in vain: for a node that is paused or dead, or for one that waits for a store whose reply was
+ * lost. Of few requests, maybe none would succeed, so each node has four clients. Where nodes stop, availability is not
+ * asked for. An only node is not stopped at all.
+ * <li>Slow links take ten times as long. Behind such a message a request waits up to 1 s at a constant latency, and up
+ * to 2 s at a uniform one. An exponential one has no bound, so a request could wait longer than its client, who gives
+ * up after 5 s. And ten times nothing is nothing. A node that asks a store twice for each change is often too late, so
+ * each node has six clients.
+ * <li>A killed node loses what it has not told anybody yet, unless each reply waits for a disk or for other nodes. A
+ * checker cannot tell such a value from one that a bug has lost. So nodes are killed only in workloads in which they
+ * need not keep anything: unique ids must stay unique, and a counter has a store that is always there.
+ * </ul>
+ *
+ * @param all the test of each variant; the first is the challenge as it is
+ */
+public record Variants(List<TestOptions> all) {
+
+    private static final Latency CONSTANT = new Latency(Distribution.CONSTANT, 100);
+    private static final Latency UNIFORM = new Latency(Distribution.UNIFORM, 100);
+    private static final List<Latency> LATENCIES = List.of(new Latency(Distribution.CONSTANT, 0), CONSTANT, UNIFORM,
+            new Latency(Distribution.EXPONENTIAL, 100));
+    private static final List<Latency> BOUNDED_LATENCIES = List.of(CONSTANT, UNIFORM);
+
+    private static final List<String> FAULTS = List.of("", "partition", "loss,duplicate,reorder", "clock",
+            "partition,loss,duplicate,reorder,clock");
+    private static final List<String> SLOW_LINKS = List.of("slow", "slow,partition");
+    private static final List<String> STOPS = List.of("pause", "pause,partition",
+            "pause,partition,loss,duplicate,reorder,clock");
+    private static final List<String> KILLS = List.of("kill", "kill,pause,partition,clock");
+    private static final Set<String> KEEP_NOTHING = Set.of("unique-ids", "g-counter", "pn-counter");
+
+    /** How quickly clients ask in a run that asks nothing else than the level: operations a second. */
+    private static final List<Integer> RATES = List.of(100, 50, 20);
+    /** How soon its faults come and go, in seconds. */
+    private static final List<Integer> INTERVALS = List.of(1, 2, 5);
+
+    private static final int CLIENTS = 4;
+    private static final int CLIENTS_ON_SLOW_LINKS = 6;
+    private static final int TIME_LIMIT_SECONDS = 10;
+    private static final int MOST_OPERATIONS_A_SECOND = 100;
+
+    /** Short enough that each fault comes and goes several times. */
+    private static final int INTERVAL_SECONDS = 2;
+
+    /** A test that has no variants: run 17 is that on seed 17. */
+    public static Variants only(TestOptions test) {
+        return new Variants(List.of(test));
+    }
+
+    /**
+     * Asks no more than the level: its own faults, latency and clients, in short runs at other paces, also under
+     * stress. More faults come only if somebody names them, each alone, and all with those of the level.
+     */
+    public static Variants asked(TestOptions level, Set<String> more) {
+        List<TestOptions> all = new ArrayList<>(List.of(level));
+        RATES.stream().map(rate -> Math.min(rate, level.rate())).distinct().forEach(rate -> {
+            all.add(level.stressed(TIME_LIMIT_SECONDS, rate, INTERVAL_SECONDS));
+            INTERVALS.stream().limit(level.nemesis().isEmpty() ? 1 : INTERVALS.size()).forEach(interval ->
+                    all.add(test(level, level.settings(), rate, level.nemesis(), interval,
+                            level.availability())));
+        });
+        SequencedSet<String> together = new LinkedHashSet<>(more);
+        together.addAll(level.nemesis());
+        List<String> mixes = Stream.concat(more.stream(), Stream.of(String.join(",", together))).distinct()
+                .filter(_ -> !more.isEmpty()).toList();
+        for (String mix : mixes) {
+            boolean isSlow = mix.contains("slow") && level.latency().meanMillis() == 0;
+            boolean stops = mix.contains("pause") || mix.contains("kill");
+            add(all, isSlow ? CLIENTS_ON_SLOW_LINKS : CLIENTS, stops ? null : level.availability(),
+                    isSlow ? BOUNDED_LATENCIES : List.of(level.latency()), List.of(mix));
+        }
+        return new Variants(List.copyOf(all));
+    }
+
+    /** Asks everything that a script of this repository bears, whether or not the level does. */
+    public static Variants of(TestOptions challenge) {
+        Double availability = challenge.availability();
+        List<TestOptions> all = new ArrayList<>(List.of(challenge));
+        add(all, CLIENTS, availability, LATENCIES, FAULTS);
+        add(all, CLIENTS_ON_SLOW_LINKS, availability, BOUNDED_LATENCIES, SLOW_LINKS);
+        if (challenge.settings().nodes().size() > 1) {
+            add(all, CLIENTS, null, LATENCIES, STOPS);
+        }
+        if (KEEP_NOTHING.contains(challenge.workload())) {
+            add(all, CLIENTS, null, LATENCIES, KILLS);
+        }
+        return new Variants(List.copyOf(all));
+    }
+
+    /** @param clients of each node, if the challenge has only one for each */
+    private static void add(List<TestOptions> all, int clients, Double availability, List<Latency> latencies,
+                            List<String> mixes) {
+        TestOptions challenge = all.getFirst();
+        Settings settings = challenge.settings();
+        int nodes = settings.nodes().size();
+        int concurrency = settings.concurrency() == nodes ? clients * nodes : settings.concurrency();
+        for (String mix : mixes) {
+            SequencedSet<String> faults = new LinkedHashSet<>(mix.isEmpty() ? List.of() : List.of(mix.split(",")));
+            latencies.forEach(latency -> all.add(test(challenge,
+                    settings.with(settings.nodes(), concurrency, latency),
+                    Math.min(challenge.rate(), MOST_OPERATIONS_A_SECOND), faults,
+                    INTERVAL_SECONDS, availability)));
+        }
+    }
+
+    private static TestOptions test(TestOptions challenge, Settings settings, double rate, SequencedSet<String> faults,
+                                    int intervalSeconds, Double availability) {
+        return new TestOptions(challenge.workload(), settings, TIME_LIMIT_SECONDS, rate, faults,
+                intervalSeconds, availability, TestOptions.Limits.NONE, challenge.seed(), false, challenge.without(),
+                null);
+    }
+
+    public TestOptions test(long run) {
+        return all.get((int) ((run - 1) % all.size())).withSeed((run - 1) / all.size() + 1);
+    }
+}

@@ -1,0 +1,57 @@
+package bench.workload;
+
+import module java.base;
+import bench.check.Checker;
+import bench.check.ExpectedReplyChecker;
+import bench.check.RequestExpectation;
+import bench.history.format.Json;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The requests that a scenario spells out in JSON, beside the operations of another workload, if it names one. The
+ * scenario also says which answers to expect, and nothing else is judged: nobody else knows what such a request does.
+ */
+public record CustomRequests(Optional<Workload> named) implements Workload {
+
+    @Override
+    public List<String> operations() {
+        return named.map(Workload::operations).orElse(List.of());
+    }
+
+    @Override
+    public Generator generator(RandomGenerator random) {
+        throw new IllegalStateException("only a scenario has such requests");
+    }
+
+    @Override
+    public Client client() {
+        Optional<Client> others = named.map(Workload::client);
+        return invocation -> {
+            if (!invocation.f().equals(RequestExpectation.REQUEST)) {
+                return others.orElseThrow().invoke(invocation);
+            }
+            ObjectNode request = JsonMapper.shared().valueToTree(RequestExpectation.of(invocation.value()).body());
+            return ClientStep.Ask.freely(request, body -> {
+                body.remove(List.of("msg_id", "in_reply_to"));
+                return new ClientStep.Done(Json.read(body));
+            });
+        };
+    }
+
+    @Override
+    public Checker checker() {
+        return new ExpectedReplyChecker();
+    }
+
+    @Override
+    public ObjectNode setup() {
+        return named.map(Workload::setup).orElse(null);
+    }
+
+    /** An error may be what the scenario expects. */
+    @Override
+    public Set<String> mayAlwaysFail() {
+        return Set.of(RequestExpectation.REQUEST);
+    }
+}

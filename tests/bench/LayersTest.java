@@ -1,0 +1,84 @@
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which packages may use which. A package uses only those above it, so it can be read and changed by itself. */
+class LayersTest {
+
+    /** The bench, and what scripts include. */
+    private static final JavaClasses CLASSES = new ClassFileImporter().importUrls(
+            Stream.of(Bench.class, Replica.class)
+                    .map(type -> type.getProtectionDomain().getCodeSource().getLocation()).toList());
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            base     |
+            history  | base
+            net      | history
+            check    | base, history
+            workload | base, history, net, check
+            program  | base
+            node     | base, history, net, program
+            run      | base, history, net, check, workload, node
+            scenario | base, history, net, check, workload, program, run
+            report   | base, history, net, check, workload, program, node, run
+            engine   | base, history, net, check, workload, program, node, run, scenario, report
+            search   | base, history, net, check, workload, program, node, run, scenario, report, engine
+            """)
+    void aPackageUsesOnlyThese(String layer, String below) {
+        assertTrue(CLASSES.stream().anyMatch(resideInAPackage("bench." + layer + "..")), "there is no such package");
+        Stream<String> names = below == null ? Stream.of() : Stream.of(below.split(", *"));
+        String[] known = Stream.concat(names, Stream.of(layer)).map(name -> "bench." + name + "..")
+                .toArray(String[]::new);
+        noClasses().that().resideInAPackage("bench." + layer + "..")
+                .should().dependOnClassesThat(resideInAPackage("bench..").and(not(resideInAnyPackage(known))))
+                .check(CLASSES);
+    }
+
+    @Test
+    void eachPackageDescribesItself() {
+        assertEquals(List.of(), CLASSES.stream().map(JavaClass::getPackageName).distinct()
+                .filter(name -> name.startsWith("bench.")).filter(name ->
+                        Files.notExists(Shell.home().resolve("lib/" + name.replace('.', '/') + "/package-info.java")))
+                .toList());
+    }
+
+    @Test
+    void noLayersNeedEachOther() {
+        slices().matching("bench.(*)..").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    @Test
+    void theCommandLineIsNoConcernOfOtherPackages() {
+        noClasses().that(resideInAPackage("bench..").and(not(resideInAPackage("bench.cli.."))))
+                .should().dependOnClassesThat().resideInAPackage("picocli..").check(CLASSES);
+    }
+
+    @Test
+    void whatScriptsIncludeKnowsNothingOfTheBench() throws IOException {
+        Set<String> names;
+        try (Stream<Path> files = Files.list(Shell.home().resolve("lib"))) {
+            names = files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith(".java"))
+                    .map(name -> name.replace(".java", "")).collect(Collectors.toSet());
+        }
+        noClasses().that(DescribedPredicate.describe("come from lib/*.java", type -> names.contains(outermost(type))))
+                .should().dependOnClassesThat().resideInAPackage("bench..").check(CLASSES);
+    }
+
+    private static String outermost(JavaClass type) {
+        return type.getName().replaceFirst("\\$.*", "");
+    }
+}

@@ -1,0 +1,48 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.base.io.TemporaryFolder;
+import bench.base.os.Children;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TemporaryFolderTest {
+
+    @TempDir
+    private Path parent;
+
+    @Test
+    void closingDeletesItWithItsContents() throws IOException {
+        try (TemporaryFolder folder = TemporaryFolder.create(parent, "work-")) {
+            assertTrue(Files.exists(Files.createDirectories(folder.path().resolve("a/b"))));
+        }
+        assertEquals(List.of(), Releases.files(parent));
+    }
+
+    /** The signal meets folders at every stage, and one that a child keeps writing to. */
+    @Test
+    void aSignalLeavesNoneBehind() throws Exception {
+        Process process = new ProcessBuilder(Shell.java(Busy.class.getName())).directory(parent.toFile()).start();
+        assertEquals("ready", process.inputReader().readLine());
+        process.destroy();
+        process.waitFor();
+        assertEquals(List.of(), Releases.files(parent));
+    }
+
+    static final class Busy {
+
+        private Busy() {
+        }
+
+        static void main(String... args) throws IOException {
+            Path here = Path.of("").toAbsolutePath();
+            Path written = TemporaryFolder.create(here, "written-").path();
+            Children.start(new ProcessBuilder("sh", "-c", "while :; do : >\"$0/file\"; done", written.toString()));
+            IO.println("ready");
+            while (true) {
+                TemporaryFolder.create(here, "brief-").close();
+            }
+        }
+    }
+}

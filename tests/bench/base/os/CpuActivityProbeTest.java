@@ -1,0 +1,68 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.base.os.CpuActivityProbe;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A process that loops computes, and one that sleeps does not, on Linux and without its folder of processes. */
+class CpuActivityProbeTest {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    @TempDir
+    static Path folder;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAProcessThatComputesLooksSo(boolean asOnThisSystem) throws Exception {
+        CpuActivityProbe looks = asOnThisSystem ? new CpuActivityProbe() : new CpuActivityProbe(folder, "ps");
+        Process loops = new ProcessBuilder("sh", "-c", "while :; do :; done").start();
+        Process sleeps = new ProcessBuilder("sleep", "1000").start();
+        try {
+            looks.computes(loops.toHandle());
+            assertTrue(happens(() -> looks.computes(loops.toHandle())), "it loops");
+            assertTrue(happens(() -> looks.processorTime(loops.toHandle()).isPositive()), "it uses the processor");
+            assertTrue(happens(() -> !looks.computes(sleeps.toHandle())), "it sleeps");
+        } finally {
+            loops.destroyForcibly().waitFor();
+            sleeps.destroyForcibly().waitFor();
+        }
+        assertFalse(looks.computes(loops.toHandle()), "it has ended");
+    }
+
+    /** The first four are in the format of macOS, the others in that of POSIX. An ended process has no line. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            R+     0:02.50 | true  | PT2.5S
+            U    125:00.01 | true  | PT2H5M0.01S
+            Ss     0:00.00 | false | PT0S
+            S      1:00,25 | false | PT1M0.25S
+            R     01:02:03 | true  | PT1H2M3S
+            S   2-00:00:01 | false | PT48H1S
+            ''             | false | PT0S
+            """)
+    void withoutLinuxPsTellsTheStateAndTheProcessorTime(String line, boolean computes, Duration time)
+            throws IOException {
+        CpuActivityProbe looks = new CpuActivityProbe(folder, Shell.program(folder.resolve("ps"), "echo '" + line + "'")
+                .toString());
+        assertEquals(computes, looks.computes(ProcessHandle.current()));
+        assertEquals(time, looks.processorTime(ProcessHandle.current()));
+    }
+
+    /** A busy machine may not let a process compute at once. */
+    private static boolean happens(BooleanSupplier what) throws InterruptedException {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (!what.getAsBoolean()) {
+            if (System.nanoTime() > end) {
+                return false;
+            }
+            Thread.sleep(20);
+        }
+        return true;
+    }
+}

@@ -1,0 +1,36 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.base.term.LineWrapper;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A workshop's projector shows few columns, and swallows faint letters. */
+class LineWrapperTest {
+
+    @Test
+    void aLineIsBrokenBetweenWordsAndItsRestIsIndented() {
+        assertEquals("  n0 has\n    seen 7.\n  n1 has\n    not.",
+                LineWrapper.fitted("  n0 has seen 7.\n  n1 has not.", 4, 11));
+        assertEquals("short", LineWrapper.fitted("short", 4, 11));
+        assertEquals("Report\n  store/echo/20260101/report.html\n  is there",
+                LineWrapper.fitted("Report store/echo/20260101/report.html is there", 2, 11), "a path stays whole");
+        assertEquals("    averylongword", LineWrapper.fitted("    averylongword", 4, 11));
+    }
+
+    @Test
+    void theStoryFitsTheTerminalAndItsAdviceIsNotFaint(@TempDir Path folder) throws IOException {
+        MaelstromCommand.install(folder.resolve("maelstrom"));
+        try (Terminal terminal = Terminal.open(folder)) {
+            terminal.type("stty cols 60; ./maelstrom challenge 3c " + Shell.home().resolve(
+                    "tests/broken/broadcast_sent_once.java") + " --engine sim --seed 1");
+            String screen = terminal.await("A hint: maelstrom hint 3c");
+            String story = screen.substring(screen.indexOf("✗ Invalid"), screen.indexOf("Report "));
+            assertEquals(0, story.lines().filter(line -> line.length() > 60).count(), story);
+            assertTrue(story.contains("\n  Usually a node sends a value once and never retries:\n    repeat"),
+                    story);
+            assertEquals(-1, terminal.colours().indexOf("\033[2m"), "faint");
+        }
+    }
+}

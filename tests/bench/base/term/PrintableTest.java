@@ -1,0 +1,25 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import bench.base.term.Printable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A node's text can neither move the cursor nor imitate a line of the bench. */
+@Tag("quick")
+class PrintableTest {
+
+    @Test
+    void onlyWhatMovesTheCursorTurnsTheDirectionOrIsHalfACharacterIsShown() {
+        assertEquals("\\u001b[2J\\u0007\\u000aEverything", Printable.text("\033[2J\7\nEverything"));
+        assertEquals("\\u202eabc \\ud800", Printable.text("\u202eabc \ud800"));
+        assertEquals("\tgrün 漢字 😀 {\"a\": 1}", Printable.text("\tgrün 漢字 😀 {\"a\": 1}"));
+        assertEquals("👩\u200d🚀", Printable.text("👩\u200d🚀"), "what joins emoji stays");
+        assertEquals("one\ntwo \\u001b", Printable.lines("one\ntwo \033"));
+    }
+
+    @Test
+    void ofALongLineTheBeginningIsEnough() {
+        assertEquals("got " + "7".repeat(236) + "…", Printable.brief("got " + "7".repeat(50_000)));
+        assertEquals("got \\u0007", Printable.brief("got \7"));
+    }
+}

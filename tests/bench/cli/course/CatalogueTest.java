@@ -1,0 +1,142 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.base.io.LenientText;
+import bench.cli.course.Catalogue;
+import bench.cli.course.OwnTest;
+import bench.program.BuildException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The tests in devbox.json and in the test lines of scripts are found, however people write them. */
+@Tag("quick")
+class CatalogueTest {
+
+    private static final String FIRST = "\"echo\": ";
+
+    @TempDir
+    private Path home;
+    private String devbox;
+
+    @BeforeEach
+    void aCopyOfDevboxJson() throws IOException {
+        devbox = Files.readString(Shell.home().resolve("devbox.json"));
+        assertTrue(devbox.contains(FIRST), devbox);
+    }
+
+    private List<Catalogue.Challenge> challenges(String text) throws IOException {
+        Files.writeString(home.resolve("devbox.json"), text);
+        return Catalogue.challenges(home);
+    }
+
+    // ---- devbox.json ----
+
+    @Test
+    void theLevelsAreThoseOfFlyIo() throws IOException {
+        assertEquals("1 2 3a 3b 3c 3d 3e 4 5a 5b 5c 6a 6b 6c", challenges(devbox).stream()
+                .map(Catalogue.Challenge::level).collect(Collectors.joining(" ")));
+        assertEquals("7a 7b 7c 7d 8 9", Catalogue.levels(home).stream().skip(14).map(Catalogue.Challenge::level)
+                .collect(Collectors.joining(" ")), "the levels beyond");
+        for (String level : List.of("3C", "#3c", "3-c", "Challenge #3c:", "broadcast-fault-tolerant")) {
+            assertEquals("broadcast-fault-tolerant", Catalogue.named(home, level).orElseThrow().name());
+        }
+        assertTrue(Catalogue.named(home, "6c").orElseThrow().command().contains("--consistency-models read-committed "
+                + "--availability total"), "no stronger model than fly.io's");
+    }
+
+    /** Each stands in front of all levels. */
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "'mine': 'maelstrom test -w broadcast --bin broadcast.java --node-count 2',",
+        "'mine': 'maelstrom test -w echo --bin ./echo.py',",
+        "'mine': 'maelstrom test --bin \"$NODE\" | tee log',",
+        "'mine': 'maelstrom test --help',",
+        "'mine': ['cd nodes', 'maelstrom test -w kafka --bin kafka.java'],",
+        "'mine': [],",
+        "// mine\n /* a 'quoted' remark */"})
+    void whatSomebodyAddsChangesNoLevel(String added) throws IOException {
+        List<Catalogue.Challenge> before = challenges(devbox);
+        assertEquals(before, challenges(devbox.replace(FIRST,
+                added.replace("\"", "\\\"").replace('\'', '"') + "\n" + FIRST)));
+    }
+
+    @Test
+    void levelsAreTheSameInAnotherOrderAndInLists() throws IOException {
+        List<Catalogue.Challenge> before = challenges(devbox);
+        List<String> lines = devbox.lines().toList();
+        List<String> tests = lines.stream().filter(line -> line.contains("\"maelstrom test ")).toList();
+        String turned = tests.reversed().stream().map(line -> line.replaceFirst(": (\".*\"),?$", ": [\n$1,\n],"))
+                .collect(Collectors.joining("\n"));
+        String rest = lines.stream().filter(line -> !tests.contains(line)).collect(Collectors.joining("\n"));
+        assertEquals(before, challenges("\uFEFF" + rest.replaceFirst("\"scripts\": \\{",
+                Matcher.quoteReplacement("\"scripts\": {\n" + turned))));
+    }
+
+    @Test
+    void whatAShellDoesBeforeAndAfterATestIsNoPartOfIt() throws IOException {
+        List<Catalogue.Challenge> before = challenges(devbox);
+        String more = devbox.replace("\"maelstrom test -w echo", "\"echo one && DEBUG=1 maelstrom test -w echo")
+                .replace("--node-count 1 --time-limit 10", "--node-count 1 --time-limit 10 && echo done");
+        assertTrue(more.contains("one") && more.contains("done"));
+        assertEquals(before, challenges(more));
+    }
+
+    /** Otherwise no level would be left to pass. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{}", "{'shell': {'scripts': {'mine': 'maelstrom test -w echo --bin mine.py'}}}"})
+    void aFileWithoutLevelsIsNamed(String text) {
+        var mistake = assertThrows(LenientText.Unreadable.class, () -> challenges(text.replace('\'', '"')));
+        assertTrue(mistake.getMessage().contains("devbox.json: it has no test of a level"), mistake.getMessage());
+    }
+
+    @Test
+    void whatIsWrongIsNamedWithItsLine() {
+        var mistake = assertThrows(IllegalArgumentException.class, () -> challenges("{\n  \"shell\": {\n  oops\n}}"));
+        assertTrue(mistake.getMessage().endsWith("devbox.json, line 3: here stands oops where a name in double quotes "
+                + "belongs"), mistake.getMessage());
+    }
+
+    // ---- the test line of a script ----
+
+    private List<String> options(String line) throws IOException {
+        Files.writeString(home.resolve("devbox.json"), devbox);
+        Path script = Files.writeString(home.resolve("my.py"), "#!/usr/bin/env python3\n" + line + "\nimport sys\n");
+        return OwnTest.of(home, List.of(script)).orElseThrow().options();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "# test: -w echo --rate 5",
+        "# test: \u2013w echo \u2014rate 5",
+        "# test: -w\u00a0echo --rate\u00a05\u200b",
+        "# test: -w echo \\\n#   --rate 5",
+        "# test: -w echo --rate 5 \\",
+        "# test: -w echo --rate 5   # slowly (at first)",
+        "# test: maelstrom test -w echo --bin my.py --rate 5",
+        "#test: -w echo --rate 5\r",
+        "  # Test: -w echo --rate 5",
+        "/* test: -w echo --rate 5 */",
+        "/**\n * test: -w echo --rate 5\n */",
+        "-- test : -w echo --rate 5",
+        "// test: -w 'echo' --rate \u201c5\u201d"})
+    void eachOfTheseLinesSaysTheSame(String line) throws IOException {
+        assertEquals(List.of("-w", "echo", "--rate", "5"), options(line));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '>', textBlock = """
+            // test: -w echo (slowly) > my.py, line 2: ( has no meaning among the options of a test
+            // test: -w 'echo         > my.py, line 2: a quote is not closed
+            """)
+    void aLineThatCannotBeReadIsNamed(String line, String reason) {
+        var mistake = assertThrows(BuildException.class, () -> options(line));
+        assertTrue(mistake.getMessage().startsWith(reason), mistake.getMessage());
+    }
+}

@@ -1,0 +1,75 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.cli.course.NewCommand.Starter;
+import bench.cli.help.WorkloadPage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** JBang's own commands know the scripts and the starters. */
+class JBangCatalogTest {
+
+    private static final Path CATALOG = Shell.home().resolve(".jbang/jbang-catalog.json");
+
+    @TempDir
+    private Path folder;
+
+    private Shell.Result jbang(Path where, String... words) {
+        return Shell.in(where).run("", Stream.concat(Stream.of(Shell.home().resolve("lib/bin/jbang").toString()),
+                Stream.of(words)).toArray());
+    }
+
+    @Test
+    void initBringsTheHelperAlong() throws IOException {
+        Shell.Result init = jbang(folder, "init", "-t", "broadcast@" + CATALOG, "my_broadcast.java");
+        assertEquals(0, init.status(), init.err());
+        assertTrue(Files.readString(folder.resolve("my_broadcast.java")).contains("//SOURCES lib/Maelstrom.java\n"));
+        Path helper = folder.resolve("lib/Maelstrom.java");
+        assertEquals(-1, Files.mismatch(Shell.home().resolve("lib/Maelstrom.java"), helper));
+        assertEquals(List.of(helper), Releases.files(helper.getParent()));
+    }
+
+    /** JBang fills the template for Java with what stands in its catalogue. */
+    @ParameterizedTest
+    @MethodSource("bench.workload.Workloads#names")
+    void aTemplateHasThePartsOfItsWorkload(String workload) throws IOException {
+        Map<String, String> wanted = Starter.javaParts(WorkloadPage.of(workload).orElseThrow());
+        JsonNode given = JsonMapper.shared().readTree(Files.readString(CATALOG)).path("templates").path(workload)
+                .path("properties");
+        wanted.forEach((name, text) -> assertEquals("{\"default\":%s}".formatted(JsonMapper.shared()
+                .writeValueAsString(text)), given.path(name).toString(), name));
+    }
+
+    @Test
+    void initWritesWhatNewWrites() throws IOException {
+        Path helper = Shell.home().resolve("lib/Maelstrom.java");
+        Path byNew = folder.toRealPath().resolve("by_new.java");
+        new Starter(byNew, WorkloadPage.of("kafka").orElseThrow(), helper).write();
+        Shell.Result init = jbang(folder, "init", "-t", "kafka@" + CATALOG,
+                "-Dhelper=" + byNew.getParent().relativize(helper.toRealPath()), "by_jbang.java");
+        assertEquals(0, init.status(), init.err());
+        assertEquals(Files.readString(byNew).replace("by_new", "by_jbang"),
+                Files.readString(folder.resolve("by_jbang.java")));
+    }
+
+    @Test
+    void appInstallMakesACommandThatHasAllItNeeds() {
+        Path home = folder.resolve("jbang");
+        Shell shell = Shell.in(folder).with("JBANG_DIR", home).with("PATH", String.join(":",
+                home.resolve("bin").toString(), Shell.home().resolve("lib/bin").toString(), System.getenv("PATH")));
+        Shell.Result installed = shell.run("", Shell.home().resolve("lib/bin/jbang"), "app", "install",
+                "maelstrom@" + CATALOG);
+        assertEquals(0, installed.status(), installed.err());
+        Shell.Result written = shell.run("", home.resolve("bin/maelstrom"), "new", "my_echo.java");
+        assertEquals(0, written.status(), written.err());
+        assertTrue(Files.exists(folder.resolve("lib/Maelstrom.java")), written.out());
+        Shell.Result refused = shell.run("", home.resolve("bin/maelstrom"), "challenge", "two  words");
+        assertEquals(254, refused.status(), refused.err());
+        assertTrue(refused.err().contains("two  words"), refused.err());
+    }
+}

@@ -1,0 +1,153 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.cli.release.Prefetch;
+import bench.engine.jepsen.RealMaelstrom;
+import bench.program.Builder;
+import bench.program.Cache;
+import bench.program.InstallException;
+import com.sun.net.httpserver.HttpServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The real Maelstrom is installed completely or not at all, and is then found. */
+class InstallTest {
+
+    @TempDir
+    Path folder;
+    Cache cache;
+    HttpServer server;
+    byte[] archive;
+    int requests;
+
+    @BeforeEach
+    void aServerWithARelease() throws IOException {
+        folder = folder.toRealPath();
+        cache = Cache.at(folder.resolve("cache"));
+        archive = archive("maelstrom/maelstrom");
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/whole", exchange -> {
+            requests++;
+            exchange.sendResponseHeaders(200, archive.length);
+            exchange.getResponseBody().write(archive);
+            exchange.close();
+        });
+        server.createContext("/moved", exchange -> {
+            exchange.getResponseHeaders().add("Location", "/whole");
+            exchange.sendResponseHeaders(302, -1);
+            exchange.close();
+        });
+        server.createContext("/cut", exchange -> {
+            exchange.sendResponseHeaders(200, archive.length);
+            exchange.getResponseBody().write(archive, 0, archive.length / 2);
+            exchange.getResponseBody().flush();
+            exchange.close();
+        });
+        server.start();
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    private byte[] archive(String program) throws IOException {
+        Path file = Shell.program(folder.resolve("release").resolve(program), "echo real");
+        Path tar = folder.resolve("release.tar.bz2");
+        Shell.Result result = Shell.in(folder.resolve("release"))
+                .run("", "tar", "-cjf", tar, file.getParent().getFileName());
+        assertEquals(0, result.status(), result.err());
+        return Files.readAllBytes(tar);
+    }
+
+    private RealMaelstrom maelstrom(String path) throws Exception {
+        String hash = Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-256").digest(archive));
+        return new RealMaelstrom(cache, at(path), hash);
+    }
+
+    private URI at(String path) {
+        return URI.create("http://localhost:" + server.getAddress().getPort() + path);
+    }
+
+    @Test
+    void aReleaseIsInstalledOnceAndThenFound() throws Exception {
+        assertEquals(Optional.empty(), RealMaelstrom.find(Map.of(), cache));
+        Path installed = maelstrom("/moved").install();
+        assertEquals(installed, maelstrom("/whole").install());
+        assertEquals(1, requests);
+        Path command = RealMaelstrom.find(Map.of(), cache).orElseThrow();
+        assertEquals(installed.resolve("maelstrom"), command);
+        assertEquals("real\n", Shell.in(folder).run("", command).out());
+    }
+
+    @Test
+    void whateverGoesWrongIsSaidInOneLineAndLeavesNothing() throws Exception {
+        RealMaelstrom wrongHash = new RealMaelstrom(cache, at("/whole"),
+                "MB7HHWsSrw12XttBP1z1qhBGtWCb1OMTdqC1SVSOV5k=");
+        assertFails(wrongHash, "its SHA-256 is");
+        assertFails(maelstrom("/cut"), "cannot fetch");
+        assertFails(maelstrom("/nothing"), "404");
+        archive = archive("maelstrom2/maelstrom");
+        assertFails(maelstrom("/whole"), "cannot unpack");
+        archive = "no archive".getBytes();
+        assertFails(maelstrom("/whole"), "cannot unpack");
+        server.stop(0);
+        assertFails(maelstrom("/whole"), "no connection");
+    }
+
+    private void assertFails(RealMaelstrom maelstrom, String reason) throws IOException {
+        InstallException e = assertThrows(InstallException.class, maelstrom::install);
+        assertTrue(e.getMessage().contains(reason), e.getMessage());
+        assertEquals(1, e.getMessage().lines().count(), e.getMessage());
+        try (Stream<Path> left = Files.list(cache.folder())) {
+            assertEquals(List.of(), left.toList());
+        }
+    }
+
+    /** It goes on after a script that does not build, and without the real Maelstrom. */
+    @Test
+    void afterPrefetchScriptsStartWithoutJBangAndWithoutMaelstrom() throws Exception {
+        Path home = Files.createDirectories(folder.resolve("home/tests")).getParent();
+        Path broken = Files.writeString(home.resolve("a_broken.java"), "//SOURCES nowhere.java\nvoid main() {}");
+        Path script = Files.writeString(home.resolve("hello.java"), "void main() { IO.println(\"hello\"); }");
+        Files.copy(script, home.resolve("tests/AllTests.java"));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Builder online = new Builder(cache, Shell.home().resolve("lib/bin/jbang"));
+        assertEquals(List.of(broken), new Prefetch(online, maelstrom("/nothing"), new PrintStream(out)).run(home));
+        assertTrue(out.toString().matches("(?s).*nowhere.java.* 404 .*do not need it.*\\RNot built: a_broken.java "
+                + "\\(the reason is above\\). All other scripts are ready.\\R"), out.toString());
+
+        Builder offline = new Builder(cache, Path.of("/nowhere/jbang"));
+        assertEquals("hello\n", Shell.in(folder).run("", offline.launcher(offline.build(script))).out());
+    }
+
+    @Test
+    void aCommandOfThatNameThatStartsTheBenchIsFoundOut() {
+        Path wrapper = Path.of("/home/ada/bin/maelstrom");
+        Map<String, String> environment = new HashMap<>();
+        RealMaelstrom.mark(Map.of("PATH", "/usr/bin"), environment, wrapper);
+        InstallException e = assertThrows(InstallException.class,
+                () -> RealMaelstrom.mark(environment, new HashMap<>(), wrapper));
+        assertTrue(e.getMessage().startsWith(wrapper + " is not the real Maelstrom: it starts this bench."));
+    }
+
+    @Test
+    void theRealMaelstromIsToldFromOurOwnCommand() throws IOException {
+        Path home = Shell.program(folder.resolve("home/maelstrom"), "").getParent();
+        Path onPath = Shell.program(folder.resolve("bin/maelstrom"), "").getParent();
+        Path ours = Shell.home().resolve("lib/bin");
+        Path links = Files.createDirectory(folder.resolve("links"));
+        Files.createSymbolicLink(links.resolve("maelstrom"), ours.resolve("maelstrom"));
+        Path byJBang = Shell.program(folder.resolve("jbang/maelstrom"), "exec jbang run maelstrom@x").getParent();
+        assertEquals(Optional.empty(), RealMaelstrom.find(Map.of("PATH", ours + ":" + links + ":" + byJBang), cache));
+        assertEquals(Optional.of(onPath.resolve("maelstrom")),
+                RealMaelstrom.find(Map.of("PATH", ours + ":" + links + ":" + onPath), cache));
+        assertEquals(Optional.of(home.resolve("maelstrom")),
+                RealMaelstrom.find(Map.of("PATH", onPath.toString(), "MAELSTROM_HOME", home.toString()), cache));
+        Files.delete(links.resolve("maelstrom"));
+    }
+}

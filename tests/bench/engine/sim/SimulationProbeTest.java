@@ -1,0 +1,457 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import module java.base;
+import bench.base.io.FileTree;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Programs in any language live in virtual time: runs are quick, can be repeated exactly, and made small. */
+@Order(1)
+class SimulationProbeTest {
+
+    private static final List<String> IN_A_CUT = List.of("-w", "broadcast", "--node-count", "5", "--time-limit", "5",
+            "--rate", "10", "--nemesis", "partition");
+    private static final List<String> ECHO = List.of("-w", "echo", "--node-count", "1", "--time-limit", "1");
+    /** So short because each step of shrinking starts all nodes again. */
+    private static final List<String> IN_A_SHORT_CUT = List.of("-w", "broadcast", "--node-count", "3",
+            "--time-limit", "2", "--rate", "10", "--nemesis", "partition");
+    private static final Pattern SHRUNK = Pattern.compile("operations \\d+ to (\\d+), nodes 3 to (\\d+)");
+
+    @RegisterExtension
+    static final Workplace WORKPLACE = new Workplace();
+
+    private static Path built;
+
+    private final Path folder = WORKPLACE.folder();
+
+    /** The same node in several languages. Each has threads, timers and random numbers. */
+    enum Language {
+        C("cc", "-o", "gossip_c", "gossip.c", "-lpthread"),
+        RUST("rustc", "-o", "gossip_rust", "gossip.rs"),
+        GO("go"),
+        PYTHON("python3");
+
+        private final List<String> compiler;
+
+        Language(String... compiler) {
+            this.compiler = List.of(compiler);
+        }
+
+        /** What to type behind {@code --bin}. */
+        private String bin() {
+            assumeTrue(works(compiler.getFirst()), "there is no " + compiler.getFirst() + " that works");
+            return switch (this) {
+                case C -> built.resolve("gossip_c").toString();
+                case RUST -> built.resolve("gossip_rust").toString();
+                case GO -> Shell.home().resolve("tests/programs/gossip.go").toString();
+                case PYTHON -> "python3 " + Shell.home().resolve("tests/programs/gossip.py");
+            };
+        }
+    }
+
+    @BeforeAll
+    static void build() throws IOException {
+        assumeTrue(System.getProperty("os.name").equals("Linux"), "programs are simulated on Linux only");
+        Shell.assumeThereIs("cc");
+        built = Files.createTempDirectory("programs");
+        for (Language language : Language.values()) {
+            if (language.compiler.size() > 1 && works(language.compiler.getFirst())) {
+                compile(language.compiler);
+            }
+        }
+    }
+
+    /** Whether it says its version. A rustc without a toolchain does not. */
+    private static boolean works(String compiler) {
+        String option = compiler.equals("go") ? " version" : " --version";
+        return Shell.in(built).run("", "sh", "-c", compiler + option).status() == 0;
+    }
+
+    private static void compile(List<String> command) {
+        List<String> words = new ArrayList<>(command);
+        words.replaceAll(word -> word.matches("\\w+\\.(c|rs)") ? source(word) : word);
+        Shell.Result result = Shell.in(built).run("", words.toArray());
+        assertEquals(0, result.status(), result::err);
+    }
+
+    private static String source(String name) {
+        return Shell.home().resolve("tests/programs").resolve(name).toString();
+    }
+
+    @AfterAll
+    static void delete() {
+        if (built != null) {
+            FileTree.delete(built);
+        }
+    }
+
+    /** At the usual rate, one such run in thirty has no broadcast, and so no verdict. */
+    private static List<String> brief(int nodes) {
+        return List.of("-w", "broadcast", "--node-count", Integer.toString(nodes), "--time-limit", "1", "--rate", "50");
+    }
+
+    private Shell.Result test(String bin, List<String> options, String... more) {
+        List<String> words = new ArrayList<>(List.of("test", "--once", "--bin", bin));
+        words.addAll(options);
+        words.addAll(List.of(more));
+        return MaelstromCommand.run(folder, words.toArray(String[]::new));
+    }
+
+    private Shell.Result valid(String bin, List<String> options, String... more) {
+        Shell.Result result = test(bin, options, more);
+        assertEquals(0, result.status(), () -> result.out() + result.err());
+        return result;
+    }
+
+    /** All that happened in the last run. */
+    private String journal() throws IOException {
+        return Files.readString(folder.resolve("store/latest/journal.jsonl"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSeedRepeatsARunAndAnotherSeedIsAnotherRun(Language language) throws IOException {
+        assumeTrue(language != Language.GO || !Shell.in(folder).run("", "sh", "-c", "go version").out()
+                .matches("(?s).* go1\\.(1\\d|2[01])\\D.*"), "before 1.22, Go takes random numbers from the processor");
+        Shell.Result first = valid(language.bin(), IN_A_CUT, "--seed", "7");
+        assertTrue(first.out().startsWith("Engine: sim (virtual time; --seed 7 repeats this run)\n"), first::out);
+        String journal = journal();
+        valid(language.bin(), IN_A_CUT, "--seed", "7");
+        assertEquals(journal, journal());
+        valid(language.bin(), IN_A_CUT, "--seed", "8");
+        assertNotEquals(journal, journal());
+    }
+
+    @Test
+    void aNodeThatLosesValuesIsMadeSmall() {
+        Shell.Result result = test(Language.C.bin(), IN_A_SHORT_CUT, "--seed", "2", "--shrink", "--", "once");
+        assertEquals(1, result.status(), result::out);
+        Matcher shrunk = SHRUNK.matcher(result.out());
+        assertTrue(shrunk.find(), result::out);
+        assertTrue(Integer.parseInt(shrunk.group(1)) <= 3, result::out);
+        assertEquals("2", shrunk.group(2), result::out);
+    }
+
+    @Test
+    void programsAreKilledPausedAndMisledAboutTheTime() throws IOException {
+        List<String> options = List.of("-w", "broadcast", "--node-count", "3", "--time-limit", "5", "--rate", "10",
+                "--nemesis", "kill,pause,clock", "--nemesis-interval", "1", "--seed", "1");
+        Shell.Result first = test(Language.C.bin(), options);
+        List.of("killed: n", "paused: n", "clock: n").forEach(fault ->
+                assertTrue(first.out().contains(fault), () -> "no \"" + fault + "\" in " + first.out()));
+        assertTrue(first.out().contains("was killed at "), first::out); // which is why it has lost values
+        String journal = journal();
+        test(Language.C.bin(), options);
+        assertEquals(journal, journal());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "python3 -m pkg",
+        "sh start.sh",
+        "sh starts_and_waits.sh",
+        "python3 starter.py",
+        "python3 builder.py",
+        "LEVEL=1 python3 pkg/__main__.py"})
+    void theNodeIsTheProgramThatReadsTheMessages(String bin) throws IOException {
+        Files.createDirectory(folder.resolve("pkg"));
+        Files.writeString(folder.resolve("pkg/__main__.py"), Python.ECHO);
+        Files.writeString(folder.resolve("start.sh"), "state=$(mktemp -d)\nrmdir $state\nexec python3 -m pkg\n");
+        Files.writeString(folder.resolve("starts_and_waits.sh"), "python3 -m pkg\necho done >&2\n");
+        Files.writeString(folder.resolve("starter.py"), """
+                import subprocess, sys
+                subprocess.run([sys.executable, "-m", "pkg"])
+                """);
+        Files.writeString(folder.resolve("builder.py"), """
+                import subprocess, sys
+                work = "import time\\nwhile time.process_time() < 3: pass" # more than a node may compute here
+                subprocess.run([sys.executable, "-c", work])
+                subprocess.run([sys.executable, "-m", "pkg"])
+                """);
+        Shell.Result result = valid(bin, ECHO);
+        assertTrue(result.out().startsWith("Engine: sim "), result::out);
+    }
+
+    @Test
+    void aShellScriptPreparesEachNodeEvenWithoutAFirstLineThatNamesTheShell() throws IOException {
+        Files.writeString(folder.resolve("node.py"), Python.ECHO);
+        Files.writeString(folder.resolve("run.sh"), "echo prepared >&2\nexec python3 node.py\n");
+        valid("sh run.sh", ECHO);
+        assertTrue(Files.readString(folder.resolve("store/echo/latest/node-logs/n0.log")).contains("prepared"));
+    }
+
+    @Test
+    void aStaticProgramRunsInRealTimeAndIsToldWhy() throws IOException {
+        compile(List.of("cc", "-static", "-o", "static", "gossip.c", "-lpthread"));
+        String bin = built.resolve("static").toString();
+        Shell.Result result = valid(bin, brief(1));
+        assertTrue(result.out().contains("Engine: live (processes, in real time)\n"
+                + "Note: static is linked statically"), result::out);
+        Shell.Result refused = test(bin, ECHO, "--engine", "sim");
+        assertEquals(254, refused.status());
+        assertTrue(refused.err().contains("static is linked statically, and virtual time needs a program that loads "
+                + "libraries: link it dynamically"), refused::err);
+        Files.writeString(folder.resolve("run.sh"), bin + "\necho done >&2\n");
+        Shell.Result started = test("sh run.sh", ECHO, "--engine", "sim");
+        assertTrue(started.err().contains("starts static, which is linked statically"), started::err);
+    }
+
+    /** Writes a module in Go with one program, and returns its file. */
+    private Path goModule(String name, String main) throws IOException {
+        Path module = Files.createDirectories(folder.resolve(name));
+        Files.writeString(module.resolve("go.mod"), "module node\n\ngo 1.19\n");
+        return Files.writeString(module.resolve("main.go"), main);
+    }
+
+    /** People install their nodes with go install, which links them statically. */
+    @Test
+    void aProgramThatGoHasBuiltIsBuiltAgainUntilItsSourceChanges() throws IOException {
+        Shell.assumeThereIs("go");
+        Path main = goModule("node", Files.readString(Path.of(source("gossip.go"))));
+        Path source = main.getParent();
+        Path used = Files.createDirectory(source.resolve("a_package"));
+        Files.writeString(source.resolve("use.go"), "package main\n\nimport \"node/a_package\"\n\n"
+                + "var used = a_package.Name()\n");
+        Files.writeString(used.resolve("name.go"), "package a_package\n\n//go:noinline\n"
+                + "func Name() string { return \"a\" }\n");
+        Files.writeString(used.resolve("tool.go"), "//go:build ignore\n\npackage main\n\nfunc main() {}\n");
+        Shell.Result build = Shell.in(source).with("CGO_ENABLED", "0")
+                .run("", "go", "build", "-o", "../installed", ".");
+        assertEquals(0, build.status(), build::err);
+        List<String> broadcast = brief(1);
+        assertTrue(valid("./installed", broadcast).out().startsWith("Engine: sim "));
+        Files.writeString(folder.resolve("run.sh"), "exec " + folder.resolve("installed") + " \"$@\"\n");
+        assertTrue(valid("sh run.sh", broadcast).out().startsWith("Engine: sim "));
+        Files.writeString(main, Files.readString(main) + "\n// changed\n");
+        assertTrue(valid("./installed", broadcast).out().contains("Name its source instead, and maelstrom builds it: "
+                + "--bin ./node\n"));
+        assertTrue(valid("./node", broadcast).out().startsWith("Engine: sim "));
+        assertTrue(valid("./node/main.go", broadcast).out().startsWith("Engine: sim "));
+        assertTrue(valid("go run node/main.go", broadcast).out().startsWith("Engine: sim "));
+    }
+
+    /** A clock inside Go runs one goroutine at a time, and this one would never let another do its part. */
+    @Test
+    void aLoopMayWaitForAnotherGoroutine() throws IOException {
+        Shell.assumeThereIs("go");
+        Shell.assumeThereIs("gcc");
+        String loop = "func main() {\n\tgo func() {\n\t\tfor isNew() {\n\t\t}\n\t}()\n";
+        goModule("node", Files.readString(Path.of(source("gossip.go"))).replace("func main() {\n", loop)
+                + "\nfunc isNew() bool {\n\tlock.Lock()\n\tdefer lock.Unlock()\n\treturn self == \"\"\n}\n");
+        assertTrue(valid("./node", brief(2)).out().startsWith("Engine: sim "));
+    }
+
+    @Test
+    void aMistakeInGoIsShownWithTheFileAsSeenFromHere() throws IOException {
+        Shell.assumeThereIs("go");
+        goModule("cmd/node", "package main\n\nfunc main() {\n\tsend()\n}\n");
+        String complaint = test("./cmd/node", List.of("-w", "echo")).err();
+        assertTrue(complaint.contains("cmd/node/main.go:4:2: undefined: send"), complaint);
+    }
+
+    /** One source for all levels, and a value of the linker that says which; or several programs in one folder. */
+    @Test
+    void aProgramThatGoHasBuiltIsBuiltAgainWithItsFlagsAndWithoutItsNeighbours() throws IOException {
+        Shell.assumeThereIs("go");
+        Path source = goModule("node", Files.readString(Path.of(source("gossip.go")))
+                .replace("func main() {", "var level, mode string\n\nfunc main() {\n"
+                        + "\tif level != \"3 a\" || mode != \"b\\\"\" {\n\t\tpanic(level + mode)\n\t}")).getParent();
+        Files.writeString(source.resolve("other.go"), "package main\n\nfunc main() {}\n");
+        Shell.Result build = Shell.in(source).with("CGO_ENABLED", "0").run("", "go", "build", "-ldflags",
+                "-s -w -X 'main.level=3 a' -X main.mode=b\"", "-o", "../installed", "main.go");
+        assertEquals(0, build.status(), build::err);
+        assertTrue(valid("./installed", brief(1)).out().startsWith("Engine: sim "));
+    }
+
+    /** Each second start of the node answers wrongly. So whatever a run shows, the next one does not. */
+    @Test
+    void aRunThatDoesNotRepeatItselfIsNotShrunk() throws IOException {
+        Files.writeString(folder.resolve("moody.py"), """
+                import pathlib
+                starts = pathlib.Path("%s")
+                starts.write_text(starts.read_text() + "1")
+                """.formatted(folder.resolve("starts")) + Python.ECHO.replace("    print(",
+                "    if len(starts.read_text()) % 2: body['echo'] = 'wrong'\n    print("));
+        StringBuilder said = new StringBuilder();
+        for (String starts : List.of("", "1")) {
+            Files.writeString(folder.resolve("starts"), starts);
+            said.append(test("python3 moody.py", ECHO, "--rate", "20", "--shrink").out());
+        }
+        assertTrue(said.toString().contains("This run does not repeat itself: it was invalid, and is valid now."),
+                said::toString);
+    }
+
+    @Test
+    void aTimersSignalInterruptsTheReading() throws IOException {
+        Files.writeString(folder.resolve("signals.py"), """
+                import json, signal, sys
+                waiting = []
+                def answer(signal, frame):
+                    while waiting:
+                        request = waiting.pop()
+                        body = request["body"]
+                        body["in_reply_to"] = body.pop("msg_id")
+                        body["type"] += "_ok"
+                        print(json.dumps({"src": request["dest"], "dest": request["src"], "body": body}), flush=True)
+                signal.signal(signal.SIGALRM, answer)
+                signal.setitimer(signal.ITIMER_REAL, .1, .1)
+                for line in sys.stdin:
+                    waiting.append(json.loads(line))
+                """);
+        assertTrue(valid("python3 signals.py", ECHO).out().startsWith("Engine: sim "));
+    }
+
+    @Test
+    void nodesThatAnswerEachOtherWithoutEndAreLeftToRealTime() throws IOException {
+        Files.writeString(folder.resolve("chatty.py"), """
+                import json, sys
+                def send(src, dest, body):
+                    print(json.dumps({"src": src, "dest": dest, "body": body}), flush=True)
+                for line in sys.stdin:
+                    message = json.loads(line)
+                    me, sender, body = message["dest"], message["src"], message["body"]
+                    if body["type"] == "ping":
+                        send(me, sender, body)
+                    else:
+                        answer = {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"], "echo": "wrong"}
+                        send(me, sender, answer)
+                        send(me, "n1" if me == "n0" else "n0", {"type": "ping"})
+                """);
+        List<String> echo = List.of("-w", "echo", "--node-count", "2", "--time-limit", "3");
+        Shell.Result result = test("python3 chatty.py", echo);
+        assertEquals(1, result.status(), result::out);
+        assertTrue(result.out().contains("got more than 3000 messages from other nodes within a second"), result::out);
+        assertTrue(result.out().contains("The test begins again in real time."), result::out);
+        assertFalse(result.out().contains("maelstrom why"), "only the simulator can: " + result.out());
+    }
+
+    /** As Java's Random and many programs in Go and C++ do. All nodes start at once, and some of them again. */
+    @Test
+    void randomNumbersFromTheClockDifferOnEachNodeAndAfterEachStart() throws IOException {
+        Files.writeString(folder.resolve("dice.py"), """
+                import json, random, sys, time
+                dice = random.Random(time.time_ns())
+                for line in sys.stdin:
+                    request = json.loads(line)
+                    body = {"type": request["body"]["type"] + "_ok", "in_reply_to": request["body"]["msg_id"],
+                            "id": dice.getrandbits(50)}
+                    print(json.dumps({"src": request["dest"], "dest": request["src"], "body": body}), flush=True)
+                """);
+        String ids = valid("python3 dice.py", List.of("-w", "unique-ids", "--node-count", "3", "--time-limit", "5",
+                "--rate", "20", "--nemesis", "kill", "--nemesis-interval", "1", "--seed", "5")).out();
+        assertTrue(ids.startsWith("Engine: sim ") && ids.contains("killed: n"), ids);
+    }
+
+    /** Whether a program can be simulated is tried with one node first. */
+    @Test
+    void aNodeThatNeedsNeighboursIsSimulated() throws IOException {
+        Files.writeString(folder.resolve("social.py"), Python.ECHO.replace("    body[\"in_reply_to\"]",
+                "    if body[\"type\"] == \"init\": friend = body[\"node_ids\"][1]\n    body[\"in_reply_to\"]"));
+        String echo = valid("python3 social.py", List.of("-w", "echo", "--node-count", "2", "--time-limit", "1")).out();
+        assertTrue(echo.startsWith("Engine: sim "), echo);
+    }
+
+    /** Such as one that sends again whatever it could not write as JSON. */
+    @Test
+    void aThreadThatComputesWithoutEndIsLeftToRealTime() throws IOException {
+        Files.writeString(folder.resolve("busy.py"), Python.ECHO.replace("import json, sys\n", """
+                import json, sys, threading, time
+                def compute():
+                    while True:
+                        sum(range(200000))
+                        time.monotonic()
+                threading.Thread(target=compute, daemon=True).start()
+                """));
+        assertTrue(valid("python3 busy.py", ECHO).out().contains("within one second of the simulation"));
+    }
+
+    @Test
+    void aNodeWhoseChildAnswersIsLeftToRealTime() throws IOException {
+        Files.writeString(folder.resolve("child.py"), Python.ECHO);
+        Files.writeString(folder.resolve("parent.py"), """
+                import subprocess, sys
+                child = subprocess.Popen([sys.executable, "child.py"], stdin=subprocess.PIPE, text=True, cwd="%s")
+                for line in sys.stdin:
+                    child.stdin.write(line)
+                    child.stdin.flush()
+                """.formatted(folder));
+        Shell.Result result = valid("python3 parent.py", ECHO);
+        assertTrue(result.out().contains("has started another program that answers for it"), result::out);
+    }
+
+    /** Scripts in Erlang and Elixir give their name to the virtual machine that runs them. */
+    @Test
+    void erlangIsKnownByItsFileAndLeftToRealTime() throws IOException {
+        compile(List.of("cc", "-o", "beam.smp", "gossip.c", "-lpthread"));
+        Files.writeString(folder.resolve("node.sh"), "exec -a my_node " + built.resolve("beam.smp") + "\n");
+        Shell.Result result = valid("bash node.sh", brief(1));
+        assertTrue(result.out().contains("Engine: live"), result::out);
+        assertTrue(result.out().contains("runs on Erlang's virtual machine"), result::out);
+    }
+
+    @Test
+    void aNodeThatSpeaksWithAnotherProgramIsLeftToRealTime() throws IOException {
+        Files.writeString(folder.resolve("connected.py"), """
+                import socket, sys
+                server = socket.create_server(("127.0.0.1", 0))
+                client = socket.create_connection(server.getsockname())
+                """ + Python.ECHO);
+        Shell.Result result = valid("python3 connected.py", ECHO);
+        assertTrue(result.out().contains("Engine: live"), result::out);
+        assertTrue(result.out().contains("has connected to another program"), result::out);
+    }
+
+    @Test
+    void aProgramThatLooksForDataRacesIsLeftToRealTime() {
+        Shell.assumeThereIs("go");
+        Shell.Result build = Shell.in(folder).with("CGO_ENABLED", "1")
+                .run("", "go", "build", "-race", "-o", "racing", source("gossip.go"));
+        assertEquals(0, build.status(), build::err);
+        Shell.Result result = valid("./racing", brief(1));
+        assertTrue(result.out().contains("Note: racing looks for data races"), result::out);
+    }
+
+    /** It counts on another thread to change a variable, and calls nothing while it waits for that. */
+    @Test
+    void aLoopThatNeverWaitsIsLeftToRealTime() throws IOException {
+        Path spinner = Files.writeString(folder.resolve("spinner.c"), """
+                #include <pthread.h>
+                #include <stdio.h>
+                #include <string.h>
+                #include <unistd.h>
+                static volatile int ready;
+                static void *prepare(void *unused) { usleep(1000); ready = 1; return unused; }
+                int main(void) {
+                    char line[10000];
+                    pthread_t thread;
+                    pthread_create(&thread, 0, prepare, 0);
+                    while (!ready) { }
+                    while (fgets(line, sizeof line, stdin)) {
+                        int id = 1, msg = strstr(line, "\\"init\\"") != 0;
+                        char text[10000] = "\\"\\"", from[10] = "c0";
+                        sscanf(strstr(line, "\\"src\\":\\"") + 7, "%9[^\\"]", from);
+                        sscanf(strstr(line, "\\"msg_id\\":") + 9, "%d", &id);
+                        if (!msg) sscanf(strstr(line, "\\"echo\\":") + 7, "%9999[^,}]", text);
+                        printf("{\\"src\\":\\"n0\\",\\"dest\\":\\"%s\\",\\"body\\":{\\"type\\":\\"%s_ok\\","
+                                "\\"in_reply_to\\":%d,\\"echo\\":%s}}\\n", from, msg ? "init" : "echo", id, text);
+                        fflush(stdout);
+                    }
+                }
+                """);
+        compile(List.of("cc", "-o", "spinner", spinner.toString(), "-lpthread"));
+        Shell.Result result = valid(built.resolve("spinner").toString(), ECHO);
+        assertTrue(result.out().contains("Engine: live"), result::out);
+        assertTrue(result.out().contains("has computed for more than 2 s of processor time without a break"),
+                result::out);
+    }
+}

@@ -1,0 +1,100 @@
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import module java.base;
+import bench.node.go.GoOverlay;
+import bench.node.go.PatchedGoBuild;
+import bench.program.Cache;
+import bench.program.Program;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A simulator's clock fits into each Go that is at hand, for Linux and for macOS. */
+class PatchedGoBuildTest {
+
+    /** More of them, separated as in PATH: folders with bin/go. */
+    private static final String MORE = "GO_VERSIONS";
+    private static final byte[] PROGRAM_FOR_MACOS = {(byte) 0xCF, (byte) 0xFA, (byte) 0xED, (byte) 0xFE};
+
+    @TempDir
+    Path folder;
+
+    /** The folders of all installations: the one on the PATH, those of Debian, and those of {@code go install}. */
+    private static List<Path> installations() throws IOException {
+        Set<Path> found = new TreeSet<>();
+        for (String parent : List.of("/usr/lib", "/usr/local", System.getProperty("user.home") + "/sdk")) {
+            try (DirectoryStream<Path> folders = Files.newDirectoryStream(Path.of(parent), "go{,-1.,1.}*")) {
+                folders.forEach(found::add);
+            } catch (NoSuchFileException e) {
+                // there is none of this kind
+            }
+        }
+        Stream.of(System.getenv().getOrDefault(MORE, "").split(File.pathSeparator)).filter(path -> !path.isBlank())
+                .map(Path::of).forEach(found::add);
+        Shell.Result onPath = Shell.in(Shell.home()).run("", "sh", "-c", "go env GOROOT");
+        if (onPath.status() == 0) {
+            found.add(Path.of(onPath.out().strip()));
+        }
+        found.removeIf(go -> !Files.isExecutable(go.resolve("bin/go")) || !Files.exists(go.resolve("VERSION")));
+        assumeFalse(found.isEmpty(), "there is no Go");
+        return List.copyOf(found);
+    }
+
+    private PatchedGoBuild clock(Path go, Map<String, String> variables) {
+        Map<String, String> environment = new HashMap<>(variables);
+        environment.putAll(Map.of("GOROOT", go.toString(), "GOTOOLCHAIN", "local"));
+        return new PatchedGoBuild(Cache.at(folder.resolve("cache")), go.resolve("bin/go"), environment);
+    }
+
+    private byte[] build(PatchedGoBuild clock) throws IOException {
+        Files.writeString(folder.resolve("main.go"), """
+                package main
+
+                import "os"
+                import "time"
+
+                func main() { os.Stdout.WriteString(time.Now().String()) }
+                """);
+        Program.GoPackage source = new Program.GoPackage(folder, List.of(), folder, List.of("main.go"), List.of());
+        return Files.readAllBytes(clock.build(source, folder.resolve("node")));
+    }
+
+    /** If this fails, the message says what a new Go has changed: add a variant to go_changes.txt. */
+    @Test
+    void thePatchApplies() throws IOException {
+        for (Path go : installations()) {
+            for (String system : GoOverlay.SYSTEMS) {
+                String version = clock(go, Map.of("GOOS", system)).check(folder);
+                assertTrue(Files.readString(go.resolve("VERSION")).startsWith(version), version);
+            }
+        }
+    }
+
+    /** Go keeps the toolchains that it downloads below GOMODCACHE, and since 1.25 refuses to overlay files there. */
+    @Test
+    void aDownloadedToolchainGetsThePatchedRuntime() throws IOException {
+        Path modules = folder.resolve("modules");
+        Path toolchains = Files.createDirectories(modules.resolve("golang.org"));
+        for (Path go : installations()) {
+            Path downloaded = Files.createSymbolicLink(toolchains.resolve("toolchain@" + go.hashCode()), go);
+            String program = new String(build(clock(downloaded, Map.of("GOMODCACHE", modules.toString()))),
+                    StandardCharsets.ISO_8859_1);
+            Files.delete(downloaded); // JUnit warns about links that leave its folder
+            assertTrue(program.contains("runtime.virtualAsk"), go::toString);
+            assertFalse(program.contains(downloaded + "/src"), go::toString);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"arm64", "amd64"})
+    void aProgramIsBuiltForMacs(String processor) throws IOException {
+        for (Path go : installations()) {
+            byte[] program = build(clock(go, Map.of("GOOS", "darwin", "GOARCH", processor)));
+            assertArrayEquals(PROGRAM_FOR_MACOS, Arrays.copyOf(program, PROGRAM_FOR_MACOS.length), go::toString);
+        }
+    }
+}

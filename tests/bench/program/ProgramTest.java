@@ -1,0 +1,288 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import module java.base;
+import bench.base.shell.Words;
+import bench.cli.options.Validation;
+import bench.cli.test.TestCommand;
+import bench.node.preload.ShimBuild;
+import bench.program.BuildException;
+import bench.program.Builder;
+import bench.program.Cache;
+import bench.program.NotSimulatableException;
+import bench.program.Program;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** The value of --bin is understood; where it cannot run, the complaint says what to type. */
+@Tag("quick")
+class ProgramTest {
+
+    private static final Validation TEST = new Validation(new CommandLine(new TestCommand()).getCommandSpec());
+
+    /** What JBang has answered. */
+    @TempDir
+    static Path answers;
+
+    @TempDir
+    Path folder;
+    Path script;
+
+    @BeforeEach
+    void aScript() throws IOException {
+        folder = folder.toRealPath();
+        script = Files.writeString(folder.resolve("hello.java"), "void main() { }");
+        Files.createDirectory(folder.resolve("bin"));
+        Files.createFile(folder.resolve("notes"));
+    }
+
+    /** As in a shell, but a path may have blanks. npm and make must not print on stdout, which is for messages. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            ./hello.java                                  | [hello.java]
+            bin/../hello.java                             | [hello.java]
+            lib/bin/jbang run hello.java                  | [hello.java]
+            ` jbang  hello.java -x 7`                     | [hello.java, -x, 7]
+            jbang --quiet 'hello.java' "a b" c            | [hello.java, a b, c]
+            jbang run hello.java a\\ b c # with two words | [hello.java, a b, c]
+            my nodes/node                                 | [my nodes/node]
+            ./my\\ nodes/node a\\ b '\\d+' \\$x           | [my nodes/node, a b, \\d+, $x]
+            /bin/sh hello.java -v                         | [/bin/sh, hello.java, -v]
+            /bin/sh run .                                 | [/bin/sh, run, .]
+            npm start                                     | [npm, --silent, start]
+            make run                                      | [make, --silent, run]
+            DEBUG=1 LEVEL='a b' ./npm -v                  | [/env, DEBUG=1, LEVEL=a b, npm, -v]
+            """)
+    void whatPeopleTypeIsUnderstood(String bin, String words) throws IOException {
+        Files.createFile(folder.resolve("run"));
+        for (String program : List.of("my nodes/node", "npm", "make")) {
+            Shell.program(folder.resolve(program), "");
+        }
+        assertEquals(words, Program.parse(bin, folder).words().toString().replace(folder + "/", "")
+                .replaceFirst("[/\\w]*/env,", "/env,"));
+    }
+
+    @Test
+    void onlyACommandStartsWhereItWasTyped() throws IOException {
+        assertTrue(Program.isCommand("python3 -m kv"));
+        assertFalse(Program.isCommand(Shell.program(folder.resolve("my node"), "").toString()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            helo.java        | ; did you mean hello.java?
+            jbang ehllo.java | ; did you mean hello.java?
+            hello            | ; did you mean hello.java?
+            ~/no-such-node   | HOME/no-such-node
+            java two.java    | type jbang instead of java
+            """)
+    void aSlipIsNamed(String bin, String complaint) throws IOException {
+        Files.writeString(folder.resolve("two.java"), "//SOURCES hello.java\nvoid main() { }");
+        assertComplaint(complaint.replace("HOME", System.getProperty("user.home")), bin);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            `import sys`                               | node.py needs the first line #!/usr/bin/env python3
+            `#!/usr/bin/env python3\\r\\nimport sys`     | node.py has Windows line endings
+            `#!/usr/bin/env python3\\rimport sys`       | run perl -pi -e 's/\\r/\\n/g' on it
+            `#!/opt/no/bin/python3\\nimport sys`        | #!/usr/bin/env python3 finds python3 on the PATH
+            `\uFEFF#!/usr/bin/env python3\\nimport sys` | node.py is saved with a byte-order mark
+            """)
+    void aScriptWhoseFirstLineStartsNoInterpreterIsRefused(String text, String complaint) throws IOException {
+        Path node = Shell.program(folder.resolve("node.py"), "");
+        Files.writeString(node, text.translateEscapes());
+        assertComplaint(complaint, "./node.py");
+        assertEquals(List.of(node.toString()), Program.parse("/bin/sh node.py", folder).args());
+        Path bare = Files.copy(node, folder.resolve("bare"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.writeString(bare, "echo\n"); // a shell runs it, and so does Maelstrom
+        assertEquals(bare, Program.parse("./bare", folder).file());
+    }
+
+    /** Each level of a solution in Go is mostly a folder, with the level in its name. */
+    @Test
+    void aFolderInGoIsAProgramToo() throws IOException {
+        Path echo = Files.createDirectory(folder.resolve("my echo"));
+        Files.writeString(echo.resolve("main.go"), "package main\n\nfunc main() {\n}\n");
+        assertTrue(Program.allIn(folder).contains(echo));
+        assertEquals(echo, Program.parse("my echo", folder).file());
+    }
+
+    /** On all systems, it begins as a program for Windows does. */
+    @Test
+    void aLibraryOfDotnetIsStartedByDotnet() throws IOException {
+        Path file = Files.writeString(folder.resolve("Kv.dll"), "MZ");
+        assertComplaint("--bin 'dotnet " + file, file.toString());
+    }
+
+    private void assertComplaint(String complaint, String bin) {
+        BuildException e = assertThrows(BuildException.class, () -> Program.parse(bin, folder));
+        assertTrue(e.getMessage().contains(complaint), e.getMessage());
+    }
+
+    @Test
+    void whatCannotBeRunIsSaidInOneLine() {
+        for (String bin : List.of("nothing", "nothing.java", "jbang nothing.java", "notes", "bin", "",
+                "jbang x.jsh", "jbang x.kt", "jbang --debug hello.java", "jbang", "'hello.java", "./node | tee log",
+                "$HOME/node", "A=1", "A=1 hello.java", "nul\0")) {
+            BuildException e = assertThrows(BuildException.class, () -> Program.parse(bin, folder), bin);
+            assertEquals(1, e.getMessage().lines().count());
+        }
+    }
+
+    /** Neither the run bit nor a first line would help these. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            kv.jar      | --bin 'java -jar %s'
+            kv.go       | --bin 'go run %s'
+            Kv.kt       | kotlinc %s
+            kv.rs       | cargo build
+            kv.py       | --bin 'python3 %s'
+            kv.tcl      | --bin 'tclsh %s'
+            kv.nim      | --bin 'nim r %s'
+            my kv.php   | --bin 'php "%s"'
+            kv.java.txt | mv '%s'
+            """)
+    void aFileThatTheSystemCannotStartSaysWhatDoes(String name, String instead) throws IOException {
+        Path file = Files.writeString(folder.resolve(name), "fun main() { }\n");
+        assertComplaint(instead.formatted(file), name);
+        assertTrue(file.toFile().setExecutable(true));
+        assertComplaint(instead.formatted(file), name);
+    }
+
+    /** People who work under WSL type what they know; a shell may have taken the backslashes away. */
+    @ParameterizedTest
+    @CsvSource(quoteCharacter = '`', delimiter = '|', textBlock = """
+            C:\\Users\\me\\kv.exe                     | --bin /mnt/c/Users/me/kv.exe
+            "C:\\Program Files\\nodejs\\node" kv.js   | --bin '"/mnt/c/Program Files/nodejs/node" kv.js'
+            D:/kv/kv.py                             | --bin /mnt/d/kv/kv.py
+            go run .\\cmd\\kv                       | --bin 'go run ./cmd/kv'
+            java -jar target\\kv.jar                | --bin 'java -jar target/kv.jar'
+            \\\\wsl$\\Ubuntu\\home\\me\\kv             | --bin /home/me/kv
+            %USERPROFILE%\\kv                       | --bin '~/kv'
+            C:Usersmekv                             | /mnt/c in place of C:
+            .bindebugkv                             | Did you mean bin/debug/kv?
+            sh.exe kv                               | did you mean sh?
+            kv.bat                                  | is a script for Windows
+            """)
+    void whatPeopleOnWindowsTypeIsSaidInTheWordsOfLinux(String bin, String instead) throws IOException {
+        Shell.program(folder.resolve("bin/debug/kv"), "");
+        Files.createFile(folder.resolve("kv.bat"));
+        assertComplaint(instead, bin);
+    }
+
+    /** Some universities mount homes like this. */
+    @Test
+    void aFileSystemThatStartsNoProgramsIsNamed() throws IOException {
+        Path home = Files.createDirectory(folder.resolve("a home"));
+        Shell.Result mount = Shell.in(folder).run("", "mount", "-t", "tmpfs", "-o", "noexec", "none", home);
+        assumeTrue(mount.status() == 0, "no such file system can be made here: " + mount.err().strip());
+        try {
+            Shell.program(home.resolve("node"), "");
+            Shell.program(home.resolve("node.py"), "");
+            assertComplaint("node is on a file system that starts no programs", "'a home/node'");
+            assertComplaint("or type --bin 'python3 ", "'a home/node.py'");
+            Builder builder = new Builder(Cache.at(home), home);
+            assertTrue(assertThrows(NotSimulatableException.class, new ShimBuild(builder.cache())::library).getMessage()
+                    .contains("set XDG_CACHE_HOME"));
+        } finally {
+            Shell.in(folder).run("", "umount", home);
+        }
+    }
+
+    @Test
+    void aProgramForAnotherSystemIsRecognizedByItsFirstBytes() throws IOException {
+        Path mac = Files.write(folder.resolve("mac"), new byte[] {(byte) 0xCF, (byte) 0xFA, (byte) 0xED, (byte) 0xFE});
+        Path windows = Files.writeString(folder.resolve("kv.exe"), "MZ");
+        String here = System.getProperty("os.name");
+        assertEquals(!here.startsWith("Mac"), Program.whyNotHere(mac).orElse("").contains("for macOS"));
+        assertEquals(!here.startsWith("Windows"), Program.whyNotHere(windows).orElse("").contains("for Windows"));
+        assertEquals(Optional.empty(), Program.whyNotHere(Path.of(System.getProperty("java.home"), "bin/java")));
+        assertEquals(Optional.empty(), Program.whyNotHere(script));
+        assertTrue(Program.whyNotHere(Path.of("/usr/bin/npm")).orElse("").startsWith("As a node, npm is --silent."));
+    }
+
+    @Test
+    void anOptionWithoutItsDashesIsNoArgumentOfANode() {
+        assertTrue(complaint("rate", "7").orElseThrow().contains("mean --rate 7?"));
+        assertTrue(complaint("rate=7").orElseThrow().contains("mean --rate 7?"));
+        assertTrue(complaint("kafka", "7").isEmpty());
+        assertTrue(complaint("rate").isEmpty());
+    }
+
+    private static Optional<String> complaint(String... stray) {
+        return TEST.misplaced("./kv", List.of(stray), new Words(List.of(stray)));
+    }
+
+    /** A node may have an option of the same name, so this is no mistake. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            hello.java --rate 5 --seed 1     | --rate | --bin hello.java --rate 5 --seed 1
+            jbang hello.java -x --rate=5     | --rate=5 | --bin 'jbang hello.java -x' --rate=5
+            hello.java -- --rate 5           | |
+            cargo run --bin kv --release     | |
+            hello.java                       | |
+            """)
+    void anOptionOfTheTestInTheQuotesOfTheProgramIsNoticed(String bin, String option, String meant) {
+        Optional<String> note = TEST.quotedOptions(bin, new Words(List.of("--bin", bin)));
+        assertEquals(option != null, note.isPresent());
+        note.ifPresent(text -> assertTrue(text.startsWith(option + " stands in the quotes of --bin")
+                && text.endsWith("close the quote before it: " + meant), text));
+    }
+
+    @Test
+    void anOptionOfTheTestAndOfTheProgramIsNoMistake() {
+        String bin = "my-node -w broadcast";
+        Words typed = new Words(List.of("-w", "broadcast", "--bin", bin));
+        assertEquals(Optional.empty(), TEST.quotedOptions(bin, typed));
+    }
+
+    /** JBang, which runs the script elsewhere, refuses these too. Here it is not even asked. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            windows-1252 | Größe       | ', line 2: it is not in UTF-8, but in an older encoding'
+            UTF-16LE     | \uFEFFsize  | : it is saved as UTF-16LE
+            UTF-8        | \uFEFFsize  | : it is saved with a byte-order mark
+            """)
+    void aScriptInAnotherEncodingIsNamedEachTime(String charset, String word, String reason) throws IOException {
+        String mark = word.startsWith("\uFEFF") ? "\uFEFF" : "";
+        Files.write(script, (mark + "//JAVA 25+\nvoid main() { IO.println(\"" + word + "\"); }")
+                .getBytes(Charset.forName(charset)));
+        Builder builder = new Builder(Cache.at(folder.resolve("cache")), folder.resolve("no-jbang"));
+        for (int i = 0; i < 2; i++) {
+            BuildException e = assertThrows(BuildException.class, () -> builder.build(script));
+            assertTrue(e.getMessage().contains("hello.java" + reason), e.getMessage());
+        }
+    }
+
+    @Test
+    void aScriptThatLacksTheRunBitIsFoundInItsFolder() throws IOException {
+        Path node = Files.writeString(folder.resolve("my_echo.py"), "#!/usr/bin/env python3\n");
+        assertEquals(List.of(script, node), Program.allIn(folder));
+        assertComplaint("my_echo.py is not executable; run chmod +x on it", "my_echo.py");
+    }
+
+    /** The compiler only says that it does not know a name. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            package org.kv; class Kv { Object o = Maelstrom.class; } | remove the line 'package org.kv;'
+            import Maelstrom.Rpc; class Kv { }                       | remove the line 'import Maelstrom.Rpc;'
+            class Kv { Clock o = new Clock(); }                      | Clock.java lies beside the script: add //SOURCES
+            import com.fasterxml.jackson.databind.JsonNode;          | import tools.jackson instead of
+            """)
+    void whatTheCompilerMissesIsNamedWithItsCause(String text, String cause) throws IOException {
+        Files.writeString(folder.resolve("Clock.java"), "class Clock { }");
+        Files.writeString(script, "//JAVA 25+\n" + text.replace("; ", ";\n") + "\n");
+        Builder builder = new Builder(Cache.at(answers), Shell.home().resolve("lib/bin/jbang"));
+        String complaint = assertThrows(BuildException.class, () -> builder.build(script)).getMessage();
+        assertTrue(complaint.lines().toList().getLast().contains(cause), complaint);
+    }
+}

@@ -1,0 +1,47 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import module java.base;
+import bench.program.Program;
+import bench.program.discover.WatchedFiles;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a program is made of, whether or not its command names a file. */
+class WatchedFilesTest {
+
+    @TempDir
+    private Path folder;
+
+    private void write(String... names) throws IOException {
+        for (String name : names) {
+            Files.createDirectories(folder.resolve(name).getParent());
+            Files.writeString(folder.resolve(name), "package main\nfunc main() {}\n");
+        }
+    }
+
+    /** The names of the files in the folder, in their order. */
+    private List<String> files(String bin) {
+        return WatchedFiles.of(Program.parse(bin, folder), folder).stream().filter(file -> file.startsWith(folder))
+                .map(file -> folder.relativize(file).toString()).sorted().toList();
+    }
+
+    @Test
+    void aFileThatIsNamedIsEnough() throws IOException {
+        write("node.sh", "other.sh");
+        assertEquals(List.of(folder.resolve("node.sh")), WatchedFiles.of(Program.parse("sh ./node.sh", folder), folder),
+                "nobody edits the shell");
+    }
+
+    @Test
+    void aCommandWithoutAFileHasTheSourcesWhereItIsStarted() throws IOException {
+        write("node/__main__.py", "lib.py", "state.json", "store/echo/old.py", ".venv/lib/a.py", "target/b.py");
+        assertEquals(List.of("lib.py", "node/__main__.py"), files("sh -m node"));
+        assertEquals(List.of("lib.py", "node/__main__.py"), files("DEBUG=1 sh -m node"));
+    }
+
+    @Test
+    void aPackageInGoMayUseOthers() throws IOException {
+        write("go.mod", "node/main.go", "log/log.go");
+        assertEquals(List.of("log/log.go", "node/main.go"), files("go run ./node"));
+    }
+}

@@ -1,0 +1,110 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.program.BuildException;
+import bench.program.Builder;
+import bench.program.Cache;
+import bench.program.java.Build;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A script's lines for JBang, its aliases and its project mean here what they mean there. */
+class DirectivesTest {
+
+    @RegisterExtension
+    static final Workplace WORKPLACE = new Workplace();
+
+    private final Path folder = WORKPLACE.folder();
+    private Builder builder;
+
+    @BeforeEach
+    void aBuilder() {
+        builder = new Builder(Cache.at(folder.resolve("cache")), Shell.home().resolve("lib/bin/jbang"));
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Path file = folder.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, text);
+    }
+
+    /** JBang drops what follows slashes with blanks around them. */
+    @Test
+    void aDirectiveCanHaveAComment() throws IOException {
+        for (String name : List.of("A", "B", "C", "D", "lib/E")) {
+            write(name + ".java", "class " + name.replace("lib/", "") + " { }");
+        }
+        Path script = write("node.java", """
+                //JAVA 25+ // for records
+                //SOURCES A.java // was F.java
+                //SOURCES B.java //\tand more
+                //SOURCES 'C.java'
+                //SOURCES D.java,  "lib/E.java"; // both
+                void main() { List.of(new A(), new B(), new C(), new D(), new E()); }
+                """);
+        assertEquals("node", builder.build(script).mainClass());
+    }
+
+    @Test
+    void theLineMainNamesTheMainClass() throws IOException {
+        String classes = """
+                class First { public static void main(String... args) { } }
+                class Second { public static void main(String... args) { } }
+                """;
+        Path script = write("node.java", "//JAVA 25+\n//MAIN Second // of two\n" + classes);
+        Build build = builder.build(script);
+        assertEquals("Second", build.mainClass());
+        Files.writeString(script, "//JAVA 25+\n//MAIN Third\n" + classes);
+        BuildException e = assertThrows(BuildException.class, () -> builder.build(script));
+        assertTrue(e.getMessage().endsWith("there is no class Third, which the line //MAIN names"), e.getMessage());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pom.xml mvn package", "build.gradle.kts gradle installDist"})
+    void aFileOfAProjectIsBuiltByThatProject(String tool) throws IOException {
+        write(tool.split(" ")[0], "");
+        Path script = write("src/main/java/org/example/Node.java", """
+                package org.example;
+                class Node {
+                    public static void main(String... args) { Maelstrom.serve(_ -> { }); }
+                }
+                """);
+        BuildException e = assertThrows(BuildException.class, () -> builder.build(script));
+        assertTrue(e.getMessage().contains("It belongs to the project in " + folder + ": build that ("
+                + tool.split(" ", 2)[1] + "), and give --bin what comes out"), e.getMessage());
+    }
+
+    private Shell.Result judge(String bin) {
+        return MaelstromCommand.run(folder, "test", "-w", "echo", "--node-count", "1", "--time-limit", "1", "--bin",
+                bin);
+    }
+
+    @Test
+    void anAliasOfJBangIsItsScriptWithItsArguments() throws IOException {
+        write(".jbang/jbang-catalog.json", """
+                {"aliases": {
+                  "my-node": {"script-ref": "../nodes/my_node.java", "arguments": ["loud"]},
+                  "tuned": {"script-ref": "../nodes/my_node.java", "java-options": ["-Xmx1g"]},
+                  "far": {"script-ref": "https://example.org/node.java"}}}""");
+        write("nodes/my_node.java", Files.readString(Shell.home().resolve("echo.java"))
+                .replace("lib/Maelstrom.java", Shell.home().resolve("lib/Maelstrom.java").toString())
+                .replace("void main() {", "void main(String... args) {\n    if (args.length == 0) return;"));
+        Shell.Result run = judge("jbang my-node");
+        assertEquals(0, run.status(), run.out() + run.err());
+        assertComplaint("has options of its own", "tuned");
+        assertComplaint("stands for https://example.org/node.java", "far");
+        assertComplaint("neither a .java file nor an alias", "my-nod");
+        assertComplaint("download https://example.org/node.java first", "https://example.org/node.java");
+    }
+
+    private void assertComplaint(String complaint, String alias) {
+        Shell.Result run = judge("jbang " + alias);
+        assertEquals(254, run.status(), run.out());
+        assertTrue(run.err().contains(complaint) && run.err().lines().count() == 1, run.err());
+    }
+}

@@ -1,0 +1,59 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import module java.base;
+import bench.check.Status;
+import bench.report.StoredRun;
+import bench.report.explain.Story;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The report of a run can be made again from the run's folder, whichever engine it was on. */
+class StoredRunTest {
+
+    private static final Story LOST = new Story(List.of("7 is lost.", "n0 acknowledged it at 0.20 s.", "a \"quote\""),
+            List.of("Send it again."), List.of(1, 5));
+
+    @TempDir
+    private Path store;
+    private Path folder;
+
+    @BeforeEach
+    void aRun() throws IOException {
+        folder = Files.createDirectories(store.resolve("broadcast/20260101T000000.000"));
+    }
+
+    @Test
+    void whatWentWrongIsStillKnownWhereTheResultsAreMaelstromsOwn() throws IOException {
+        Files.writeString(folder.resolve("results.edn"), "{:workload {:valid? false}, :valid? false}");
+        Story.write(folder, List.of(LOST));
+        assertEquals(List.of(LOST), new StoredRun(folder).read().stories());
+        assertEquals(Status.INVALID, new StoredRun(folder).read().ending());
+    }
+
+    @Test
+    void whyATestBrokeIsStillKnown() throws IOException {
+        Story broke = new Story(List.of("The test broke", "n0 did not answer init"), List.of(), List.of());
+        Story.write(folder, List.of(broke));
+        assertEquals(List.of(broke), new StoredRun(folder).read().stories());
+        assertEquals(Status.BROKEN, new StoredRun(folder).read().ending());
+    }
+
+    /** A full disk leaves such files. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{:valid? tr", "{:valid? true", "[]", "\0\0\0\0"})
+    void damagedResultsAreNoVerdictAndNoCrash(String text) throws IOException {
+        Files.writeString(folder.resolve("results.edn"), text);
+        StoredRun run = new StoredRun(folder);
+        assertEquals(Optional.of(Status.BROKEN), run.ending());
+        assertEquals(List.of("Its results.edn is damaged."), run.read().stories().getFirst().lines());
+    }
+
+    @Test
+    void aRunThatLeftNothingSaysThat() throws IOException {
+        assertEquals(List.of("It has no results.edn."),
+                new StoredRun(folder).read().stories().getFirst().lines());
+    }
+}

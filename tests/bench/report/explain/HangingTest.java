@@ -1,0 +1,42 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.report.explain.Stories;
+import bench.report.explain.Story;
+import org.junit.jupiter.api.Test;
+
+/** A node that stops to answer may be valid for Maelstrom. Then a warning says so, with a hint that fits. */
+class HangingTest {
+
+    private static final int ANSWERED = 10;
+
+    private record Timed(long nanos, Event event) {
+    }
+
+    /** It answers both kinds of requests, and then none, as if a handler had kept a lock. */
+    @Test
+    void aNodeThatKeepsALockIsWarnedOf() {
+        List<Timed> events = new ArrayList<>();
+        AtomicInteger asked = new AtomicInteger();
+        Scripts.Run run = FakeNode.run("-w broadcast --node-count 1 --time-limit 20 --rate 10",
+                (nanos, event) -> events.add(new Timed(nanos, event)), () -> (node, message) -> {
+                    if (asked.incrementAndGet() <= ANSWERED) {
+                        node.reply(message, FakeNode.type(message).equals("read")
+                                ? "{'type': 'read_ok', 'messages': []}" : "{'type': 'broadcast_ok'}");
+                    }
+                });
+        assertEquals("requests without an answer", run.outcome().warning());
+        Story story = new Stories("broadcast", run.outcome().history(), journal -> replay(events, journal))
+                .tell(run.outcome().advice()).getFirst();
+        assertTrue(story.text().contains("At the end, n0 answered nothing any more."), story.toString());
+        assertTrue(story.hint().getFirst().startsWith("n0 answered until ")
+                && story.hint().getFirst().contains("keeps a lock"), story.hint().toString());
+    }
+
+    private static void replay(List<Timed> events, Journal journal) {
+        events.forEach(each -> journal.record(each.nanos, each.event));
+    }
+}

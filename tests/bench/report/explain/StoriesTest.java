@@ -1,0 +1,137 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.History;
+import bench.history.Op;
+import bench.report.explain.Stories;
+import bench.report.explain.Story;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The story of a script with a known bug names the node, the message or the cut that the bug needs. */
+class StoriesTest {
+
+    private static final int MOST_LINES = 8;
+    private static final int MOST_HINTS = 2;
+    private static final Pattern CUT_OFF = Pattern.compile("cut off from (.* s),");
+    private static final Pattern NOT_SENT = Pattern.compile("No node sent (.*) a message with (.*) in it\\.");
+    private static final Pattern AT_THE_END =
+            Pattern.compile("At the end (.*) ha(?:s|ve) it; (.*?)(?:, which .*,)? do(?:es)? not\\.");
+
+    /** A regular expression that the story of each script must match: the node, the message, the operations. */
+    private static final Map<String, Pattern> CULPRITS = """
+            broadcast_sent_once                sent to (n\\d), by n\\d at .* s \\(broadcast\\); it was lost to the cut
+            broadcast_that_gives_up            (n\\d), which was cut off from .*, does not
+            broadcast_to_itself                The nodes never sent each other a message
+            broadcast_to_neighbours_only       No node sent n\\d, n\\d or n\\d a message with \\d+ in it
+            broadcast_without_memory           (n\\d was not running|n\\d was killed at)
+            broadcast_acknowledged_and_dropped n0, which acknowledged it, no longer has it
+            counter_of_the_largest_total       n\\d got a message .* and (took the \\d+ in it|kept its own sum)
+            counter_that_does_not_try_again    lin-kv refused the cas of (n\\d) .* and \\1 did not try again
+            counter_read_stale                 seq-kv answered n\\d with an old value, \\d+
+            counter_that_adds_twice            got the addition of \\d from n\\d \\(add\\) a second time
+            counter_that_only_grows            It went wrong on n\\d
+            counter_without_minus              It is the sum without the negative additions
+            ids_after_a_restart                In between (n\\d) was killed at .* s and started again at
+            ids_by_counting                    The nodes never sent each other a message
+            ids_read_then_written              The nodes never sent each other a message; they share lin-kv
+            ids_now_and_then                   generate of n\\d's client at .* s, which got error 11: not now
+            echo_of_another                    That is what n0's client at .* s had sent, in another request
+            echo_in_upper_case                 got "PLEASE ECHO \\d+" back, but it had sent "Please echo \\d+"
+            echo_without_answer                No echo ever succeeded
+            kafka_lost_write                   lost-write: message \\d+ has offset \\d+ since the send of n0's client at
+            kafka_one_offset_twice             inconsistent-offsets: offset \\d+ .* n0's client at .* n1's client at
+            kafka_one_message_twice            duplicate: message \\d+ was sent once, but it had offset .* and offset
+            kafka_again_and_again              nonmonotonic-poll: .* went back to message \\d+ \\(offset \\d+\\)
+            kafka_polls_past_a_gap             poll-skip: .* it skips (message|\\d+ messages)
+            kafka_unseen                       unseen: no poll ever returned message \\d+
+            kafka_refused_and_kept             G1a: message \\d+ came in the poll .*, although the send .* had failed
+            txn_alone                          The nodes never sent each other a message
+            txn_aborted_and_kept               T\\d read key \\d+ = \\d+, which T\\d wrote before it failed
+            txn_seen_half_done                 T\\d read key \\d+ = \\d+, which T\\d wrote and then replaced
+            txn_blind_to_itself                although it had read or written \\d+ there itself just before
+            txn_in_circles                     But (T\\d) wrote key \\d+ = \\d+ and T\\d read that, so \\1 comes
+            txn_in_pieces                      G-single-item
+            txn_lost_update                    Each of 2 transactions read key \\d+ = \\d+ and then wrote to it
+            txn_write_skew                     G2-item
+            txn_shown_in_part                  One write of a transaction was seen and another missed
+            txn_effect_before_cause            (?s)stale-read.* although it knew T\\d+, which is later
+            txn_last_to_arrive                 On n\\d, \\d+ came last: at .*, from n\\d
+            """.lines().map(line -> line.split(" +", 2))
+            .collect(Collectors.toMap(row -> row[0], row -> Pattern.compile(row[1])));
+
+    static List<Specimen> broken() {
+        return Specimen.in("broken");
+    }
+
+    @Test
+    void theScriptsNamedHereExist() {
+        List<String> names = broken().stream().map(Specimen::name).toList();
+        assertEquals(List.of(), CULPRITS.keySet().stream().filter(name -> !names.contains(name)).toList());
+    }
+
+    @ParameterizedTest
+    @MethodSource("broken")
+    void everyBugHasAShortStoryThatNamesItAndThatTheRunProves(Specimen broken) {
+        Specimen.Conviction told = broken.conviction();
+        History history = told.run().outcome().history();
+        Stories all = new Stories(broken.options().get(1), history, told::replay);
+        List<Story> stories = all.tell(told.run().verdicts());
+        assertFalse(stories.isEmpty());
+        for (Story story : stories) {
+            assertTrue(story.text().size() <= MOST_LINES, () -> story.text().toString());
+            assertTrue(story.hint().size() <= MOST_HINTS, () -> story.hint().toString());
+            assertFalse(String.join("\n", story.text()).contains("process "), () -> story.text().toString());
+            story.operations().forEach(index -> assertEquals(index, history.ops().get(index).index()));
+            story.text().forEach(line -> assertProved(line, story, all.faults(), told.events()));
+        }
+        Pattern culprit = CULPRITS.get(broken.name());
+        String text = stories.stream().flatMap(story -> story.text().stream()).collect(Collectors.joining("\n"));
+        assertTrue(culprit == null || culprit.matcher(text).find(), text);
+    }
+
+    /** Compares a line's claims about cuts, unsent messages and the end with the run itself. */
+    private static void assertProved(String line, Story story, List<String> faults,
+                                     List<Specimen.Timed> events) {
+        Matcher cut = CUT_OFF.matcher(line);
+        if (cut.find()) {
+            assertTrue(faults.stream().anyMatch(
+                    fault -> fault.startsWith("cut: ") && fault.endsWith(", " + cut.group(1))), line);
+        }
+        Matcher notSent = NOT_SENT.matcher(line);
+        if (notSent.matches()) {
+            List<String> nodes = nodes(notSent.group(1));
+            Pattern value = Pattern.compile("(?<![\\w.\"])" + Pattern.quote(notSent.group(2)) + "(?![\\w.\"])");
+            assertTrue(events.stream().map(Specimen.Timed::event)
+                    .noneMatch(event -> event instanceof Event.Send(long _, String src, String dest, String body)
+                            && !src.startsWith("c") && nodes.contains(dest)
+                            && value.matcher(body.replaceAll("\"(msg_id|in_reply_to)\":\\d+", "")).find()), line);
+        }
+        Matcher end = AT_THE_END.matcher(line);
+        if (end.matches()) {
+            Map<String, Boolean> hasIt = lastReads(events, Long.parseLong(story.title().split(" ")[2]));
+            nodes(end.group(1)).forEach(node -> assertTrue(hasIt.get(node), line));
+            nodes(end.group(2)).forEach(node -> assertFalse(hasIt.get(node), line));
+        }
+    }
+
+    private static List<String> nodes(String list) {
+        return List.of(list.split(", | and | or "));
+    }
+
+    /** For each node, whether its last answered read contains a value. */
+    private static Map<String, Boolean> lastReads(List<Specimen.Timed> events, long value) {
+        Map<String, Boolean> hasIt = new TreeMap<>();
+        events.forEach(each -> {
+            if (each.event() instanceof Event.Operation(Op op, String node, String _)
+                    && op.isOk() && op.f().equals("read")) {
+                hasIt.put(node, ((List<?>) op.value()).contains(value));
+            }
+        });
+        return hasIt;
+    }
+}

@@ -1,0 +1,142 @@
+import module java.base;
+import bench.check.Checker;
+import bench.check.SetFull;
+import bench.check.Verdict;
+import bench.check.Violation;
+import bench.check.elle.RwRegister;
+import bench.check.linear.Linearizable;
+import bench.history.Event;
+import bench.history.FaultTarget;
+import bench.history.History;
+import bench.history.Journal;
+import bench.history.Op;
+import bench.history.format.Edn;
+import bench.report.explain.Stories;
+import bench.workload.Counter;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The file tests/stories.txt has small runs, and what is told of them. This writes the answers anew, to be read in the
+ * diff:
+ *
+ * <pre>REWRITE=1 lib/bin/jbang tests/AllTests.java TellingTest</pre>
+ *
+ * <p>A case begins with a comment. Its operations are in the notation of {@link Histories}; those of process 1 go to
+ * n1. Lines that begin with a time in seconds say what else happened:
+ *
+ * <ul>
+ * <li>{@code @1 n0 > n1 {...}}: a message that arrives at once. {@code @1 @9 n0 > n1 {...}}: one that arrives at 9 s.
+ * <li>{@code @1 n0 x n1 {...}}: a message that the cut swallows.
+ * <li>{@code @1 begin partition [...]}, {@code @3 end partition}: a fault with its value in the history.
+ * <li>{@code @1 n2 RESUMED}: a node's new state.
+ * </ul>
+ *
+ * <p>A question asks for the {@code story}, the {@code hint} or the {@code clues} of a value that is {@code lost}, of a
+ * register that is not {@code linear}, of a counter's {@code total}, or of transactions on {@code registers}. Any other
+ * name is an anomaly of all operations that ended; behind it may stand a value.
+ */
+class TellingTest {
+
+    private static final CasesFile FILE = CasesFile.named("stories.txt");
+    private static final Pattern QUESTION =
+            Pattern.compile("(faults|story|hint|clues|history)(?: (\\S+))?(?: (\\S+))? ->");
+    private static final Pattern MESSAGE = Pattern.compile("(?:@(\\S+) )?(\\S+) ([>x]) (\\S+) (\\{.*)");
+    private static final double SECOND = 1e9; // in nanoseconds
+
+    private final List<String> operations = new ArrayList<>();
+    private final Set<String> nodes = new TreeSet<>(List.of("n0", "n1"));
+    private final List<Timed> events = new ArrayList<>();
+
+    private record Timed(long nanos, Event event) {
+    }
+
+    static List<String> cases() throws IOException {
+        return FILE.cases();
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void aRunIsToldInTheseWords(String text) throws IOException {
+        FILE.check(text, line -> {
+            Matcher question = QUESTION.matcher(line);
+            if (question.matches()) {
+                return answer(question);
+            } else if (line.matches("(?:\\(.*\\) )?@.*")) {
+                Histories.repeated(line).forEach(this::happens);
+            } else if (line.matches("[(0-9].*")) {
+                operations.add(line);
+            }
+            return List.of();
+        });
+    }
+
+    private void happens(String line) {
+        String[] timeAndRest = line.substring(1).split(" ", 2);
+        Matcher message = MESSAGE.matcher(timeAndRest[1]);
+        String[] words = timeAndRest[1].split(" ", 3);
+        if (!message.matches()) {
+            events.add(at(timeAndRest[0], switch (words[0]) {
+                case "begin" -> new Event.Fault(words[1], true,
+                        FaultTarget.read(words.length < 3 ? null : Edn.read(words[2])));
+                case "end" -> new Event.Fault(words[1], false, FaultTarget.ALL);
+                default -> new Event.NodeChange(words[0], Event.State.valueOf(words[1]), null);
+            }));
+            return;
+        }
+        long id = events.size();
+        String src = message.group(2);
+        String dest = message.group(4);
+        events.add(at(timeAndRest[0], new Event.Send(id, src, dest, message.group(5))));
+        events.add(at(Objects.requireNonNullElse(message.group(1), timeAndRest[0]), message.group(3).equals(">")
+                ? new Event.Recv(id, src, dest) : new Event.Lost(id, src, dest, Event.Cause.CUT)));
+    }
+
+    private static Timed at(String seconds, Event event) {
+        return new Timed((long) (Double.parseDouble(seconds) * SECOND), event);
+    }
+
+    private List<String> answer(Matcher question) {
+        History history = Histories.of(operations.toArray(String[]::new));
+        boolean isKnown = !question.group(1).equals("history");
+        Stories stories = new Stories("any", history, journal -> replay(isKnown ? history : null, journal));
+        if (question.group(2) == null) {
+            return stories.faults();
+        }
+        Checker checker = switch (question.group(2)) {
+            case "lost" -> new SetFull("broadcast");
+            case "linear" -> new Linearizable();
+            case "total" -> Counter::check;
+            case "registers" -> new RwRegister(List.of("serializable"));
+            default -> _ -> wrong(question, history);
+        };
+        return stories.tell(Map.of("workload", checker.check(history))).stream()
+                .flatMap(story -> (switch (question.group(1)) {
+                    case "hint" -> story.hint();
+                    case "clues" -> List.of("value %s, messages %s".formatted(story.clues().value(),
+                            story.clues().messages()));
+                    default -> story.text();
+                }).stream()).toList();
+    }
+
+    private static Verdict wrong(Matcher question, History history) {
+        return Verdict.of(Map.of(), List.of(new Violation(question.group(2),
+                question.group(3) == null ? List.of() : List.of(Edn.read(question.group(3))),
+                history.ops().stream().filter(op -> !op.isInvoke()).toList(), _ -> List.of("It is wrong."))));
+    }
+
+    /** All that happened, in the order of time; nothing if there is no history. */
+    private void replay(History history, Journal journal) {
+        if (history == null) {
+            return;
+        }
+        List<Timed> all = new ArrayList<>();
+        history.ops().stream().map(Op::process).forEach(process -> nodes.add("n" + process));
+        nodes.forEach(node -> all.add(new Timed(0, new Event.NodeChange(node, Event.State.STARTED, null))));
+        history.ops().forEach(op -> all.add(new Timed(op.time(),
+                new Event.Operation(op, "n" + op.process(), "c" + op.process()))));
+        all.addAll(events);
+        all.stream().sorted(Comparator.comparingLong(Timed::nanos)).forEach(each ->
+                journal.record(each.nanos, each.event));
+    }
+}

@@ -1,0 +1,82 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.node.NodeFailure;
+import bench.report.explain.Stories;
+import bench.report.explain.Story;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Why a node has broken a test: its own words, and the message that it could not take. */
+class CrashExplainerTest {
+
+    private static final long MILLI = 1_000_000;
+    private static final List<String> LOG = List.of("0.002 s  KeyError: 'value'");
+
+    /** n1 gets a message at 1 ms, and another one before anybody sees that it has ended. */
+    private static Story story(String reason, String... logged) {
+        return new Stories("broadcast", Histories.of(), journal -> play(journal, logged))
+                .tell(new NodeFailure("n1", reason), LOG);
+    }
+
+    private static void play(Journal journal, String... logged) {
+        for (String node : List.of("n0", "n1", "n2")) {
+            journal.record(0, new Event.NodeChange(node, Event.State.STARTED, null));
+        }
+        journal.record(0, new Event.Send(0, "n0", "n1", "{\"type\":\"news\"}"));
+        journal.record(MILLI, new Event.Recv(0, "n0", "n1"));
+        for (String line : logged) {
+            journal.record(2 * MILLI, new Event.Log("n1", line));
+        }
+        journal.record(3 * MILLI, new Event.Send(1, "c0", "n1", "{\"type\":\"read\"}"));
+        journal.record(4 * MILLI, new Event.Recv(1, "c0", "n1"));
+        journal.record(5 * MILLI, new Event.NodeChange("n1", Event.State.CRASHED, "exited"));
+        journal.record(5 * MILLI, new Event.NodeChange("n2", Event.State.CRASHED, "exited"));
+    }
+
+    @Test
+    void theExceptionIsTheTitleAndTheLastMessageBeforeItIsMarked() {
+        Story story = story("exited with status 1", "Traceback (most recent call last):",
+                "  File \"node.py\", line 20, in <module>", "KeyError: 'value'");
+        assertEquals(List.of("n1 crashed: KeyError: 'value'", "It exited with status 1 at 0.002 s.",
+                "Its last message (news) came from n0 at 0.001 s.", "n2 crashed, too."), story.text());
+        assertEquals(new Story.Clues("", List.of(0L), LOG), story.clues());
+    }
+
+    @Test
+    void aReasonThatHasTheExceptionIsToldInTheSameWay() {
+        assertEquals(List.of("n1 crashed: IllegalStateException: boom at node.java:9",
+                "It exited with status 1 at 0.005 s."),
+                story("exited with status 1: IllegalStateException: boom at node.java:9").text().subList(0, 2));
+    }
+
+    /** Each is what a language prints; of Python's and Ruby's places, only those of the program itself count. */
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "Traceback (most recent call last):\n  File \"/home/me/node.py\", line 3, in <module>\n"
+                + "  File \"/home/me/node.py\", line 20, in handle\n"
+                + "  File \"/usr/lib/python3.13/json/__init__.py\", line 346, in loads\nValueError: no",
+        "Exception in thread \"main\" java.lang.IllegalStateException: no\n\tat Maelstrom.on(Maelstrom.java:99)\n"
+                + "\tat node.handle(node.java:20)",
+        "panic: no\n\ngoroutine 1 [running]:\nmain.handle(...)\n\t/home/me/node.go:20 +0x1d",
+        "/home/me/node.js:20\n    throw new Error('no')\n    at handle (/home/me/node.js:20:11)",
+        "thread 'main' panicked at src/node.rs:20:5:\nno",
+        "/usr/lib/ruby/3.3.0/json.rb:7:in `parse': no (JSON::ParserError)\n\tfrom node.rb:20:in `handle'",
+        "Unhandled exception. System.Exception: no\n   at Node.Handle() in /home/me/node.cs:line 20",
+        "no at node.pl line 20."})
+    void theNextStepIsTheLineThatTheLogNames(String log) {
+        Story story = new Stories("broadcast", Histories.of(), journal -> play(journal))
+                .tell(new NodeFailure("n1", "exited with status 1"), log.lines().toList());
+        assertTrue(story.hint().getLast().matches("Begin with line 20 of node\\.\\S+: that is where it failed\\."),
+                story.hint().toString());
+    }
+
+    @Test
+    void aNodeThatSaysNothingIsToldByItsEnd() {
+        assertEquals("n1 exited with status 3", story("exited with status 3").brief());
+    }
+}

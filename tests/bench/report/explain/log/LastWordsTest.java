@@ -1,0 +1,43 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import module java.base;
+import bench.report.explain.log.LastWords;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Why a node ended stands first, also above a long stack trace. */
+@Tag("quick")
+class LastWordsTest {
+
+    /** @param frame a line of the trace, of which there are many */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            node.rb:3:in 'f': boom (RuntimeError)  | `\tfrom node.rb:3:in 'f'`    |
+            ERROR: LoadError: boom                 | ` [1] f() @ node.jl:3`       | in expression starting at node.jl:9
+            PHP Fatal error:  Uncaught Exception   | #0 node.php(3): f()          | `  thrown in node.php on line 3`
+            Fatal error: exception Failure("boom") | Called from Dune.f in file x |
+            Error: boom                            | `    at f (/tmp/node.js:3)`  | Node.js v20.20.2
+            boom at node.pl line 3.                | `\tmain::f() called at 3`    |
+            thread 7 panic: boom                   | /tmp/node.zig:3:5: 0x1 in f  |
+            """)
+    void theReasonIsTheFirstLine(String reason, String frame, String end) {
+        String log = Stream.of(List.of("ready", "working"), List.of(reason), Collections.nCopies(30, frame),
+                        Stream.ofNullable(end).toList()).flatMap(List::stream)
+                .map(line -> "0.007 s  " + line.translateEscapes() + "\n").collect(Collectors.joining());
+        List<String> shown = LastWords.of(log);
+        assertEquals("0.007 s  " + reason, shown.getFirst());
+        assertEquals(12, shown.size());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            KeyError: 'valeu' | 0.007 s  KeyError: 'valeu'
+            cannot go on      | 0.007 s  cannot go on
+            """)
+    void withoutATraceTheLastLinesCount(String last, String shown) {
+        String log = "0.001 s  handled a request\n".repeat(40) + "0.007 s  " + last + "\n";
+        assertEquals(shown, LastWords.of(log).getLast());
+        assertEquals(12, LastWords.of(log).size());
+    }
+}

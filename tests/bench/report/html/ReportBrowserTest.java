@@ -1,0 +1,501 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.report.FinishedRun;
+import bench.report.StoredRun;
+import bench.report.html.Report;
+import bench.run.storage.Store.StoredCommand;
+import java.awt.Color;
+import java.awt.image.BufferedImage;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.interactions.Actions;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
+
+/** What a user sees and does in a report, in a real browser. */
+class ReportBrowserTest {
+
+    private static final String HOSTILE = "</script><img src=x onerror=document.title='taken'>\u2028\u0007";
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    /** What scripts of these tests write a journal with; times are in milliseconds. */
+    private static final String JOURNAL = """
+            const lines = [];
+            const say = (t, event, more) => lines.push(JSON.stringify({t: t * 1e6, event, ...more}));
+            const operate = (t, node, f, asked, told, end = "ok") =>
+              [["invoke", asked], [end, told]].forEach(([type, value]) =>
+                say(t, "op", {index: lines.length, type, process: 0, node, client: "c0", f, value}));
+            const travel = (t, id, src, dest, body = {type: "echo"}) =>
+              ["send", "recv"].forEach((event, i) => say(t + i, event, {id, src, dest, body}));
+            const read = () => new Run(lines.join("\\n"));
+            """;
+
+    private static ChromeDriver browser;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void start() {
+        browser = Chromium.start();
+        browser.manage().timeouts().scriptTimeout(PATIENCE).pageLoadTimeout(PATIENCE);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (browser != null) {
+            browser.quit();
+        }
+    }
+
+    @BeforeEach
+    void open() throws IOException {
+        open("hello", "7 is lost");
+    }
+
+    private void open(String text, String title) throws IOException {
+        open(text, ReportSample.run(title));
+    }
+
+    private void open(String text, FinishedRun run) throws IOException {
+        ReportSample.write(folder, text);
+        Path page = Report.write(folder, run);
+        logs(LogType.BROWSER);
+        logs(LogType.PERFORMANCE);
+        open(page);
+    }
+
+    /** A large journal takes seconds; here it never comes. */
+    @Test
+    void theVerdictAndTheStoryDoNotWaitForTheJournal() throws IOException {
+        Path page = folder.resolve("report.html");
+        Files.writeString(page, Files.readString(page).replaceFirst("id=\"journal\">[^<]*", "id=\"journal\">"));
+        browser.get(page.toUri().toString());
+        assertEquals("✗ invalid", text("#verdict-badge"));
+        assertEquals("7 is lost", text(".story h2"));
+        assertEquals("", browser.executeScript("return typeof page === 'undefined' ? '' : page?.run ?? ''"));
+    }
+
+    private static void open(Path page) {
+        browser.get(page.toUri().toString());
+        browser.executeAsyncScript("""
+                const ready = arguments[0];
+                (function look() {
+                  if (!(page?.diagram?.picture.drawn.length > 0)) { requestAnimationFrame(look); } else { ready(); }
+                })();""");
+    }
+
+    @Test
+    void thePageMakesNoErrorAndNoRequest() {
+        assertEquals(List.of(), logs(LogType.BROWSER));
+        List<String> requests = logs(LogType.PERFORMANCE).stream()
+                .filter(line -> line.contains("Network.requestWillBeSent\"")).toList();
+        assertEquals(List.of(), requests.stream().filter(line -> !line.contains("\"url\":\"file:///")).toList());
+    }
+
+    @Test
+    void theVerdictAndTheStoryStandOnTop() {
+        assertEquals("✗ invalid", text("#verdict-badge"));
+        assertEquals("7 is lost", text(".story h2"));
+        assertTrue(element("#stories").getLocation().getY() < element("#diagram").getLocation().getY());
+    }
+
+    @Test
+    void theFirstStepIsWhatTheStorySuggests() {
+        assertEquals("Send it again.", text("#advice"));
+        assertEquals(0, browser.findElements(By.cssSelector(".hint")).size());
+    }
+
+    /** An operation from 926 to 943 ms, and a message that arrives at 994 ms. */
+    @Test
+    void aNumberStandsInTheDiagramAtTheTimeThatTheStorySays() {
+        assertEquals(List.of(943L, 926L, 994L, 926L), browser.executeScript("""
+                const operation = {begun: 926e6, ended: 943e6};
+                const message = {sent: 926e6, ended: 994e6};
+                return [["wrote it at 0.94 s", operation], ["began at 0.93 s", operation],
+                  ["got it at 0.99 s", message],
+                  ["sent it at 0.93 s", message]].map(([text, of]) => toldTime(text, of) / 1e6);"""));
+    }
+
+    /** The bench sees only at 1 s that n1 has ended. */
+    @Test
+    void aNodeEndsWithTheLastLineOfItsLog() {
+        assertEquals(List.of(5L, 1_000L), browser.executeScript(JOURNAL + """
+                ["n0", "n1"].forEach(node => say(0, "node", {node, state: "started"}));
+                say(3, "log", {node: "n0", line: "still here"});
+                travel(4, 0, "n0", "n1");
+                say(5, "log", {node: "n1", line: "KeyError: 'value'"});
+                ["n0", "n1"].forEach(node => say(1_000, "node", {node, state: "crashed"}));
+                say(1_001, "log", {node: "n0", line: "end"});
+                return read().changes.filter(change => change.state === "crashed").map(change => change.time / 1e6)
+                  .sort((a, b) => a - b);"""));
+    }
+
+    /** The sample's gossip to n2 sets out at 203 ms, and is lost at 303 ms. */
+    @Test
+    void thePageOpensAtTheLostMessageAndTheRestIsAKeyAway() {
+        assertEquals("gossip from n0 to n2 is lost (cut)", text("#now-text"));
+        assertEquals(List.of("7", true, true), browser.executeScript("""
+                const [from, to] = page.diagram.layout.view;
+                const lost = page.diagram.picture.drawn.find(message => message.fate === LOST);
+                return [byId("filter-value").value, page.marks.includes(lost),
+                  from < lost.sent && to > lost.ended && to - from < 300e6];"""));
+        press("0");
+        assertEquals(List.of("", true), browser.executeScript("""
+                const [from, to] = page.diagram.layout.view;
+                return [byId("filter-value").value, to - from > 799e6];"""));
+    }
+
+    /** Its story names neither the value nor the message. */
+    @Test
+    void aRunOfAFormerReleaseOpensAtItsFailure() throws IOException {
+        Path released = Shell.home().resolve("tests/released/cb090b7/stored/broadcast/20261218T182435.756");
+        Path run = Files.createDirectories(folder.resolve("store/broadcast/20261218T182435.756"));
+        for (String file : List.of("results.edn", "stories.edn", "journal.jsonl", "test.edn")) {
+            Files.copy(released.resolve(file), run.resolve(file));
+        }
+        open(new StoredRun(run).report());
+        assertEquals("news from n1 to n0 is lost (cut)", text("#now-text"));
+        assertEquals("6", element("#filter-value").getDomProperty("value"));
+    }
+
+    @Test
+    void whatIsCopiedIsTheCommandEvenIfItIsShownOtherwise() throws IOException {
+        StoredCommand test = new StoredCommand("live", List.of("test", "--bin", "/a b/\u202eyp.java"));
+        open("hello", new FinishedRun("broadcast", Optional.of(test), ReportSample.results(), List.of()));
+        assertTrue(text("#steps").contains("'/a b/\\u202eyp.java'"), text("#steps"));
+        browser.findElements(By.cssSelector(".copy")).getLast().click();
+        press("v");
+        new Actions(browser).keyDown(Keys.CONTROL).sendKeys("v").keyUp(Keys.CONTROL).perform();
+        assertEquals("maelstrom test --engine live --bin '/a b/\u202eyp.java'",
+                element("#filter-value").getDomProperty("value"));
+    }
+
+    @Test
+    void noTextMakesThePageWiderThanAPhone() throws IOException {
+        browser.executeCdpCommand("Emulation.setDeviceMetricsOverride",
+                Map.of("width", 390, "height", 844, "deviceScaleFactor", 1, "mobile", true));
+        try {
+            open("x".repeat(10_000), "y".repeat(10_000));
+            assertEquals(390L, browser.executeScript("return document.documentElement.scrollWidth"));
+        } finally {
+            browser.executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
+        }
+    }
+
+    @Test
+    void aClickInTheStoryReachesTheMarkedOperation() {
+        element("button.mark[data-index='5']").click();
+        assertEquals("At 0.7000 s", text("#now-title"));
+        assertEquals("n2's client begins read", text("#now-text"));
+        assertEquals("diagram", browser.switchTo().activeElement().getDomAttribute("id"));
+        assertEquals(true, browser.executeScript("return page.diagram.layout.shows(700e6, 702e6)"));
+    }
+
+    @Test
+    void arrowsAreDrawnAndALostOneBreaksOff() throws IOException {
+        element("#zoom-all").click();
+        byte[] png = element("#diagram").getScreenshotAs(OutputType.BYTES);
+        BufferedImage picture = ImageIO.read(new ByteArrayInputStream(png));
+        List<Long> through = arrowPoint("receive", 0.5);
+        assertTrue(isInkedAround(picture, through), "an arrow between n0 and n1");
+        List<Long> before = arrowPoint("lose", 0.25);
+        assertTrue(colours(picture, before, 2).anyMatch(colour -> colour.getRed() - colour.getGreen() > 80),
+                "the marked arrow of the message that gets lost");
+        List<Long> cross = arrowPoint("lose", 1);
+        assertTrue(colours(picture, cross, 4).anyMatch(colour -> colour.getRed() > 180 && colour.getGreen() < 90),
+                "a red cross where it was lost");
+        List<Long> beyond = arrowPoint("lose", 1.25);
+        assertTrue(!isInkedAround(picture, beyond), "nothing of it beyond the cross");
+    }
+
+    /**
+     * A point on the arrow of the gossip that arrived, or of the one that did not. 0 is the arrow's start, 1 its end.
+     */
+    @SuppressWarnings("unchecked") // the script returns two whole numbers
+    private static List<Long> arrowPoint(String kind, double share) {
+        return (List<Long>) browser.executeScript("""
+                const [kind, share] = arguments;
+                const {of} = page.run.events.find(event => event.kind === kind && event.of.type === "gossip");
+                const [x1, y1, x2, y2] = page.diagram.layout.arrow(of);
+                const point = [x1 + (x2 - x1) * share, y1 + (y2 - y1) * share];
+                return point.map(each => Math.round(each) + 1);""", kind, share);
+    }
+
+    private static boolean isInkedAround(BufferedImage picture, List<Long> point) {
+        return colours(picture, point, 2).anyMatch(colour -> colour.getBlue() - colour.getRed() > 40);
+    }
+
+    private static Stream<Color> colours(BufferedImage picture, List<Long> point, int reach) {
+        List<Color> colours = new ArrayList<>();
+        for (int x = -reach; x <= reach; x++) {
+            for (int y = -reach; y <= reach; y++) {
+                colours.add(new Color(picture.getRGB(point.get(0).intValue() + x, point.get(1).intValue() + y)));
+            }
+        }
+        return colours.stream();
+    }
+
+    @Test
+    void arrowKeysStepThroughTheEventsAndBack() {
+        press("0");
+        element("button.mark[data-index='1']").click();
+        assertEquals("n0's client begins broadcast 7", text("#now-text"));
+        List<String> steps = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            press(Keys.ARROW_RIGHT);
+            steps.add(text("#now-text"));
+        }
+        assertEquals(List.of("c0 sends broadcast to n0", "n0 receives broadcast from c0, 1.0 ms after it was sent",
+                "n0 sends broadcast_ok to c0", "c0 receives broadcast_ok from n0, 1.0 ms after it was sent"), steps);
+        press(Keys.ARROW_LEFT);
+        assertEquals(steps.get(2), text("#now-text"));
+    }
+
+    @Test
+    void besideEachEventStandsWhatEachNodeHasBeenToldByThen() {
+        element("button.mark[data-index='1']").click();
+        assertEquals(List.of("n0 0 of 1 lacks value 7", "n1 0 of 1 lacks value 7", "n2 0 of 1 lacks value 7"),
+                views());
+        element("button.mark[data-index='5']").click();
+        assertEquals(List.of("n0 1 of 1 all", "n1 1 of 1 all", "n2 0 of 1 lacks value 7"), views());
+    }
+
+    /** n0 is asked to keep 0 to 19. It tells n1 those from 10 on, each with a count from 0 to 4; n1 shows 7, too. */
+    @Test
+    void aNodeHasBeenToldAValueInWhateverFormAndACountIsNone() {
+        assertEquals(List.of(true, false, true), browser.executeScript(JOURNAL + """
+                ["n0", "n1"].forEach(node => say(0, "node", {node, state: "started"}));
+                for (let id = 0; id < 20; id++) {
+                  operate(id, "n0", "broadcast", id, id);
+                  if (id >= 10) {
+                    travel(id, id, "n0", "n1", {type: "news", entries: [{count: id % 5, value: id}]});
+                  }
+                }
+                operate(21, "n1", "read", null, [7]);
+                const run = read();
+                const knowledge = new Knowledge(run, true, ["value"]);
+                return ["10", "3", "7"].map(value => knowledge.has(1, value, run.end));"""));
+    }
+
+    @Test
+    void whatAnotherClientAskedMeanwhileIsNoPartOfAnOperationsPath() {
+        assertEquals("c0 → n0 (1.0 ms) waited 4.0 ms → c0 (1.0 ms)", browser.executeScript(JOURNAL + """
+                const operation = {process: 0, node: "n0", client: "c0", f: "echo", value: 7};
+                say(0, "op", {index: 0, type: "invoke", ...operation});
+                travel(0, 0, "c0", "n0");
+                travel(2, 1, "c1", "n0");
+                travel(5, 2, "n0", "c0");
+                say(6, "op", {index: 1, type: "ok", ...operation});
+                const run = read();
+                return describePath(pathOfOperation(run, run.operations[0]));"""));
+    }
+
+    /** The loop of a live bench may be late. */
+    @Test
+    void aRequestThatArrivesAfterItsReplyStillBeginsThePath() {
+        assertEquals("c0 → n0 (5.0 ms) → c0 (3.0 ms)", browser.executeScript(JOURNAL + """
+                const operation = {process: 0, node: "n0", client: "c0", f: "echo", value: 7};
+                const [request, reply] = [{id: 0, src: "c0", dest: "n0"}, {id: 1, src: "n0", dest: "c0"}];
+                say(0, "op", {index: 0, type: "invoke", ...operation});
+                say(1, "send", {...request, body: {type: "echo"}});
+                say(5, "send", {...reply, body: {type: "echo_ok"}});
+                say(6, "recv", request);
+                say(8, "recv", reply);
+                say(8, "op", {index: 1, type: "ok", ...operation});
+                const run = read();
+                return describePath(pathOfOperation(run, run.operations[0]));"""));
+    }
+
+    @Test
+    void twoOperationsOfOneMomentAreMarkedAtTheirOwnLines() {
+        assertEquals(List.of(1L, 0L, 1L), browser.executeScript("""
+                const lines = ["n0 at 0.20 s", "n1 at 10.20 s", "n2 at 0.20 s"];
+                const story = page.stories.story({title: "", lines, hint: [], operations: [1, 1]});
+                return [...story.querySelectorAll("li")].map(line => line.querySelectorAll("button").length);"""));
+    }
+
+    /** The sample's fifth event begins a final read, at 0.7 s. */
+    @Test
+    void aFinalReadWhoseTimeNoLineSaysIsMarkedWhereTheEndIsTold() {
+        assertEquals(List.of(2L, 0L), browser.executeScript("""
+                page.run.byIndex.get(5).final = true;
+                const lines = ["n0 has it", "At the end n2 lacks it"];
+                return ["7 is lost", "n2 read at 0.70 s"].map(title => {
+                  const story = page.stories.story({title, lines, hint: [], operations: [5]});
+                  return [...story.querySelectorAll("h2, li")].findIndex(line => line.querySelector("button"));
+                });"""));
+    }
+
+    /** A canvas of a new size is blank. */
+    @Test
+    void aDiagramOfANewSizeIsDrawnBeforeTheNextFrame() {
+        assertEquals(List.of(true, true), browser.executeScript("""
+                const {diagram} = page;
+                const isBlank = () => {
+                  const {width, height} = byId("picture");
+                  return diagram.pens.picture.getImageData(0, 0, width, height).data.every(part => part === 0);
+                };
+                diagram.fitCanvases();
+                const before = isBlank();
+                diagram.layout.width--;
+                diagram.resize();
+                return [before, !isBlank()];"""));
+    }
+
+    @Test
+    void aValueThatReachedNoNodeIsLackedByNone() {
+        assertEquals(List.of("7"), browser.executeScript(JOURNAL + """
+                operate(1, "n0", "broadcast", 7, 7);
+                operate(2, "n0", "broadcast", 8, 8, "info");
+                operate(3, "n0", "read", null, [7]);
+                return new Knowledge(read(), true, []).values;"""));
+    }
+
+    @Test
+    void aNodeThatHasCrashedLearnsNothingMore() {
+        assertEquals(List.of(true, false, "n1 – crashed"), browser.executeScript(JOURNAL + """
+                ["n0", "n1"].forEach(node => say(0, "node", {node, state: "started"}));
+                operate(0, "n0", "broadcast", 7, 7);
+                operate(1, "n0", "broadcast", 8, 8);
+                operate(2, "n0", "read", null, [7, 8]);
+                travel(3, 0, "n0", "n1", {type: "news", message: 7});
+                say(5, "node", {node: "n1", state: "crashed"});
+                travel(6, 1, "n0", "n1", {type: "news", message: 8});
+                const run = read();
+                const knowledge = new Knowledge(run, true, ["message"]);
+                const row = new Views(run, knowledge).sets(run.end).querySelectorAll("tbody tr")[1];
+                return [knowledge.has(1, "7", 4e6), knowledge.has(1, "8", run.end),
+                  [...row.cells].map(cell => cell.textContent).filter(text => text !== "").join(" ")];"""));
+    }
+
+    /** n1 is told at 1 s, killed at 5 s, and told again at 9 s. */
+    @Test
+    void aNodeThatWasToldAgainAfterAKillWasNotSlow() {
+        assertEquals(List.of(List.of("7", 1_000_000_000L)), browser.executeScript(JOURNAL + """
+                const news = {type: "news", message: 7};
+                ["n0", "n1"].forEach(node => say(0, "node", {node, state: "started"}));
+                operate(0, "n0", "broadcast", 7, 7);
+                operate(0, "n0", "read", null, [7]);
+                travel(999, 0, "n0", "n1", news);
+                ["killed", "started"].forEach((state, i) => say(5_000 + i, "node", {node: "n1", state}));
+                travel(9_000, 1, "n0", "n1", news);
+                operate(10_000, "n1", "read", null, [7]);
+                const knowledge = new Knowledge(read(), true, ["message"]);
+                return knowledge.slowest(1).map(slow => [slow.value, slow.took]);"""));
+    }
+
+    @Test
+    void ofManyNodesThoseOfTheStoryStandOnTop() {
+        assertEquals(List.of("n12", "n17", "n0", "n1"), browser.executeScript(JOURNAL + """
+                d3.range(25).forEach(i => say(0, "node", {node: `n${i}`, state: "started"}));
+                travel(1, 0, "n17", "n12");
+                const run = read();
+                const layout = new Layout(run, run.messages);
+                layout.fit(1_000);
+                return d3.sort(run.rows.keys(), row => layout.lineY(row)).slice(0, 4)
+                  .map(row => run.rows[row].name);"""));
+    }
+
+    @Test
+    void noViewGoesBeyondTheRun() {
+        assertEquals(List.of(true, true), browser.executeScript("""
+                const {run, diagram} = page;
+                diagram.show(run.begin - 1e9, run.begin + 1e6);
+                const early = diagram.layout.view;
+                diagram.show(run.end - 1e6, run.end + 1e9);
+                const late = diagram.layout.view;
+                return [early[0] > run.begin - 1e3, late[1] < run.end + 1e3];"""));
+    }
+
+    @Test
+    void theShutdownAtTheEndIsNoKill() {
+        assertEquals(List.of("n0 1 of 1 all", "n1 1 of 1 all", "n2 0 of 1 lacks value 7"), views());
+        assertEquals(true, browser.executeScript("return page.run.changes.every(each => each.state === 'started')"));
+        assertEquals(0L, browser.executeScript("return page.run.messages.filter(each => each.why === 'dead').length"));
+    }
+
+    private static List<String> views() {
+        return browser.findElements(By.cssSelector("#views tbody tr")).stream()
+                .map(row -> row.getText().replaceAll("\\s+", " ").strip()).toList();
+    }
+
+    @Test
+    void theKeyboardAloneFiltersByValueAndZooms() {
+        press("0");
+        press("v");
+        assertEquals("filter-value", browser.switchTo().activeElement().getDomAttribute("id"));
+        press("7");
+        press(Keys.ENTER);
+        draw();
+        assertTrue(text("#shown").contains(": 4 messages that pass the filter."), text("#shown"));
+        press(Keys.ESCAPE);
+        press("+");
+        draw();
+        assertEquals(true, browser.executeScript("return page.filter.none && page.diagram.layout.transform.k === 2"));
+    }
+
+    /** Otherwise the page draws with the next frame. */
+    private static void draw() {
+        browser.executeScript("page.diagram.draw()");
+    }
+
+    /** A browser drops what a canvas draws while it is printed. */
+    @Test
+    void nothingIsDrawnAnewForAPrinter() {
+        browser.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", "print"));
+        try {
+            assertEquals(0L, drawnByRecolour());
+        } finally {
+            browser.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", ""));
+        }
+        assertEquals(1L, drawnByRecolour());
+    }
+
+    private static Object drawnByRecolour() {
+        return browser.executeScript("""
+                let drawn = 0;
+                page.diagram.picture.draw = () => drawn++;
+                page.recolour();
+                return drawn;""");
+    }
+
+    @Test
+    void whatANodePrintedStaysText() throws IOException {
+        open(HOSTILE, HOSTILE);
+        assertEquals("✗ invalid broadcast", browser.getTitle());
+        assertEquals(HOSTILE, browser.executeScript("return document.querySelector('.story h2').textContent"));
+        assertEquals(0, browser.findElements(By.tagName("img")).size());
+        assertEquals(true, browser.executeScript("return page.run.typeNames.includes(arguments[0])", HOSTILE));
+        browser.executeScript("page.run.events.forEach(event => page.choose(event))");
+        assertEquals(List.of(), logs(LogType.BROWSER));
+        assertEquals("✗ invalid broadcast", browser.getTitle());
+    }
+
+    private static WebElement element(String selector) {
+        return browser.findElement(By.cssSelector(selector));
+    }
+
+    private static String text(String selector) {
+        return element(selector).getText();
+    }
+
+    private static void press(CharSequence key) {
+        new Actions(browser).sendKeys(key).perform();
+    }
+
+    private static List<String> logs(String type) {
+        return browser.manage().logs().get(type).getAll().stream().map(LogEntry::getMessage).toList();
+    }
+}

@@ -1,0 +1,141 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.check.Status;
+import bench.report.ClassroomTable;
+import bench.report.RunSummary;
+import bench.report.html.StoreServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What a user sees and does on the page of all runs, in a real browser. */
+class RunsBrowserTest {
+
+    private static final String HOSTILE = "</script><img src=x onerror=document.title='taken'>";
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    @TempDir
+    private Path folder;
+    private StoreServer server;
+    private ChromeDriver browser;
+
+    @BeforeEach
+    void open() throws IOException {
+        server = new StoreServer(folder.resolve("store"), "localhost", 0, List.of(new RunSummary.Level("3d",
+                "Broadcast, few messages", Map.of("-w", "broadcast", "--max-msgs-per-op", "30"), 7.75, "")));
+        browser = Chromium.start();
+        browser.manage().timeouts().scriptTimeout(PATIENCE).pageLoadTimeout(PATIENCE);
+        browser.get(server.address().toString());
+        waitFor("#none", "No runs yet");
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+        if (browser != null) {
+            browser.quit();
+        }
+    }
+
+    /** Adds a run of a script, which ends at a time of the first day of 2026. */
+    private void run(String time, String script, double messages, String story) throws IOException {
+        Path made = Files.createDirectories(folder.resolve("store/broadcast/20260101T" + time + ".000"));
+        JsonMapper json = JsonMapper.shared();
+        ReportSample.write(made, story);
+        Files.writeString(made.resolve("test.edn"), "{:version 1, :engine \"sim\", :command %s}".formatted(
+                json.writeValueAsString(List.of("test", "-w", "broadcast", "--bin", folder + "/" + script))));
+        Files.writeString(made.resolve("stories.edn"), story.isEmpty() ? "[]"
+                : "[{:title %s, :lines [], :hint [], :operations []}]".formatted(json.writeValueAsString(story)));
+        Files.writeString(made.resolve("results.edn"), """
+                {:valid? %s, :net {:servers {:msgs-per-op %s}}, :workload {:stable-latencies {0.5 277, 1 497}}}
+                """.formatted(story.isEmpty(), messages));
+    }
+
+    private void waitFor(String selector, String text) {
+        browser.executeAsyncScript("""
+                const [selector, text, found] = arguments;
+                (function look() {
+                  const isThere = document.querySelector(selector).innerText.includes(text);
+                  if (isThere) { found(); } else { setTimeout(look, 50); }
+                })();""", selector, text);
+    }
+
+    private String text(String selector) {
+        return browser.findElement(By.cssSelector(selector)).getText();
+    }
+
+    @Test
+    void runsAppearByThemselvesAndTellWhetherTheLastChangeHelped() throws IOException {
+        run("100000", "mine.java", 20, "");
+        waitFor("#headline", "mine.java");
+        run("100100", "mine.java", 15, "");
+        waitFor("#figures", "−25 %");
+        assertEquals("✓ valid\nmine.java\n3d Broadcast, few messages", text("#headline"));
+        assertTrue(text(".level").contains("15 messages an operation\nlimit 30 best published 7.75"), text(".level"));
+        assertEquals("Both runs are valid, so their figures can be compared.", text("#answer"));
+        assertEquals(1, browser.findElements(By.cssSelector("#figures .better")).size());
+        waitFor("#types", "gossip");
+
+        run("100130", "mine.java", 0, "");
+        waitFor(".level", "0 messages an operation");
+
+        run("100200", HOSTILE.replace('/', '|'), 1, HOSTILE);
+        waitFor("#story", HOSTILE);
+        waitFor("#types", HOSTILE.substring(0, 40));
+        assertTrue(text("#runs").contains(HOSTILE), text("#runs"));
+        assertEquals(List.of(), browser.findElements(By.tagName("img")), "texts of nodes stay texts");
+
+        browser.findElement(By.cssSelector("[data-run$='100000.000']")).click();
+        browser.findElement(By.cssSelector("[data-run$='100200.000']")).click();
+        waitFor("#figures", "−95 %");
+        waitFor("#figures", "✗ invalid");
+        assertEquals("It is invalid now. The run before was valid.", text("#answer"));
+        assertEquals(List.of(), browser.findElements(By.cssSelector("#figures .better")), "no invalid run is better");
+        browser.findElement(By.id("newest")).click();
+        assertEquals(List.of(), browser.findElements(By.cssSelector("input:checked")));
+
+        run("100300", "x".repeat(200) + "/\u202eyp.java", 1, "y".repeat(10_000));
+        waitFor("#story", "yyy");
+        browser.executeCdpCommand("Emulation.setDeviceMetricsOverride",
+                Map.of("width", 390, "height", 844, "deviceScaleFactor", 1, "mobile", true));
+        assertEquals(390L, browser.executeScript("return document.documentElement.scrollWidth"));
+
+        server.close();
+        waitFor("#state", "The server does not answer.");
+        List<String> errors = browser.manage().logs().get(LogType.BROWSER).getAll().stream().map(LogEntry::getMessage)
+                .filter(line -> !line.contains("net::ERR_CONNECTION_")).toList();
+        assertEquals(List.of(), errors);
+    }
+
+    @Test
+    void aClassSeesHowFarEverybodyHasCome() throws IOException {
+        List<String> levels = List.of("1", "2");
+        new ClassroomTable(levels, List.of(new ClassroomTable.Person("ada", Map.of("1", Status.VALID), "", "",
+                Optional.empty(), Set.of("2")))).write(folder);
+        waitFor("#people", "ada");
+        assertTrue(text("#people").contains("ada 1 ✓ …"), text("#people"));
+        assertTrue(text("#signs").contains("not judged yet"), text("#signs"));
+        run("100000", "ada/mine.java", 20, "");
+        run("100100", "ada/mine.java", 1, "7 is lost");
+        run("100200", "bob/mine.java", 9, "");
+        waitFor("#runs", "bob/mine.java");
+        assertEquals(List.of("3d", "3d, ada"), browser.findElements(By.cssSelector(".level h3")).stream()
+                .map(WebElement::getText).toList(), "the class and everybody else have separate trends");
+        assertTrue(text("#levels").contains("20 messages an operation"), "a run that lost a value has no figure");
+        new ClassroomTable(levels, List.of(new ClassroomTable.Person(HOSTILE, Map.of("1", Status.VALID, "2",
+                Status.INVALID),
+                "2", HOSTILE, Optional.of(folder.resolve("store/unique-ids/20260101T100000.000"))))).write(folder);
+        waitFor("#people", HOSTILE);
+        assertEquals("name passed 1 2 why the first one fails\n" + HOSTILE + " 1 ✓ ✗ 2: " + HOSTILE, text("#people"));
+        assertEquals(List.of(), browser.findElements(By.tagName("img")), "names stay text");
+    }
+}

@@ -1,0 +1,76 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.cli.test.TestCommand;
+import bench.run.TestOptions;
+import bench.scenario.CommandWriter;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine;
+
+/** The command that a report shows has every option that says what the test is. */
+@Tag("quick")
+class CommandWriterTest {
+
+    /** Each line ends with an option and a value that is not its default. */
+    private static final String EXAMPLES = """
+            -w g-set
+            --node-count 3
+            --nodes a,b
+            --concurrency 3n
+            --time-limit 7
+            --rate 50
+            --latency 20
+            --latency-dist uniform
+            --nemesis partition
+            --nemesis partition --nemesis-interval 3
+            --availability 0.5
+            --consistency-models read-atomic
+            --topology line
+            --key-count 3
+            --max-txn-length 2
+            --max-writes-per-key 5
+            --max-msgs-per-op 30
+            --max-median 400.5
+            --max-latency 600
+            --stress
+            --without crash
+            --seed 7
+            --node-count 3 --time-limit 20 --rate 100 --nemesis partition --latency 100 --max-msgs-per-op 30 --seed 7
+            """;
+
+    private static List<String> written(TestOptions options) {
+        return CommandWriter.write(options, true, List.of(), List.of()).stream().skip(1).toList();
+    }
+
+    private static TestOptions parse(List<String> words) {
+        return Scripts.parse("script", Stream.concat(Stream.of("-w", "kafka"), words.stream()).toList(), 1);
+    }
+
+    @Test
+    void everyOptionIsWrittenAsPeopleTypeIt() {
+        for (String example : EXAMPLES.lines().toList()) {
+            List<String> typed = List.of(example.split(" "));
+            TestOptions options = parse(typed);
+            assertTrue(Collections.indexOfSubList(written(options), typed) >= 0, () -> typed + ": " + written(options));
+            assertEquals(options, parse(written(options)));
+        }
+    }
+
+    /** A new option needs an example above, and then its line in {@link CommandWriter}. */
+    @Test
+    void thereIsAnExampleOfEveryOption() {
+        Set<String> examples = Stream.of(EXAMPLES.split("\\s+")).collect(Collectors.toSet());
+        assertEquals(List.of(), new CommandLine(new TestCommand()).getCommandSpec().mixins().get("test").options()
+                .stream().map(OptionSpec::names).filter(names -> Collections.disjoint(List.of(names), examples))
+                .map(List::of).toList());
+    }
+
+    @Test
+    void whatMaelstromAssumesIsLeftOut() {
+        assertEquals(List.of("-w", "kafka", "--nodes", "n1,n2,n3,n4,n5", "--time-limit", "60", "--rate", "5",
+                "--seed", "1"), written(parse(List.of())));
+    }
+}

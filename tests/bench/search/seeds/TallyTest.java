@@ -1,0 +1,90 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import module java.base;
+import bench.run.result.Reason;
+import bench.search.seeds.Seeds;
+import bench.search.seeds.Sweep;
+import bench.search.seeds.Tally;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Many runs are summed up in one sentence, and travel as a line of JSON. */
+@Tag("quick")
+class TallyTest {
+
+    /** Of 1000 seeds. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            valid   |                                       | 1000 valid
+            invalid | 655 invalid: lost; 17 invalid: lost, stale; 203 invalid: lost \
+                    | 997 valid, 3 invalid (a value lost: seeds 17, 203 and 655)
+            broken  | 3 invalid: lost; 5 unknown: unknown; 7 broken; 9 invalid: G1c \
+                    | 996 valid, 2 invalid (a value lost: seed 3; G1c: seed 9), 1 unknown (no verdict: seed 5), \
+            1 broken (a test that broke: seed 7)
+            invalid | 1 invalid: lost; 2 unknown            | 998 valid, 1 invalid (a value lost: seed 1), \
+            1 unknown (unknown: seed 2)
+            """)
+    void failuresAreToldBySeedAndByWhatIsWrong(String worst, String failures, String told) {
+        Tally tally = tally(Stream.ofNullable(failures).flatMap(all -> Stream.of(all.split("; "))), Map.of());
+        assertEquals(told, tally.describe());
+        assertEquals(worst, tally.worst().ending().toString());
+        assertEquals(tally, Tally.parse(tally.toLine()));
+    }
+
+    private static Tally tally(Stream<String> failures, Map<Long, String> warnings) {
+        return new Tally(List.of("test", "--bin", "my file.java"), Seeds.parse("1..1000"), 1000, failures
+                .map(failure -> failure.split(" ", 2)).map(failure -> new Tally.Failure(Long.parseLong(failure[0]),
+                        Reason.parse(failure[1]), null)).toList(), null, new TreeMap<>(warnings));
+    }
+
+    @Test
+    void ofManyFailuresTheFirstAreNamed() {
+        assertEquals("988 valid, 12 invalid (a value lost: seeds 1, 2, 3, 4, 5, 6, 7, 8, 9, 10 and 2 more)",
+                tally(IntStream.rangeClosed(1, 12).mapToObj(seed -> seed + " invalid: lost"), Map.of()).describe());
+    }
+
+    @Test
+    void warningsOfValidRunsTravelWithTheVerdict() {
+        Tally tally = tally(Stream.of(), Map.of(3L, "a deaf node", 1L, "a forgotten key", 4L, "a deaf node"));
+        assertEquals("1000 valid, 3 of them with a warning (a forgotten key: seed 1; a deaf node: seeds 3 and 4)",
+                Tally.parse(tally.toLine()).describe());
+    }
+
+    /** One node did not start. In another run only the bench's audit has found something. */
+    @Test
+    void whyARunBrokeAndWhatMaelstromAcceptsIsSaid() {
+        Tally tally = new Tally(List.of("test"), Seeds.parse("1..3"), 3, List.of(
+                new Tally.Failure(1, Reason.broken(), null, "n0 did not answer init within 10 s"),
+                new Tally.Failure(2, Reason.parse("invalid: diverged-replicas"), null)), null, new TreeMap<>());
+        assertEquals(tally, Tally.parse(tally.toLine()));
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        Sweep.print(new PrintStream(printed), tally, 0);
+        assertEquals(List.of("Reason      n0 did not answer init within 10 s (seed 1)",
+                "Note        Maelstrom does not compare what the nodes have at the end, and would find 1 of the 2 "
+                        + "failing runs valid"), printed.toString().lines().skip(1).limit(2).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nonsense
+            {}
+            {"command":["test"],"seeds":"1..2","shard":"3/2","ran":1,"failures":[]}
+            {"command":["soak","echo"],"seeds":"1..2","shard":"1/1","ran":2,"failures":[]}
+            {"command":[],"seeds":"1..2","shard":"1/1","ran":2,"failures":[{"seed":1,"reason":"fine: lost"}]}
+            """)
+    void aLineThatIsNoTallyIsRefused(String line) {
+        assertThrows(IllegalArgumentException.class, () -> Tally.parse(line));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5", "9..1", "1..x", "1...3", "-1..3", "1..9999999999999999", "1..3 0/3", "1..3 4/3",
+        "1..3 1", "1..3 1/0", "1..3 a/b", "1..3 1/999999"})
+    void whatIsNoRangeOrNoPartIsRefused(String text) {
+        String[] words = (text + " 1/1").split(" ");
+        assertThrows(IllegalArgumentException.class, () -> Seeds.parse(words[0]).shard(words[1]));
+    }
+}

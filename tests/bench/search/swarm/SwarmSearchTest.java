@@ -1,0 +1,98 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import module java.base;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A valid run is followed by others, and does not count if one of them fails. */
+class SwarmSearchTest {
+
+    @RegisterExtension
+    static final Workplace WORKPLACE = new Workplace();
+
+    /** Loses a value if it gets two within 5 ms, which hardly ever happens at the rate of this test. */
+    private static final String LUCKY = "tests/broken/broadcast_remembers_the_latest.java";
+    private static final List<String> CALM = List.of("-w", "broadcast", "--node-count", "5", "--time-limit", "60",
+            "--rate", "0.2");
+
+    /** Broadcast on one node, which ends if the topology does not come at once. */
+    private static final String HASTY = """
+            import json, sys, time
+            values = []
+            for line in sys.stdin:
+                message = json.loads(line)
+                body = message["body"]
+                reply = {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"]}
+                if body["type"] == "init":
+                    begin = time.time()
+                elif body["type"] == "topology" and time.time() - begin > 0.05:
+                    sys.exit(3)
+                elif body["type"] == "broadcast":
+                    values.append(body["message"])
+                elif body["type"] == "read":
+                    reply["messages"] = values
+                print(json.dumps({"src": message["dest"], "dest": message["src"], "body": reply}), flush=True)
+            """;
+
+    private static Shell.Result test(String script, String... more) {
+        List<String> words = new ArrayList<>(List.of("test", "--bin", Shell.home().resolve(script).toString()));
+        words.addAll(CALM);
+        words.addAll(List.of(more));
+        return MaelstromCommand.run(WORKPLACE.folder(), words.toArray(String[]::new));
+    }
+
+    @Test
+    void theSmallestRunThatFailsIsShown() {
+        Shell.Result result = test(LUCKY, "--other-runs", "200");
+        assertEquals(1, result.status(), result.out());
+        assertTrue(result.out().contains("✓ Valid\n"), result.out());
+        assertTrue(result.out().contains("✗ Valid by luck: "), result.out());
+        assertTrue(result.out().contains("✗ Invalid: lost\n"), result.out());
+        assertTrue(result.out().matches("(?s).*Shrunk {6}operations \\d+ to \\d+, .*"), result.out());
+        assertFalse(result.out().contains("Everything looks good!"), result.out());
+    }
+
+    /** The topology comes late only under stress, and no scenario says when, if it has no operation. */
+    @Test
+    void aRunThatBreaksBeforeItsFirstOperationIsShownAsItIs() throws IOException {
+        Python.assumeInstalled();
+        assumeTrue(System.getProperty("os.name").equals("Linux"), "Python lives in virtual time on Linux only");
+        Files.writeString(WORKPLACE.folder().resolve("hasty.py"), HASTY);
+        Shell.Result result = MaelstromCommand.run(WORKPLACE.folder(), "test", "-w", "broadcast", "--node-count", "1",
+                "--time-limit", "5", "--rate", "10", "--bin", "python3 hasty.py", "--other-runs", "50");
+        assertEquals(255, result.status(), result.out());
+        assertTrue(result.out().contains("The test broke: node n0 exited with status 3"), result.out());
+        assertFalse(result.out().contains("Shrunk"), result.out());
+    }
+
+    @Test
+    void aRightNodeIsValidInAsManyAsTheTimeAllows() {
+        Shell.Result result = MaelstromCommand.run(Shell.in(WORKPLACE.folder()).with("MAELSTROM_OTHER_RUNS", ""),
+                "test", "--bin", Shell.home().resolve("echo.java").toString());
+        assertEquals(0, result.status(), result.out());
+        assertTrue(result.out().matches("(?s).*✓ Valid, also in \\d+ other runs\n\nEverything looks good!.*"),
+                result.out());
+    }
+
+    @Test
+    void theirNumberCanBeChosen() {
+        Shell.Result result = test("broadcast.java", "--other-runs", "12");
+        assertEquals(0, result.status(), result.out());
+        assertTrue(result.out().contains("✓ Valid, also in 12 other runs\n"), result.out());
+        Shell.Result refused = test("broadcast.java", "--other-runs", "0");
+        assertEquals(254, refused.status());
+        assertTrue(refused.err().contains("Must be a number of runs"), refused.err());
+    }
+
+    @Test
+    void whoNamesARunOrWantsOnlyOneGetsOne() {
+        for (List<String> single : List.of(List.of("--once"), List.of("--seed", "1"))) {
+            Shell.Result result = test(LUCKY, single.toArray(String[]::new));
+            assertEquals(0, result.status(), result.out());
+            assertFalse(result.out().contains("other run"), result.out());
+        }
+    }
+}
