@@ -28,6 +28,9 @@ static final List<String> NEEDED =
 /** A command plays so many runs after a valid one, on a quiet machine as on a busy one. A test may ask for more. */
 static final String OTHER_RUNS = "5";
 
+/** Enough to make the bench's start-up archive on an idle machine. On a busy one, the tests do without. */
+static final int ARCHIVE_SECONDS = 60;
+
 /** Each test brings new classes, so C2 would compile the same code again and again. This leaves it the hottest. */
 static final List<String> THRIFTY_COMPILER = List.of("-XX:Tier4InvocationThreshold=100000",
         "-XX:Tier4MinInvocationThreshold=10000", "-XX:Tier4CompileThreshold=200000",
@@ -59,6 +62,9 @@ void main(String... names) throws Exception {
     }));
     String libraries = bench.get() + File.pathSeparator + System.getProperty("java.class.path");
     boolean compiled = compile(sources, folders, libraries, jar);
+    if (compiled && names.length == 0) {
+        awaitStartupArchive(bench.get().getParent());
+    }
     System.exit(compiled ? run(jar + File.pathSeparator + libraries, names) : 1);
 }
 
@@ -110,6 +116,13 @@ Optional<Path> builtBench(Path home) throws IOException {
     }
 }
 
+/** The command makes its archive at low priority, and would not finish beside the tests, which start it very often. */
+void awaitStartupArchive(Path build) throws InterruptedException {
+    for (int seconds = 0; seconds < ARCHIVE_SECONDS && Files.isSymbolicLink(build.resolve("training")); seconds++) {
+        Thread.sleep(1_000);
+    }
+}
+
 /** Compiles files, and the classes in these folders that they use, into a jar. */
 boolean compile(Set<Path> sources, List<Path> folders, String libraries, Path jar) throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
@@ -136,6 +149,7 @@ int run(String classpath, String... names) throws IOException, InterruptedExcept
     command.addAll(List.of(names));
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
     builder.environment().put("MAELSTROM_OTHER_RUNS", OTHER_RUNS);
+    builder.environment().put("MAELSTROM_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1"); // workers end before C2 pays off
     Process tests = builder.start();
     Runtime.getRuntime().addShutdownHook(new Thread(tests::destroy));
     return tests.waitFor();

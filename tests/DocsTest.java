@@ -2,13 +2,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.cli.Cli;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** What the manual says is there, and what it tells a newcomer to type works. */
-@Isolated("it reads the help that is printed to System.out")
 class DocsTest {
 
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:|#)([^)#]+)");
@@ -65,15 +62,9 @@ class DocsTest {
 
     /** What {@code maelstrom help} says of a command. */
     private static String help(String command) {
-        PrintStream out = System.out;
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        try {
-            System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
-            assertEquals(0, Cli.run(Shell.home(), "help", command), command);
-        } finally {
-            System.setOut(out);
-        }
-        return printed.toString(StandardCharsets.UTF_8);
+        Shell.Result help = MaelstromCommand.run(WORKPLACE.folder(), "help", command);
+        assertEquals(0, help.status(), command);
+        return help.out();
     }
 
     @Test

@@ -12,10 +12,9 @@
 //SOURCES ../lib/bench/**/*.java
 //RUNTIME_OPTIONS -Djdk.virtualThreadScheduler.parallelism=1 -Djdk.trackAllThreads=false -XX:+UseSerialGC
 
-import bench.engine.sim.Player;
-import bench.run.Simulator;
 import bench.search.exhaustive.Exhaustive;
 import bench.search.exhaustive.ExhaustiveResult;
+import bench.search.pool.SimulationPool;
 
 // Plays every run of the scenarios in tests/exhaustive in which messages are lost or late, up to the bound that each
 // names in its head, and prints a table. The command in a scenario's head plays one alone.
@@ -29,16 +28,17 @@ void main(String... args) throws Exception {
             .flatMap(folder -> KeptScenario.in(folder).stream())
             .filter(scenario -> scenario.name().startsWith(args.length > 0 ? args[0] : "")).toList();
     int cores = Runtime.getRuntime().availableProcessors();
-    Simulator.allowAtOnce(cores);
     IO.println("| scenario | messages | lost or late | runs | seconds | verdict |");
     IO.println("| --- | --- | --- | --- | --- | --- |");
     boolean failed = false;
     for (KeptScenario scenario : scenarios) {
         Scripts scripts = Scripts.compile(List.of(scenario.script()), Files.createTempDirectory("every-run"));
         long startNanos = System.nanoTime();
-        List<Player> players = Stream.generate(() -> scripts.player(scenario.scriptName())).limit(cores).toList();
-        ExhaustiveResult result = new Exhaustive(players, Scripts.parse(scenario.scenario()),
-                () -> false, _ -> { }).explore(bound(scenario));
+        ExhaustiveResult result;
+        try (SimulationPool pool = new SimulationPool(cores, () -> scripts.player(scenario.scriptName()))) {
+            result = new Exhaustive(pool, Scripts.parse(scenario.scenario()), () -> false, _ -> { })
+                    .explore(bound(scenario));
+        }
         failed |= result.counterexample().isPresent();
         IO.println(String.format(Locale.ROOT, "| %s | %d | %s | %,d | %.1f | %s |", scenario, result.messages(),
                 result.isEverything() ? "any" : "up to " + result.levels().getLast().messages(), result.runs(),

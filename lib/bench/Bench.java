@@ -23,11 +23,11 @@
 //FILES bench/report/html/page/=report/html/page/*
 //FILES bench/workload/=workload/*.txt
 
+import bench.base.Context;
 import bench.base.os.ShutdownHook;
 import bench.cli.Cli;
 import bench.node.jvm.NodeConsole;
 import bench.run.Simulator;
-import java.nio.file.Path;
 import java.util.Locale;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
@@ -52,19 +52,20 @@ public final class Bench {
 
     public static void main(String... args) {
         Locale.setDefault(Locale.ROOT); // numbers and names look the same everywhere
+        Context context = Context.ofProcess(); // before nodes get streams of their own
         NodeConsole.install();
-        ShutdownHook guard = Simulator.guardExit();
-        int status = run(args);
+        ShutdownHook guard = Simulator.guardExit(context.out());
+        int status = run(context, args);
         guard.close();
         System.exit(status);
     }
 
     /** Runs the command line. If the bench fails, the status must not be 1: that says a node failed the test. */
-    static int run(String... args) {
+    static int run(Context context, String... args) {
         try {
-            return Cli.run(Path.of(System.getProperty("bench.home", ".")), args);
+            return Cli.run(context, args);
         } catch (Throwable e) {
-            System.err.println("maelstrom: the bench itself failed: " + e);
+            context.err().println("maelstrom: the bench itself failed: " + e);
             return BROKEN;
         }
     }

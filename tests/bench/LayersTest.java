@@ -1,4 +1,6 @@
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -7,6 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.base.Context;
+import bench.base.term.StatusLine;
+import bench.base.term.TerminalStream;
+import bench.node.jvm.NodeConsole;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -65,6 +71,23 @@ class LayersTest {
     void theCommandLineIsNoConcernOfOtherPackages() {
         noClasses().that(resideInAPackage("bench..").and(not(resideInAPackage("bench.cli.."))))
                 .should().dependOnClassesThat().resideInAPackage("picocli..").check(CLASSES);
+    }
+
+    @Test
+    void searchesPrintNothing() {
+        noClasses().that().resideInAPackage("bench.search..").should().dependOnClassesThat(
+                resideInAPackage("bench.report.console..").or(assignableTo(TerminalStream.class))
+                        .or(assignableTo(StatusLine.class))).check(CLASSES);
+    }
+
+    /** NodeConsole is the exception, because it gives each script in this JVM a {@code System.out} of its own. */
+    @Test
+    void onlyTheContextReadsTheStreamsAndTheEnvironmentOfTheProcess() {
+        noClasses().that(resideInAPackage("bench..").and(not(belongToAnyOf(Context.class, NodeConsole.class))))
+                .should().accessField(System.class, "out").orShould().accessField(System.class, "err")
+                .orShould().accessField(System.class, "in").orShould().callMethod(System.class, "console")
+                .orShould().callMethod(System.class, "getenv")
+                .orShould().callMethod(System.class, "getenv", String.class).check(CLASSES);
     }
 
     @Test

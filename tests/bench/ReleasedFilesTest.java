@@ -57,7 +57,7 @@ class ReleasedFilesTest {
         assertEquals(List.of("6 is lost."), stories(runs.getLast()));
         for (StoredRun run : runs) {
             assertEquals(Optional.of(Status.INVALID), run.ending());
-            String page = Files.readString(run.report());
+            String page = Files.readString(run.report(Contexts.installation()));
             assertTrue(page.contains("is lost."), "the stories are in the page");
         }
     }
@@ -79,7 +79,7 @@ class ReleasedFilesTest {
         Files.delete(stories);
         replace(run.folder().resolve("why.json"), "\"sentence\" : \"At 0.002 s, when ", "\"step\" : \"");
         assertEquals(List.of("8 is lost."), stories(run));
-        String page = Files.readString(run.report());
+        String page = Files.readString(run.report(Contexts.installation()));
         assertTrue(page.contains("8 is lost.") && page.contains("\"sentence\":\"At 0.002 s, when the message from n0"),
                 "the page has both");
     }
@@ -103,7 +103,7 @@ class ReleasedFilesTest {
     void aLedgerKeepsItsRunsAndFailures() throws IOException {
         Ledger ledger = new Ledger();
         Path file = Files.copy(SECOND.resolve("ledger.jsonl"), folder.resolve("ledger.jsonl"));
-        LedgerFile.open(file, ledger::add).close();
+        LedgerFile.open(file, ledger::add, _ -> { }).close();
         assertEquals(List.of(20L, 20L, 10L), ledger.totals().stream().map(Tally::ran).toList());
         assertEquals(6, ledger.totals().getLast().failures().size());
         assertEquals(-1, Files.mismatch(file, SECOND.resolve("ledger.jsonl")));
@@ -123,8 +123,8 @@ class ReleasedFilesTest {
     @Test
     void passedLevelsStayPassed() throws IOException {
         runs(SECOND);
-        Progress.in(folder).withHint("3c", 2).keepIn(folder);
-        assertEquals(Set.of("1", "2"), Progress.in(folder).passed().keySet());
+        Progress.in(Contexts.in(folder)).withHint("3c", 2).keepIn(Contexts.in(folder));
+        assertEquals(Set.of("1", "2"), Progress.in(Contexts.in(folder)).passed().keySet());
         assertTrue(Files.readString(folder.resolve("store/progress.json")).contains("\"version\" : 1"));
     }
 
@@ -132,7 +132,7 @@ class ReleasedFilesTest {
     @ValueSource(strings = {"", "\n", "null"})
     void anEmptyFileIsNoProgress(String text) throws IOException {
         Path file = Files.writeString(Files.createDirectory(folder.resolve("store")).resolve("progress.json"), text);
-        Progress.in(folder).withHint("3c", 2).keepIn(folder);
+        Progress.in(Contexts.in(folder)).withHint("3c", 2).keepIn(Contexts.in(folder));
         assertTrue(Files.readString(file).contains("\"3c\" : 2"), "it is noted again");
     }
 
@@ -144,7 +144,7 @@ class ReleasedFilesTest {
             Files.copy(SECOND.resolve("stored/progress.json"), file, StandardCopyOption.REPLACE_EXISTING);
             replace(file, "\"last\" : \"2\"", damage);
             String before = Files.readString(file);
-            Progress.in(folder).withLast("1").keepIn(folder);
+            Progress.in(Contexts.in(folder)).withLast("1").keepIn(Contexts.in(folder));
             assertEquals(before, Files.readString(file));
         }
     }
@@ -155,14 +155,14 @@ class ReleasedFilesTest {
     void whatANewerVersionWroteIsRefusedAndStays() throws IOException {
         StoredRun run = runs(SECOND).getFirst();
         replace(run.folder().resolve("test.edn"), "{:engine", "{:version 2, :engine");
-        String complaint = assertThrows(Version.Newer.class, run::report).getMessage();
+        String complaint = assertThrows(Version.Newer.class, () -> run.report(Contexts.installation())).getMessage();
         assertTrue(complaint.endsWith("test.edn was written by a newer version of maelstrom: it has format 2, and this "
                 + "one knows 1"), complaint);
         Path ledger = Files.copy(SECOND.resolve("ledger.jsonl"), folder.resolve("ledger.jsonl"));
         replace(ledger, "\"faults\":25", "\"faults\":25,\"version\":2");
         String before = Files.readString(ledger);
         List<Tally> known = new ArrayList<>();
-        assertThrows(Version.Newer.class, () -> LedgerFile.open(ledger, known::add));
+        assertThrows(Version.Newer.class, () -> LedgerFile.open(ledger, known::add, _ -> { }));
         assertEquals(before, Files.readString(ledger));
     }
 }

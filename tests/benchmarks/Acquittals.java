@@ -4,15 +4,16 @@
 //DEPS tools.jackson.core:jackson-databind:3.2.4
 //DEPS info.picocli:picocli:4.7.7
 //DEPS org.fressian:fressian:0.6.6
-//SOURCES NodeAtLevel.java ../support/Scripts.java ../support/Shell.java
+//SOURCES NodeAtLevel.java ../support/Contexts.java ../support/Scripts.java ../support/Shell.java
 //SOURCES ../../lib/Maelstrom.java ../../lib/bench/*.java ../../lib/bench/**/*.java
 //RUNTIME_OPTIONS -Djdk.virtualThreadScheduler.parallelism=1 -Djdk.trackAllThreads=false -XX:+UseSerialGC
 
 import bench.program.ShellWords;
 import bench.scenario.CommandWriter;
 import bench.search.swarm.IdEntropyEstimator;
-import bench.search.swarm.SwarmOptions;
-import bench.search.swarm.SwarmRuns;
+import bench.search.swarm.RunsPerWorkload;
+import bench.search.swarm.SwarmResult;
+import bench.search.swarm.SwarmRunner;
 
 // Gives right nodes an official run, and far more of the runs that follow it than a command has time for. None may
 // fail. For each that does, this prints the command that repeats it, and ends with 1.
@@ -32,14 +33,14 @@ void main(String... args) throws Exception {
 }
 
 boolean isAcquitted(NodeAtLevel node, int count) throws IOException, InterruptedException {
-    try (SwarmRuns runs = node.runs(player -> SwarmOptions.of(node.test(), player))) {
+    try (SwarmRunner runs = node.runs(player -> RunsPerWorkload.of(node.test(), player))) {
         runs.prefer(List.of(node.test()));
-        SwarmRuns.Result result = runs.playUntil(soFar -> soFar.ran() >= count && runs.hasPlayedPreferred());
+        SwarmResult result = runs.playUntil(soFar -> soFar.ran() >= count && runs.hasPlayedPreferred());
         IO.println("| %s | %s | %d | %d |".formatted(node.file().normalize(), node.challenge().level(), result.ran(),
                 result.failures().size()));
-        result.failures().forEach(failure -> IO.println(failure.reason() + ":  maelstrom " + ShellWords.join(
+        result.failures().forEach(failure -> IO.println(failure.result().cause() + ":  maelstrom " + ShellWords.join(
                 CommandWriter.write(failure.test(), true, List.of("--bin", node.file().toString()), List.of()))));
         result.shortIds().filter(IdEntropyEstimator::areProven).map(IdEntropyEstimator::odds).ifPresent(IO::println);
-        return !result.convicts();
+        return !result.showsBug();
     }
 }

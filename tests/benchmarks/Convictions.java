@@ -4,14 +4,15 @@
 //DEPS tools.jackson.core:jackson-databind:3.2.4
 //DEPS info.picocli:picocli:4.7.7
 //DEPS org.fressian:fressian:0.6.6
-//SOURCES NodeAtLevel.java ../support/Scripts.java ../support/Shell.java
+//SOURCES NodeAtLevel.java ../support/Contexts.java ../support/Scripts.java ../support/Shell.java
 //SOURCES ../../lib/Maelstrom.java ../../lib/bench/*.java ../../lib/bench/**/*.java
 //RUNTIME_OPTIONS -Djdk.virtualThreadScheduler.parallelism=1 -Djdk.trackAllThreads=false -XX:+UseSerialGC
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 
 import bench.engine.sim.Player;
-import bench.search.swarm.SwarmOptions;
-import bench.search.swarm.SwarmRuns;
+import bench.search.swarm.RunsPerWorkload;
+import bench.search.swarm.SwarmResult;
+import bench.search.swarm.SwarmRunner;
 
 // How soon wrong nodes are convicted that may pass the official test of their level: processor seconds and runs until
 // the first conviction, in the runs that follow a valid one and in official runs. Each try has other seeds.
@@ -43,10 +44,10 @@ void main(String... args) throws Exception {
         List<Try> all = new ArrayList<>();
         for (long seed = 0; all.size() < tries; seed += 1_000) {
             long first = seed;
-            all.add(convict(node, player -> SwarmOptions.of(node.test().withSeed(first), player)));
+            all.add(convict(node, player -> RunsPerWorkload.of(node.test().withSeed(first), player)));
         }
         stressed.add(median(all));
-        official.add(convict(node, _ -> new SwarmOptions(List.of(node.test()), 1)));
+        official.add(convict(node, _ -> new RunsPerWorkload(List.of(node.test()), 1)));
         IO.println("| %s | %s | %d/%d | %s | %s | %s |".formatted(node.file().getFileName(), node.challenge().level(),
                 convictions(all), tries, stressed.getLast().cells(), official.getLast().cells(),
                 stressed.getLast().reason().orElse("")));
@@ -57,13 +58,13 @@ void main(String... args) throws Exception {
     System.exit(0);
 }
 
-Try convict(NodeAtLevel node, Function<Player, SwarmOptions> choice) throws IOException, InterruptedException {
-    try (SwarmRuns runs = node.runs(choice)) {
+Try convict(NodeAtLevel node, Function<Player, RunsPerWorkload> choice) throws IOException, InterruptedException {
+    try (SwarmRunner runs = node.runs(choice)) {
         double begin = processorSeconds();
-        SwarmRuns.Result result =
-                runs.playUntil(soFar -> soFar.convicts() || processorSeconds() - begin > LIMIT_SECONDS);
-        String reason = result.smallest().map(failure -> failure.reason().toString()).orElse("short ids");
-        return new Try(processorSeconds() - begin, result.ran(), Optional.of(reason).filter(_ -> result.convicts()));
+        SwarmResult result =
+                runs.playUntil(soFar -> soFar.showsBug() || processorSeconds() - begin > LIMIT_SECONDS);
+        String reason = result.smallest().map(failure -> failure.result().cause().toString()).orElse("short ids");
+        return new Try(processorSeconds() - begin, result.ran(), Optional.of(reason).filter(_ -> result.showsBug()));
     }
 }
 

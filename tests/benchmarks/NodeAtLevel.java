@@ -8,11 +8,10 @@ import bench.engine.Engine.Request;
 import bench.engine.Engines;
 import bench.engine.sim.Player;
 import bench.node.jvm.NodeConsole;
-import bench.program.Builder;
-import bench.program.Cache;
 import bench.run.TestOptions;
-import bench.search.swarm.SwarmOptions;
-import bench.search.swarm.SwarmRuns;
+import bench.search.pool.SimulationPool;
+import bench.search.swarm.RunsPerWorkload;
+import bench.search.swarm.SwarmRunner;
 
 /**
  * A node, and a level that it plays: the one that a line {@code // level: 3c} names, or each level of the script that
@@ -28,7 +27,7 @@ record NodeAtLevel(Path file, Challenge challenge) {
         try {
             Path cache = Files.createTempDirectory("nodes");
             Runtime.getRuntime().addShutdownHook(new Thread(() -> FileTree.delete(cache)));
-            return new Engines(new Builder(Cache.at(cache), Shell.home().resolve("lib/bin/jbang")), Optional.empty());
+            return new Engines(Contexts.builder(cache, Shell.home().resolve("lib/bin/jbang")), Optional.empty());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -49,8 +48,8 @@ record NodeAtLevel(Path file, Challenge challenge) {
 
     private static Stream<Challenge> levelsOf(Path file) throws IOException {
         Matcher line = LEVEL.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
-        return line.find() ? Catalogue.named(Shell.home(), line.group(1)).stream()
-                : Catalogue.challenges(Shell.home()).stream().filter(each -> file.endsWith(each.script()));
+        return line.find() ? Catalogue.named(line.group(1)).stream()
+                : Catalogue.challenges().stream().filter(each -> file.endsWith(each.script()));
     }
 
     /** The official test of the level. */
@@ -59,13 +58,13 @@ record NodeAtLevel(Path file, Challenge challenge) {
     }
 
     /** Runs of a mix, on all cores. The node is built before they begin. */
-    SwarmRuns runs(Function<Player, SwarmOptions> choice) throws IOException {
+    SwarmRunner runs(Function<Player, RunsPerWorkload> choice) throws IOException {
         Words words = new Words(challenge.isPlayedBy(Shell.home(), file) ? challenge.options()
                 : OwnTest.ofLevel(challenge, file));
         Request request = Request.of(file.toString(), ENGINES.builder(), words.args(), test());
         int cores = Runtime.getRuntime().availableProcessors();
         Queue<Player> players = Stream.generate(() -> ENGINES.sim().player(request)).limit(cores)
                 .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
-        return new SwarmRuns(cores, players::remove, choice);
+        return new SwarmRunner(new SimulationPool(cores, players::remove), test(), choice);
     }
 }

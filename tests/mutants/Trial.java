@@ -41,7 +41,7 @@ final class Trial {
         this.originals = Scripts.in(originals);
         Set<Command> asTheyAre = new LinkedHashSet<>(); // each once: 5b and 5c are one command
         Set<Command> others = new LinkedHashSet<>();
-        for (Catalogue.Challenge challenge : Catalogue.challenges(Shell.home())) {
+        for (Catalogue.Challenge challenge : Catalogue.challenges()) {
             List<Command> commands = Command.variants(challenge);
             if (scripts.contains(commands.getFirst().script())) {
                 asTheyAre.add(commands.getFirst());

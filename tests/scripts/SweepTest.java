@@ -17,7 +17,7 @@ class SweepTest extends ScriptPromise {
     static Set<Command> commands() throws IOException {
         Set<Command> commands = new LinkedHashSet<>();
         int place = 0;
-        for (Catalogue.Challenge challenge : Catalogue.challenges(Shell.home())) {
+        for (Catalogue.Challenge challenge : Catalogue.challenges()) {
             List<Command> variants = Command.variants(challenge);
             commands.add(variants.getFirst());
             commands.add(variants.get(1 + place++ % (variants.size() - 1)));

@@ -16,7 +16,7 @@ record Command(String script, TestOptions options, List<String> args) {
 
     /** The files of the scripts in the catalogue. */
     static List<Path> scripts() throws IOException {
-        return Catalogue.challenges(Shell.home()).stream().map(Catalogue.Challenge::script).distinct()
+        return Catalogue.challenges().stream().map(Catalogue.Challenge::script).distinct()
                 .map(Shell.home()::resolve).toList();
     }
 

@@ -1,9 +1,11 @@
 import module java.base;
+import bench.base.Context;
+import bench.node.jvm.NodeConsole;
 import bench.program.Cache;
 
 /**
- * The command {@code maelstrom} with the tests' classes, so that nothing is built or downloaded. It has a process of
- * its own, or, in a {@link Workplace}, shares one with other commands.
+ * The command {@code maelstrom} with the tests' classes, so that nothing is built or downloaded. It runs in this JVM,
+ * unless a test is about the process.
  */
 final class MaelstromCommand {
 
@@ -14,6 +16,13 @@ final class MaelstromCommand {
     static final Pattern INCIDENTAL = Pattern.compile(
             "(" + Pattern.quote(Cache.WAITING) + "|maelstrom: address randomization ).*\n");
 
+    /** How long a node may be stuck in tests that wait for that to be noticed. */
+    private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
+
+    static {
+        NodeConsole.install();
+    }
+
     private MaelstromCommand() {
     }
 
@@ -22,24 +31,35 @@ final class MaelstromCommand {
         return run(Shell.in(folder), arguments);
     }
 
-    /** The same with additional environment variables. */
+    /** The same with additional environment variables. It sees one processor, so many runs take only one worker. */
     static Shell.Result run(Shell shell, String... arguments) {
-        Optional<CommandServer> server = Workplace.server(shell);
-        Shell.Result result = server.map(shared -> shared.run(arguments)).orElseGet(() -> alone(shell, arguments));
-        return new Shell.Result(result.status(), result.out(), INCIDENTAL.matcher(result.err()).replaceAll(""));
+        return run(shell, 1, Context.NodeLimits.DEFAULT, arguments);
     }
 
-    /**
-     * Starts a process that runs one command after the other. It sees one processor, so that many runs take one worker:
-     * each worker is a JVM that has to warm up. Tests in a terminal have all of them.
-     */
-    static CommandServer server(Shell shell) {
-        return new CommandServer(shell, java(CommandServer.class.getName(), "-XX:ActiveProcessorCount=1"));
+    /** The same for a program that may get stuck as a process. A script that does would burden this JVM for good. */
+    static Shell.Result runImpatiently(Shell shell, String... arguments) {
+        return run(shell, 1, new Context.NodeLimits(SHORT_PATIENCE, Context.NodeLimits.DEFAULT.logMegabytes()),
+                arguments);
     }
 
-    /** The same in a process of its own in any folder: for commands whose children read stdin, or end the JVM. */
+    static Shell.Result run(Shell shell, int processors, Context.NodeLimits limits, String... arguments) {
+        if (Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS").anyMatch(shell.environment()::containsKey)) {
+            return alone(shell, arguments); // only a new JVM reads them
+        }
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int status = Bench.run(Contexts.of(shell, out, err, processors, limits), arguments);
+        return withoutIncidental(new Shell.Result(status, out.toString(StandardCharsets.UTF_8),
+                err.toString(StandardCharsets.UTF_8)));
+    }
+
+    /** The same in a process of its own: for commands that are about the JVM, its streams, or its end. */
     static Shell.Result alone(Shell shell, String... arguments) {
-        return shell.run("", words(arguments).toArray());
+        return withoutIncidental(shell.run("", words(arguments).toArray()));
+    }
+
+    private static Shell.Result withoutIncidental(Shell.Result result) {
+        return new Shell.Result(result.status(), result.out(), INCIDENTAL.matcher(result.err()).replaceAll(""));
     }
 
     /** Starts it and discards its output. */
@@ -65,14 +85,10 @@ final class MaelstromCommand {
     }
 
     private static List<String> words(String... arguments) {
-        List<String> words = new ArrayList<>(java("Bench"));
+        List<String> words = new ArrayList<>(Shell.java("Bench", "-Djdk.virtualThreadScheduler.parallelism=1",
+                "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8", "-Dbench.patience=" + SHORT_PATIENCE.toSeconds(),
+                "-Dbench.home=" + Shell.home(), "-Dbench.build=" + Contexts.BUILD.orElseThrow()));
         words.addAll(List.of(arguments));
         return words;
-    }
-
-    private static List<String> java(String mainClass, String... options) {
-        return Shell.java(mainClass, Stream.concat(Stream.of("-Djdk.virtualThreadScheduler.parallelism=1",
-                "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8", "-Dbench.patience=2",
-                "-Dbench.home=" + Shell.home()), Stream.of(options)).toArray(String[]::new));
     }
 }

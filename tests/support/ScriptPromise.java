@@ -38,7 +38,7 @@ abstract class ScriptPromise {
      * the mean of many operations, so one run is enough: the second, because SweepTest has the first.
      */
     void assertFewMessages(String level, String mostMessages, String... args) throws IOException {
-        Command official = Command.of(Catalogue.named(Shell.home(), level).orElseThrow(), "--max-msgs-per-op",
+        Command official = Command.of(Catalogue.named(level).orElseThrow(), "--max-msgs-per-op",
                 mostMessages);
         Scripts.Run run = (args.length == 0 ? official : official.withArgs(List.of(args))).run(scripts, 2);
         assertEquals(Status.VALID, run.ending(), () -> run.complaints().toString());

@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.base.Context;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.cli.test.TestCommand;
@@ -28,6 +29,8 @@ final class Scripts {
 
     /** The property that names a folder of classes which replace compiled ones: see tests/Mutants.java. */
     static final String MUTANT = "mutant";
+
+    static final Duration PATIENCE = Context.NodeLimits.DEFAULT.patience();
 
     private static final Semaphore STARTS = new Semaphore(1);
 
@@ -99,7 +102,7 @@ final class Scripts {
 
     /** A player of a script, as the commands use it. */
     Player player(String name) {
-        return new Player(new Script(classpath, name, List.of()));
+        return new Player(new Script(classpath, name, List.of()), PATIENCE);
     }
 
     /** Simulates a test on the first seeds, each of which must be valid. */
@@ -154,7 +157,7 @@ final class Scripts {
     }
 
     Run run(String name, TestOptions options, List<String> args, Journal journal) {
-        return run(name, options, args, journal, Duration.ofSeconds(10));
+        return run(name, options, args, journal, PATIENCE);
     }
 
     private Run run(String name, TestOptions options, List<String> args, Journal journal, Duration patience) {

@@ -40,6 +40,7 @@ final class TestLauncher {
 
     /** @param names of classes and tags; none for all tests */
     static void main(String... names) {
+        Locale.setDefault(Locale.ROOT); // as in the bench, whose commands run in this JVM
         Path jar = Path.of(TestLauncher.class.getProtectionDomain().getCodeSource().getLocation().getPath());
         LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectClasspathRoots(Set.of(jar)))

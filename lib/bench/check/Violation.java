@@ -7,7 +7,7 @@ import bench.history.format.Json;
 
 /**
  * One kind of violation of a history, shown by one case. What happened in the network meanwhile is not the checker's
- * concern; {@code bench.story} adds it.
+ * concern; {@code bench.report} adds it.
  *
  * @param anomaly    its name: Jepsen's if there is one, such as {@code lost} or {@code G1c}
  * @param values     what the case is about, such as the lost element, or the key and the offset of a message

@@ -1,10 +1,10 @@
 package bench.cli;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.Version;
 import bench.base.io.LenientText;
 import bench.base.shell.Words;
-import bench.base.term.Style;
 import bench.check.Status;
 import bench.cli.compare.CompareCommand;
 import bench.cli.course.Catalogue;
@@ -25,6 +25,7 @@ import bench.cli.scorecard.ScorecardCommand;
 import bench.cli.test.SeedsCommand;
 import bench.cli.test.SoakCommand;
 import bench.cli.test.TestCommand;
+import bench.cli.test.TestProcess;
 import bench.cli.test.WhyCommand;
 import bench.engine.Engines;
 import bench.engine.jepsen.RealMaelstrom;
@@ -56,58 +57,62 @@ public final class Cli {
     @Spec
     private CommandSpec spec;
 
-    /** The folder of the scripts, with {@code lib} and {@code devbox.json} in it. */
-    public final Path home;
-
+    public final Context context;
     public final Engines engines;
+    public final TestProcess processes;
     private final Cache cache;
     private final Optional<Path> maelstrom;
 
-    private Cli(Path home, Cache cache) {
-        this.home = home;
-        this.cache = cache;
-        this.maelstrom = RealMaelstrom.find(System.getenv(), cache);
-        this.engines = new Engines(new Builder(cache, home.resolve("lib/bin/jbang")), maelstrom);
+    private Cli(Context context) {
+        this.context = context;
+        this.cache = Cache.at(context.installation().cache(), context.err());
+        this.maelstrom = RealMaelstrom.find(context, cache);
+        this.engines = new Engines(new Builder(context, cache, context.home().resolve("lib/bin/jbang")), maelstrom);
+        this.processes = new TestProcess(context);
     }
 
     /** Runs a command line, and returns its exit status. */
-    public static int run(Path home, String... words) {
+    public static int run(Context context, String... words) {
         try {
-            return new Cli(home, Cache.open()).line(words.length > 0 && words[0].equals("test"))
+            return new Cli(context).line(words.length > 0 && words[0].equals("test"))
+                    .registerConverter(Path.class, context::resolve)
+                    .setOut(new PrintWriter(context.out(), true))
+                    .setErr(new PrintWriter(context.err(), true))
                     .setOverwrittenOptionsAllowed(true)
                     .setExpandAtFiles(false)
                     .setUsageHelpWidth(100)
-                    .setUsageHelpAutoWidth(Style.isTerminal())
-                    .setParameterExceptionHandler((error, _) -> refuse(words, Validation.explain(error, words)))
+                    .setUsageHelpAutoWidth(context.out().isTerminal())
+                    .setParameterExceptionHandler((error, _) ->
+                            refuse(context, words, Validation.explain(error, words)))
                     .setExecutionExceptionHandler((error, _, _) -> error instanceof UsageException
-                            ? refuse(words, error.getMessage()) : fail(error))
+                            ? refuse(context, words, error.getMessage()) : fail(context, error))
                     .execute(words);
         } catch (Exception e) {
-            return fail(e);
+            return fail(context, e);
         }
     }
 
     /** If there is a typographic character in the command, that is the reason for whatever else is wrong with it. */
-    private static int refuse(String[] words, String why) {
-        return fail(Status.REFUSED, LenientText.mistyped(new Words(List.of(words)).options()).orElse(why));
+    private static int refuse(Context context, String[] words, String why) {
+        return fail(context, Status.REFUSED, LenientText.mistyped(new Words(List.of(words)).options()).orElse(why));
     }
 
-    private static int fail(Exception error) {
+    private static int fail(Context context, Exception error) {
         return switch (error) {
-            case BuildException _, Version.Newer _, LenientText.Unreadable _ -> fail(Status.REFUSED,
-                    error.getMessage());
-            case InstallException _ -> fail(Status.BROKEN, error.getMessage());
-            case IOException e -> fail(Status.BROKEN, "maelstrom: " + Store.reason(e)); // no bug
-            case UncheckedIOException e -> fail(e.getCause());
+            case BuildException _, Version.Newer _ -> fail(context, Status.REFUSED, error.getMessage());
+            case LenientText.Unreadable _ -> fail(context, Status.REFUSED, context.shown(error.getMessage()));
+            case InstallException _ -> fail(context, Status.BROKEN, error.getMessage());
+            case IOException e -> fail(context, Status.BROKEN, "maelstrom: " + Store.reason(e)); // no bug
+            case UncheckedIOException e -> fail(context, e.getCause());
             default -> {
-                error.printStackTrace();
-                yield fail(Status.BROKEN, "The bench itself failed: " + error);
+                error.printStackTrace(context.err());
+                yield fail(context, Status.BROKEN, "The bench itself failed: " + error);
             }
         };
     }
 
-    private static int fail(Status ending, String message) {
-        System.err.println(message);
+    private static int fail(Context context, Status ending, String message) {
+        context.err().println(message);
         return ending.status();
     }
 
@@ -126,35 +131,35 @@ public final class Cli {
 
     @Command(description = "Fetches the real Maelstrom, which is then the judge by default.")
     int install() {
-        System.out.println("Maelstrom is installed: " + new RealMaelstrom(cache).install());
-        RealMaelstrom.needs(System.getenv()).ifPresent(System.out::println);
+        context.out().println("Maelstrom is installed: " + new RealMaelstrom(cache).install());
+        RealMaelstrom.needs(context).ifPresent(context.out()::println);
         return ExitCode.OK;
     }
 
     @Command(description = {"Fetches and builds everything, so that every command works offline.",
         "A script of your own that does not build is named, and does not count as a failure."})
     int prefetch() throws IOException {
-        List<Path> notBuilt = new Prefetch(engines.builder(), new RealMaelstrom(cache), System.out).run(home);
-        boolean hasAll = Catalogue.challenges(home).stream()
-                .noneMatch(challenge -> notBuilt.contains(home.resolve(challenge.script())));
+        List<Path> notBuilt = new Prefetch(engines.builder(), new RealMaelstrom(cache)).run();
+        boolean hasAll = Catalogue.challenges().stream()
+                .noneMatch(challenge -> notBuilt.contains(context.home().resolve(challenge.script())));
         return hasAll ? ExitCode.OK : Status.REFUSED.status();
     }
 
     @Command(description = "Says which version this is, and how this machine can test nodes in each language.")
     int version() {
-        List.of(spec.version()).forEach(System.out::println);
-        System.out.println("Java " + Runtime.version() + ", " + System.getProperty("os.name"));
-        System.out.println();
-        new CapabilitiesPrinter(engines.builder(), maelstrom, System.out).print();
+        List.of(spec.version()).forEach(context.out()::println);
+        context.out().println("Java " + Runtime.version() + ", " + System.getProperty("os.name"));
+        context.out().println();
+        new CapabilitiesPrinter(engines.builder(), maelstrom).print();
         return ExitCode.OK;
     }
 
     @Command(description = "Shows the documentation of the real Maelstrom, or says where it is.")
     int docs() throws IOException, InterruptedException {
-        Optional<Path> pages = Stream.concat(maelstrom.stream(), RealMaelstrom.find(Map.of(), cache).stream())
+        Optional<Path> pages = Stream.concat(maelstrom.stream(), RealMaelstrom.inCache(cache).stream())
                 .map(command -> command.resolveSibling("doc")).filter(Files::isDirectory).findFirst();
         if (pages.isEmpty()) {
-            System.out.println("Maelstrom's documentation is at " + RealMaelstrom.DOCUMENTATION
+            context.out().println("Maelstrom's documentation is at " + RealMaelstrom.DOCUMENTATION
                     + ", and comes with it: maelstrom install fetches it");
             return ExitCode.OK;
         }
@@ -162,9 +167,9 @@ public final class Cli {
         try (Stream<Path> all = Files.walk(pages.get())) {
             files = all.map(Path::toString).filter(file -> file.endsWith(".md")).sorted().toList();
         }
-        files.forEach(System.out::println);
-        if (System.console() != null && System.console().isTerminal()) {
-            new ProcessBuilder(Stream.concat(Stream.of("sh", "-c", PAGER, pages.get().toString()), files.stream())
+        files.forEach(context.out()::println);
+        if (context.out().isTerminal()) {
+            context.process(Stream.concat(Stream.of("sh", "-c", PAGER, pages.get().toString()), files.stream())
                     .toList()).inheritIO().start().waitFor();
         }
         return ExitCode.OK;

@@ -1,6 +1,7 @@
 package bench.cli;
 
 import module java.base;
+import bench.base.Context;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
@@ -13,4 +14,8 @@ public abstract class Subcommand implements Callable<Integer> {
 
     @Spec
     public CommandSpec spec;
+
+    protected Context context() {
+        return cli.context;
+    }
 }

@@ -1,9 +1,10 @@
 package bench.engine;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.base.os.ShutdownHook;
-import bench.base.term.StatusLine;
+import bench.base.term.TerminalStream;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.engine.Engine.Request;
@@ -21,6 +22,7 @@ import bench.report.explain.log.LastWords;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.result.Judge;
+import bench.run.result.RunResult;
 import bench.run.storage.RunLogs.LogLimit;
 import bench.run.storage.RunLogs.NetLog;
 import bench.run.storage.RunLogs.NodeLogs;
@@ -35,8 +37,9 @@ final class EmbeddedRun {
     private final Engine engine;
     private final Store store;
     private final Recording recording;
-    private final PrintStream terminal;
-    private final PrintStream out;
+    /** Goes on printing after a signal. */
+    private final Context terminal;
+    private final TerminalStream out;
     private final Console console;
     private final Summary summary;
 
@@ -45,35 +48,33 @@ final class EmbeddedRun {
         TestRun.Outcome run(Function<String, Path> disks, Journal journal, Console console) throws IOException;
     }
 
-    EmbeddedRun(Request request, Engine engine, PrintStream out) {
-        this(request, engine, out, TestRun.Observer.NOBODY);
-    }
-
-    /** @param watcher is told how the run goes on, and may call it off: then nothing of it is kept */
-    EmbeddedRun(Request request, Engine engine, PrintStream out, TestRun.Observer watcher) {
+    /** @param watcher is told how the run goes on, and may cancel it */
+    EmbeddedRun(Context context, Request request, Engine engine, TestRun.Observer watcher) {
+        Context untilInterrupted = context.printingTo(Console.untilInterrupted(context.out()));
         this.request = request;
         this.options = request.options();
         this.engine = engine;
-        this.store = Store.create(Path.of("").toAbsolutePath(), options.workload());
+        this.store = Store.create(context.absoluteFolder(), options.workload());
         this.recording = new Recording(store.journal());
-        this.terminal = out;
-        this.out = Console.untilInterrupted(out);
-        this.console = new Console(this.out, watcher);
-        this.summary = new Summary(this.out);
+        this.terminal = context;
+        this.out = untilInterrupted.out();
+        this.console = new Console(untilInterrupted, watcher);
+        this.summary = new Summary(untilInterrupted);
     }
 
-    /** Runs the test. It can be called only once. */
-    Engine.Result run(Runner runner) throws IOException {
+    /** Runs the test. It can be called only once. A cancelled run has no result, and nothing of it is kept. */
+    Optional<Engine.Result> run(Runner runner) throws IOException {
         try (out; recording) {
             TestRun.Outcome outcome = play(runner);
-            try (ShutdownHook _ = ShutdownHook.of(recording::close)) { // Ctrl-C may come right after the verdict
-                return judge(outcome);
+            if (!outcome.isCancelled()) {
+                try (ShutdownHook _ = ShutdownHook.of(recording::close)) { // Ctrl-C may come right after the verdict
+                    return Optional.of(judge(outcome));
+                }
             }
-        } catch (TestRun.CalledOff e) {
-            new StatusLine(terminal).clear();
-            FileTree.delete(store.folder());
-            throw e;
+            console.endLine();
         }
+        FileTree.delete(store.folder());
+        return Optional.empty();
     }
 
     private TestRun.Outcome play(Runner runner) throws IOException {
@@ -84,7 +85,8 @@ final class EmbeddedRun {
             if (prints.netSend() || prints.netRecv()) {
                 listeners.add(new NetLog(out, prints.netSend(), prints.netRecv()));
             }
-            return runner.run(disks::of, new LogLimit(Journal.all(listeners)), console);
+            return runner.run(disks::of, new LogLimit(Journal.all(listeners), terminal.limits().logMegabytes()),
+                    console);
         }
     }
 
@@ -93,6 +95,7 @@ final class EmbeddedRun {
         store.writeHistory(outcome.history());
         Optional<StoredCommand> test = Optional.of(request.writeTo(store, engine));
         Stories stories = new Stories(options.workload(), outcome.history(), recording::replay);
+        RunResult result = RunResult.of(options, outcome);
         if (outcome.broken() != null) {
             String log = LastWords.end(Store.nodeLog(store.folder(), outcome.broken().node()));
             FinishedRun run = new FinishedRun(options.workload(), test, EdnMap.NONE,
@@ -100,10 +103,10 @@ final class EmbeddedRun {
             report(run, stories);
             console.broken(outcome, log, stories.faults(), store.folder(), request.file());
             store.trouble().ifPresent(summary::note);
-            return new Engine.Result(Status.BROKEN, Optional.of(run), Optional.of(store.folder()), Map.of(),
+            return new Engine.Result(Status.BROKEN, Optional.of(run), Optional.of(store.folder()), Optional.of(result),
                     outcome.broken().isSimulators(), "", Optional.empty());
         }
-        Map<String, Verdict> verdicts = Judge.judge(options, outcome);
+        Map<String, Verdict> verdicts = result.verdicts();
         EdnMap results = Judge.results(verdicts, outcome.advice());
         String warning = Judge.overall(verdicts) == Status.VALID ? outcome.warning() : "";
         if (!warning.isEmpty()) {
@@ -115,7 +118,7 @@ final class EmbeddedRun {
         trouble.ifPresent(summary::note);
         Stories.incompleteness(recording).map(Story::title).ifPresent(summary::note);
         FinishedRun run = new FinishedRun(options.workload(), test, results, stories.tell(verdicts));
-        summary.print(outcome, verdicts, new Summary.Findings(run, stories, stories.tell(outcome.advice()),
+        summary.print(result, new Summary.Findings(run, stories, stories.tell(outcome.advice()),
                 stories.mistakes(), store.folder()), request.prints().goesOn());
         out.close(); // from now on, an interrupted run has a verdict
         if (run.ending() == Status.VALID) {
@@ -125,15 +128,9 @@ final class EmbeddedRun {
         if (trouble.isEmpty()) {
             store.trouble().ifPresent(new Summary(terminal)::note);
         }
-        return new Engine.Result(run.ending(), Optional.of(run), Optional.of(store.folder()), cases(verdicts), false,
+        return new Engine.Result(run.ending(), Optional.of(run), Optional.of(store.folder()), Optional.of(result),
+                false,
                 warning, Optional.empty());
-    }
-
-    private static Map<String, Integer> cases(Map<String, Verdict> verdicts) {
-        return verdicts.values().stream().flatMap(verdict -> verdict.violations().stream())
-                .filter(violation -> !violation.anomaly().equals(Judge.LIMITS))
-                .collect(Collectors.toMap(violation -> violation.anomaly(),
-                        violation -> 1 + violation.others().count(), Integer::sum, TreeMap::new));
     }
 
     /** Writes the journal, too, which takes a seventh of the time of a long run. */
@@ -141,7 +138,7 @@ final class EmbeddedRun {
         recording.close();
         recording.failure().ifPresent(store::note);
         try {
-            new StoredRun(store.folder()).report(run, recording, stories);
+            new StoredRun(store.folder()).report(terminal.installation(), run, recording, stories);
         } catch (IOException e) {
             store.note(e);
         }

@@ -1,6 +1,7 @@
 package bench.engine;
 
 import module java.base;
+import bench.base.Context;
 import bench.check.Status;
 import bench.node.LaunchSpec;
 import bench.program.Builder;
@@ -11,6 +12,7 @@ import bench.program.java.Build;
 import bench.report.FinishedRun;
 import bench.run.TestOptions;
 import bench.run.result.Figures;
+import bench.run.result.RunResult;
 import bench.run.storage.Store.StoredCommand;
 import bench.run.storage.Store;
 import bench.scenario.CommandWriter;
@@ -28,26 +30,20 @@ public interface Engine {
     Result run(Request request) throws IOException, InterruptedException;
 
     /**
-     * How a run ended, and the cases of each anomaly, if the engine can tell.
+     * How a test ended, and where its files are.
      *
-     * @param run      the run that decided the verdict, if there was one
+     * @param run      what is stored of the run that decided the verdict, if there was one
      * @param store    its folder
+     * @param checked  the same run in memory, if the bench itself has checked it
      * @param gaveUp   whether the simulator could not go on, and another engine may
      * @param warning  what a valid run leaves open, in a few words, or why a valid run does not count; mostly empty
-     * @param official what is left of the official run, if other runs decided the verdict
+     * @param official the official run, if randomized runs decided the verdict. Only its figures count
      */
-    record Result(Status ending, Optional<FinishedRun> run, Optional<Path> store, Map<String, Integer> cases,
-                  boolean gaveUp, String warning, Optional<Official> official) {
-
-        /** The official run of a test: only its figures count, because other runs are shorter and harsher. */
-        public record Official(Figures figures, Optional<Path> store) {
-
-            /** Another run failed before this one had ended. */
-            public static final Official STOPPED = new Official(Figures.NONE, Optional.empty());
-        }
+    record Result(Status ending, Optional<FinishedRun> run, Optional<Path> store, Optional<RunResult> checked,
+                  boolean gaveUp, String warning, Optional<Result> official) {
 
         public Result(Status ending, Optional<FinishedRun> run, Optional<Path> store, String warning) {
-            this(ending, run, store, Map.of(), false, ending == Status.VALID ? warning : "", Optional.empty());
+            this(ending, run, store, Optional.empty(), false, ending == Status.VALID ? warning : "", Optional.empty());
         }
 
         /** That of a test without a run that could be shown. */
@@ -56,28 +52,28 @@ public interface Engine {
         }
 
         /** The same verdict for a test whose official run was another one. */
-        public Result after(Official other) {
-            return new Result(ending, run, store, cases, gaveUp, warning, Optional.of(other));
+        public Result after(Result other) {
+            return new Result(ending, run, store, checked, gaveUp, warning, Optional.of(other));
         }
 
         /** The official run: this one, unless it came after it. */
-        public Official ofOfficial() {
-            return official.orElseGet(() -> new Official(run.map(FinishedRun::figures).orElse(Figures.NONE), store));
+        public Result ofOfficial() {
+            return official.orElse(this);
         }
 
         /** The same run, whose verdict does not count, because the simulator cannot run this node. */
         Result givenUp() {
-            return new Result(Status.BROKEN, run, store, Map.of(), true, "", official);
+            return new Result(Status.BROKEN, run, store, Optional.empty(), true, "", official);
         }
 
         /** The same verdict, which leaves this open. */
         public Result withWarning(String other) {
-            return new Result(ending, run, store, cases, gaveUp, other, official);
+            return new Result(ending, run, store, checked, gaveUp, other, official);
         }
 
         /** The verdict on a node that is wrong although this run does not show it. */
         public Result refuted(String why) {
-            return new Result(Status.INVALID, run, store, cases, gaveUp, why, official);
+            return new Result(Status.INVALID, run, store, checked, gaveUp, why, official);
         }
 
         /** Whether all is right, but a limit is exceeded. */
@@ -86,7 +82,12 @@ public interface Engine {
         }
 
         public Figures figures() {
-            return ofOfficial().figures();
+            return ofOfficial().run.map(FinishedRun::figures).orElse(Figures.NONE);
+        }
+
+        /** How often each anomaly occurred, if the engine can tell. */
+        public Map<String, Integer> cases() {
+            return checked.map(RunResult::cases).orElseGet(TreeMap::new);
         }
 
         /** The page that shows the run, if there is one. */
@@ -116,7 +117,8 @@ public interface Engine {
 
         /** What a test of this program is, if nothing is said about how to run it. */
         public static Request of(String bin, Builder builder, List<String> args, TestOptions options) {
-            return of(Program.parse(bin, Path.of("").toAbsolutePath()), Program.isCommand(bin), builder, args, options,
+            return of(Program.parse(bin, builder.context()), Program.isCommand(bin, builder.context()), builder, args,
+                    options,
                     new Prints(false, false, false, false, false));
         }
 
@@ -156,22 +158,22 @@ public interface Engine {
         public List<String> program(Builder builder) {
             List<String> words = started(builder);
             return !startsHere() ? words : Stream.concat(Stream.of("/bin/sh", "-c", IN_FOLDER, "sh",
-                    Path.of("").toAbsolutePath().toString()), words.stream()).toList();
+                    builder.context().absoluteFolder().toString()), words.stream()).toList();
         }
 
         /** How our own engines start a node: like Maelstrom in a temporary folder, but a command where it was typed. */
         public LaunchSpec launch(Builder builder) {
-            return launch(started(builder));
+            return launch(builder.context(), started(builder));
         }
 
         /** How the simulator starts a Go program with the patched runtime. See {@link LazyBinaries#withClock}. */
-        public LaunchSpec launchWithClock() {
-            return launch(withArguments(List.of(executable.withClock().toString())));
+        public LaunchSpec launchWithClock(Context context) {
+            return launch(context, withArguments(List.of(executable.withClock().toString())));
         }
 
-        private LaunchSpec launch(List<String> words) {
-            return new LaunchSpec(words, startsHere() ? Path.of("").toAbsolutePath()
-                    : Path.of(System.getProperty("java.io.tmpdir")), System.getenv());
+        private LaunchSpec launch(Context context, List<String> words) {
+            return new LaunchSpec(words, startsHere() ? context.absoluteFolder()
+                    : Path.of(System.getProperty("java.io.tmpdir")), context.environment());
         }
 
         private List<String> started(Builder builder) {

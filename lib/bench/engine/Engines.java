@@ -1,6 +1,7 @@
 package bench.engine;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.shell.Words;
 import bench.check.Status;
 import bench.engine.Engine.Request;
@@ -13,7 +14,6 @@ import bench.history.Journal;
 import bench.node.LaunchSpec;
 import bench.node.jvm.InJvmEligibility;
 import bench.node.jvm.JavaOptions;
-import bench.node.jvm.NodeConsole;
 import bench.node.jvm.Purity;
 import bench.node.jvm.Script;
 import bench.program.Builder;
@@ -27,23 +27,34 @@ import bench.run.TestRun;
 /**
  * The three engines, and the choice of the default one.
  *
- * @param haveMaelstrom whether the real judge is installed, and all that it calls
+ * @param maelstrom the command of upstream Maelstrom, if that is installed
  */
-public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen, boolean haveMaelstrom) {
+public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen, Optional<Path> maelstrom) {
 
     public static final List<String> NAMES = List.of("jepsen", "live", "sim");
 
     public Engines(Builder builder, Optional<Path> maelstrom) {
         this(builder, new SimEngine(new SimulationProbe(builder), new FallbackPrinter()),
                 new LiveEngine(builder, _ -> { }, false),
-                new JepsenEngine(builder, maelstrom, new Summary(System.out)),
-                maelstrom.isPresent() && RealMaelstrom.needs(System.getenv()).isEmpty());
+                new JepsenEngine(builder, maelstrom, new Summary(builder.context())), maelstrom);
+    }
+
+    /** Whether upstream Maelstrom is installed, with all programs that it calls. */
+    public boolean haveMaelstrom() {
+        return maelstrom.isPresent() && RealMaelstrom.needs(builder.context()).isEmpty();
     }
 
     /** The engine of this name; for null the real judge where it is installed, else the quickest. */
     public Engine choose(String name, Request request) {
         return Stream.of(jepsen, live, sim).filter(engine -> engine.name().equals(name)).findFirst()
-                .orElseGet(() -> haveMaelstrom ? jepsen : quickest(request));
+                .orElseGet(() -> haveMaelstrom() ? jepsen : insteadOfUpstream(request));
+    }
+
+    private Engine insteadOfUpstream(Request request) {
+        Context context = builder.context();
+        maelstrom.flatMap(_ -> RealMaelstrom.needs(context))
+                .ifPresent(missing -> fallbacks().print(Fallback.toBenchAlone(missing), context.out()));
+        return quickest(request);
     }
 
     /** The simulator, unless the program does not fit into it, or does not answer there. */
@@ -115,14 +126,15 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
 
         @Override
         public Result run(Request request) throws IOException {
+            Context context = builder.context();
             LaunchSpec launch = request.launch(builder);
-            System.out.println("Engine: live (processes, in real time)");
-            note.accept(System.out);
-            return new EmbeddedRun(request, this, NodeConsole.benchOut()).run((disks, journal, console) -> {
+            context.out().println("Engine: live (processes, in real time)");
+            note.accept(context.out());
+            return new EmbeddedRun(context, request, this, TestRun.Observer.NOBODY).run((disks, journal, console) -> {
                 TestRun run = isDebugged ? DebuggedRun.of(request.options(), launch, disks, journal, console)
                         : TestRun.live(request.options(), launch, disks, journal, console);
                 return run.run(request.prints().lastWords() ? FAREWELL : Duration.ZERO);
-            });
+            }).orElseThrow();
         }
     }
 
@@ -149,7 +161,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
 
         /** Why a script that needs a process for each node does not get them; empty if it does, or is debugged. */
         private Optional<String> whyNoProcesses(Request request) {
-            return Simulator.isDebugged() ? Optional.empty() : programs.misfit(request).map(misfit ->
+            return context().isDebugged() ? Optional.empty() : programs.misfit(request).map(misfit ->
                     "%s needs a process for each node, but as a process, it %s".formatted(
                             request.file().getFileName(), misfit.getMessage()));
         }
@@ -166,7 +178,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
         /** Whether all nodes are in this JVM. If that does not suit a script, they are processes, where these work. */
         public boolean sharesJvm(Request request) {
             return request.usesHelper()
-                    && (Simulator.isDebugged() || obstacles(request).isEmpty() || programs.misfit(request).isPresent());
+                    && (context().isDebugged() || obstacles(request).isEmpty() || programs.misfit(request).isPresent());
         }
 
         /** Prints why the nodes are not simulated in the best way, if they are not. The engine must not refuse them. */
@@ -178,7 +190,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
             if (!request.usesHelper()) {
                 return programs.whyUnpatched(request)
                         .map(why -> Fallback.toPreloadedLibrary(request.file().getFileName().toString(), why));
-            } else if (Simulator.isDebugged() || obstacles(request).isEmpty()) {
+            } else if (context().isDebugged() || obstacles(request).isEmpty()) {
                 return Optional.empty();
             }
             return Optional.of(whyNoProcesses(request).map(why -> Fallback.toSharedJvm(obstacles(request), why))
@@ -207,72 +219,68 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
             return run(request, TestRun.Observer.NOBODY).orElseThrow();
         }
 
-        /** The same, but somebody watches the run. It has no result if that one calls it off. */
+        /** The same, but somebody watches the run. It has no result if that one cancels it. */
         public Optional<Result> run(Request request, TestRun.Observer watcher) throws IOException {
             boolean sharesJvm = sharesJvm(request);
-            System.out.println("Engine: sim (%svirtual time; --seed %d repeats this run)".formatted(
+            context().out().println("Engine: sim (%svirtual time; --seed %d repeats this run)".formatted(
                     sharesJvm ? "in this JVM, " : "", request.options().seed()));
-            printFallback(request, System.out);
-            if (sharesJvm && request.options().plan() == null && !Simulator.isDebugged()) {
+            printFallback(request, context().out());
+            if (sharesJvm && request.options().plan() == null && !context().isDebugged()) {
                 return runBesideProcess(request, watcher);
             }
-            try {
-                return Optional.of(run(request, NodeConsole.benchOut(), watcher));
-            } catch (TestRun.CalledOff e) {
-                return Optional.empty();
-            }
+            return run(context(), request, watcher);
         }
 
         /** Runs a script in this JVM, and checks that it does the same as a process. */
         private Optional<Result> runBesideProcess(Request request, TestRun.Observer watcher) throws IOException {
             List<String> ignored = new JavaOptions(request.build().orElseThrow().options()).ignored();
             if (!ignored.isEmpty()) {
-                System.out.println("Note: only a process has the options %s, as with --engine live".formatted(
+                context().out().println("Note: only a process has the options %s, as with --engine live".formatted(
                         String.join(" ", ignored)));
             }
             Player player = player(request);
-            PrintStream out = NodeConsole.benchOut();
             boolean canWait = request.prints().goesOn(); // then this run does not have the last word
-            ProcessParityCheck check = ProcessParityCheck.begin(programs.builder(), request, player.nodes());
-            try {
-                Result result = new EmbeddedRun(request, this, out, watcher).run((disks, journal, console) -> {
-                    TestRun.Outcome outcome = Simulator.run(request.options(), player.nodes(), disks,
-                            Journal.all(List.of(journal, check.journal())), console);
-                    return canWait && outcome.broken() == null ? outcome : check.confirm(outcome);
-                });
-                return Optional.of(canWait && result.ending().isJudged() && check.objects(out) ? result.givenUp()
-                        : result);
-            } catch (TestRun.CalledOff e) {
-                return check.objects(out) ? Optional.of(new Result(Status.BROKEN).givenUp()) : Optional.empty();
-            } finally {
-                check.close();
+            try (ProcessParityCheck check = ProcessParityCheck.begin(programs.builder(), request, player)) {
+                Optional<Result> result = new EmbeddedRun(context(), request, this, watcher).run(
+                        (disks, journal, console) -> {
+                            TestRun.Outcome outcome = Simulator.run(request.options(), player.nodes(), disks,
+                                    Journal.all(List.of(journal, check.journal())), console, player.patience());
+                            return canWait && outcome.broken() == null ? outcome : check.confirm(outcome);
+                        });
+                boolean isUnconfirmed = result.map(ended -> canWait && ended.ending().isJudged()).orElse(true);
+                return isUnconfirmed && check.objects(context().out())
+                        ? Optional.of(result.orElseGet(() -> new Result(Status.BROKEN)).givenUp()) : result;
             }
         }
 
         /** Runs a test that follows another, and prints only how it ended. */
-        public Result show(Request request, PrintStream out) throws IOException {
-            return run(request, out, TestRun.Observer.NOBODY);
+        public Result show(Request request, OutputStream out) throws IOException {
+            return run(context().printingTo(out), request, TestRun.Observer.NOBODY).orElseThrow();
         }
 
-        private Result run(Request request, PrintStream out, TestRun.Observer watcher) throws IOException {
+        private Optional<Result> run(Context context, Request request, TestRun.Observer watcher) throws IOException {
             Player player = player(request);
-            return new EmbeddedRun(request, this, out, watcher).run((disks, journal, console) ->
-                    Simulator.run(request.options(), player.nodes(), disks, journal, console));
+            return new EmbeddedRun(context, request, this, watcher).run((disks, journal, console) ->
+                    Simulator.run(request.options(), player.nodes(), disks, journal, console, player.patience()));
         }
 
         /** Runs a test only for its files, and prints nothing. */
         public Result silently(Request request) throws IOException {
-            return show(request, new PrintStream(OutputStream.nullOutputStream()));
+            return show(request, OutputStream.nullOutputStream());
+        }
+
+        private Context context() {
+            return programs.builder().context();
         }
 
         /** A player that runs this program as fast as possible. */
         public Player player(Request request) {
             if (!sharesJvm(request)) {
-                return new Player(programs.nodes(request));
+                return new Player(programs.nodes(request), context().patience());
             }
             Build build = request.build().orElseThrow();
             return new Player(new Script(build.classpath(), build.mainClass(), request.args(),
-                    new JavaOptions(build.options())));
+                    new JavaOptions(build.options())), context().patience());
         }
     }
 }

@@ -28,6 +28,11 @@ public record Fallback(String reason, String loss) {
         return new Fallback(reason, "no randomized runs follow, so a rare failure is likely to go unnoticed");
     }
 
+    /** Upstream Maelstrom is installed, but cannot run. */
+    static Fallback toBenchAlone(String reason) {
+        return new Fallback(reason, "the verdict is the bench's own, and upstream does not confirm it");
+    }
+
     static Fallback toPreloadedLibrary(String program, String whyUnpatched) {
         return new Fallback("%s runs with the preloaded library, because it cannot use the patched Go runtime: %s"
                 .formatted(program, whyUnpatched), WITHOUT_GO_RUNTIME);

@@ -58,4 +58,9 @@ public record Op(int index, long time, Type type, int process, String f, Object 
     public boolean isFinal() {
         return flags.contains("final?");
     }
+
+    /** Whether this is an {@code assign} after which polls read each log from its beginning. */
+    public boolean seeksToBeginning() {
+        return flags.contains("seek-to-beginning?");
+    }
 }

@@ -1,64 +1,62 @@
 package bench.net;
 
 import module java.base;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.history.Op;
 
 /**
- * The time to hand over one message, besides its latency, so that nothing in a simulation takes zero time.
+ * The time that a simulated receiver needs to take one message, on top of its latency, so that nothing takes zero time.
  *
- * <p>A receiver takes one message a hop. That is too few where a node reads each message of a log from a store, and
- * final polls ask for all logs: the real Maelstrom answers 21,000 such reads in little more than a second. So once
- * final operations have asked services very often, the messages of services are quick enough to catch up. A node
- * with a short time-out fails before that, and its final operations get a {@link #secondTry}.
+ * <p>The normal cost is too high in one situation. Kafka's final polls ask for whole logs, and some nodes read each
+ * message from a store: upstream Maelstrom answers 21,000 such reads in little more than a second. So during the final
+ * operations, messages to and from services become cheaper once there were very many of them, or once an operation has
+ * failed after many.
+ *
+ * <p>The cost depends only on the events of the run. A replay has the same events, and therefore the same times.
  */
-public final class DeliveryCost {
+public final class DeliveryCost implements Journal {
 
-    /** At full length, these take 2.25 s. The helper gives up on a request after 3.3 s, and a client after 5 s. */
+    /** At the normal cost, these take 2.25 s. The helper gives up on a request after 3.3 s, and a client after 5 s. */
     private static final int MOST_REQUESTS = 7_500;
-    private static final int QUICKER = 20;
+    private static final int CATCH_UP_FACTOR = 20;
 
-    /** These take 0.3 s, and on the real Maelstrom a fifth of that. */
+    /** These take 0.3 s at the normal cost, and a fifth of that on upstream Maelstrom. */
     private static final int MANY_REQUESTS = 1_000;
-    private static final int LIKE_MAELSTROM = 5;
+    private static final int UPSTREAM_FACTOR = 5;
 
     private final long nanos;
+    /** Kafka's final phase begins by seeking, and lasts to the end. Other workloads flag each final operation. */
+    private boolean hasSought;
     private boolean isFinal;
-    private boolean isSecondTry;
     private long finalRequests;
+    private boolean hasFinalError;
 
-    /** @param nanos 0 for real processes, which take their own time */
+    /** @param nanos the normal cost; 0 for real processes, which take their own time */
     public DeliveryCost(long nanos) {
         this.nanos = nanos;
     }
 
-    public void beginFinalOperations() {
-        isFinal = true;
-    }
-
-    public void endFinalOperations() {
-        isFinal = false;
-        isSecondTry = false;
-        finalRequests = 0;
-    }
-
-    /**
-     * Says whether slow services may be why final operations have failed. Then they are as quick as Maelstrom's from
-     * now on, so this holds only once.
-     */
-    public boolean secondTry() {
-        boolean isDue = !isSecondTry && nanos > 0 && finalRequests > MANY_REQUESTS;
-        isSecondTry |= isDue;
-        return isDue;
-    }
-
-    void noteSent(Message message) {
-        if (isFinal && Service.NAMES.contains(message.dest())) {
+    @Override
+    public void record(long now, Event event) {
+        if (event instanceof Event.Operation(Op op, _, _)) {
+            hasSought |= op.seeksToBeginning();
+            isFinal = hasSought || op.isFinal();
+            finalRequests = isFinal ? finalRequests : 0;
+            hasFinalError = isFinal && (hasFinalError || op.error() != null);
+        } else if (isFinal && event instanceof Event.Send send && Service.NAMES.contains(send.dest())) {
             finalRequests++;
         }
     }
 
+    /** Whether a final operation has failed, and there were so many requests that the services may be to blame. */
+    public boolean mayHaveCausedFailure() {
+        return hasFinalError && finalRequests > MANY_REQUESTS && nanos > 0;
+    }
+
     long nanos(Message message) {
-        int quicker = finalRequests > MOST_REQUESTS ? QUICKER : isSecondTry ? LIKE_MAELSTROM : 1;
-        return quicker > 1 && Stream.of(message.src(), message.dest()).anyMatch(Service.NAMES::contains)
-                ? nanos / quicker : nanos;
+        int factor = finalRequests > MOST_REQUESTS ? CATCH_UP_FACTOR : mayHaveCausedFailure() ? UPSTREAM_FACTOR : 1;
+        return factor > 1 && Stream.of(message.src(), message.dest()).anyMatch(Service.NAMES::contains)
+                ? nanos / factor : nanos;
     }
 }

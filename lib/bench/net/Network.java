@@ -22,7 +22,7 @@ public final class Network {
 
     private final EventLoop loop;
     private final Fates fates;
-    private final DeliveryCost hop;
+    private final DeliveryCost cost;
     private final Journal journal;
     private final Map<String, Inbox> inboxes = new LinkedHashMap<>();
     private final Map<String, Set<String>> cuts = new LinkedHashMap<>();
@@ -34,10 +34,10 @@ public final class Network {
     private long waitingCharacters;
     private long lastId;
 
-    public Network(EventLoop loop, Fates fates, DeliveryCost hop, Journal journal) {
+    public Network(EventLoop loop, Fates fates, DeliveryCost cost, Journal journal) {
         this.loop = loop;
         this.fates = fates;
-        this.hop = hop;
+        this.cost = cost;
         this.journal = journal;
     }
 
@@ -72,7 +72,6 @@ public final class Network {
         Message message = new Message(lastId++, src, dest, body);
         stats = stats.with(message, Count.SENT);
         journal.record(loop.now(), new Event.Send(message.id(), src, dest, message.text()));
-        hop.noteSent(message);
         Inbox inbox = inboxes.get(dest);
         if (message.involvesClient()) {
             inbox.put(message, loop.dueNanos());
@@ -102,7 +101,7 @@ public final class Network {
     private long lateUntilNanos(Message message, Fates.Fate fate) {
         String link = message.src() + " " + message.dest();
         long ownNanos = loop.dueNanos() + (fate.delayMillis() + fate.lateMillis()) * NANOS_PER_MILLI
-                + hop.nanos(message);
+                + cost.nanos(message);
         long nanos = Math.max(ownNanos, lastLate.getOrDefault(link, 0L) + 1);
         if (fate.lateMillis() == 0 && nanos == ownNanos) {
             return 0;
@@ -184,7 +183,7 @@ public final class Network {
                 if (receiver != null) {
                     receiver.expect(due.message, due.nanos);
                 }
-                loop.at(Math.max(due.nanos, loop.now()) + hop.nanos(due.message), this::deliver);
+                loop.at(Math.max(due.nanos, loop.now()) + cost.nanos(due.message), this::deliver);
             }
         }
 

@@ -1,9 +1,9 @@
 package bench.program;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.io.AtomicFile;
 import bench.base.io.FileTree;
-import bench.base.term.ShownPath;
 import bench.program.go.GoBuild;
 import bench.program.java.Build;
 import bench.program.java.Compiler;
@@ -30,13 +30,15 @@ public final class Builder {
     private static final String NEW_SYNTAX = "import module java.base"; // every file of the helper begins with it
     private static final String JACKSON = "tools.jackson.core:jackson-databind:3.2.4";
 
+    private final Context context;
     private final Cache cache;
     private final JBang jbang;
 
     /** @param jbang the command that starts JBang */
-    public Builder(Cache cache, Path jbang) {
+    public Builder(Context context, Cache cache, Path jbang) {
+        this.context = context;
         this.cache = cache;
-        this.jbang = new JBang(jbang);
+        this.jbang = new JBang(context, jbang);
     }
 
     /** Builds a script if anything has changed since its last build. */
@@ -56,7 +58,7 @@ public final class Builder {
     /** What the system can start, if the program is no Java script. */
     public Path executable(Program program) {
         return program instanceof Program.GoPackage source
-                ? cache.exclusively(() -> new GoBuild(cache).build(source)) : program.file();
+                ? cache.exclusively(() -> new GoBuild(context, cache).build(source)) : program.file();
     }
 
     /**
@@ -65,7 +67,11 @@ public final class Builder {
      * @throws NotSimulatableException if that fails
      */
     public Path dynamicallyLinked(Program.GoPackage source) {
-        return cache.exclusively(() -> new GoBuild(cache).buildDynamic(source));
+        return cache.exclusively(() -> new GoBuild(context, cache).buildDynamic(source));
+    }
+
+    public Context context() {
+        return context;
     }
 
     public Cache cache() {
@@ -75,7 +81,7 @@ public final class Builder {
     /** A script that moved to another folder, or is a copy from one, includes the helper by a wrong path. */
     private Sources sources(Path script) {
         try {
-            return Sources.of(script);
+            return Sources.of(script, context);
         } catch (BuildException e) {
             throw !MISPLACED_HELPER.matcher(e.getMessage()).find() ? e : new BuildException(
                     e.getMessage() + "\nFrom there, the helper is: //SOURCES " + helper(script));
@@ -90,13 +96,13 @@ public final class Builder {
 
     /** An executable that starts a node directly. The first call takes two seconds, to make nodes start fast. */
     public Path launcher(Build build) {
-        return cache.exclusively(() -> new FastStart(build, cache).launcher());
+        return cache.exclusively(() -> new FastStart(context, build, cache).launcher());
     }
 
     /** What starts a node of this build. It takes no preparation, so the node may start slowly. */
     public List<String> command(Build build) {
         try {
-            return new FastStart(build, cache).command();
+            return new FastStart(context, build, cache).command();
         } catch (IOException e) {
             throw new BuildException("cannot use the cache folder " + cache.folder() + ": " + e.getMessage());
         }
@@ -128,12 +134,13 @@ public final class Builder {
     }
 
     /** The bench's own copy of the helper's library: most scripts need no other, and so neither JBang nor a network. */
-    private static List<Path> ownJackson() throws IOException {
-        Path libraries = Path.of(System.getProperty("bench.build", "")).resolve("lib");
-        if (!Files.exists(libraries.resolve("jackson-databind-" + JACKSON.replaceFirst(".*:", "") + ".jar"))) {
+    private List<Path> ownJackson() throws IOException {
+        Optional<Path> databind = context.installation().built(
+                "lib/jackson-databind-" + JACKSON.replaceFirst(".*:", "") + ".jar");
+        if (databind.isEmpty()) {
             return List.of();
         }
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(libraries, "jackson-*.jar")) {
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(databind.get().getParent(), "jackson-*.jar")) {
             return StreamSupport.stream(jars.spliterator(), false).sorted(Comparator.reverseOrder()).toList();
         }
     }
@@ -152,7 +159,7 @@ public final class Builder {
         String key = sources.key(info.identity(), FastStart.OPTIONS);
         return publish(key, sources, info, jar -> {
             try {
-                Compiler.compile(sources, info.resolvedDependencies(), info.compileOptions(), jar);
+                Compiler.compile(context, sources, info.resolvedDependencies(), info.compileOptions(), jar);
             } catch (BuildException e) {
                 throw new BuildException(explained(e.getMessage(), sources, info));
             }
@@ -165,7 +172,7 @@ public final class Builder {
         boolean hasJackson = info.resolvedDependencies().stream()
                 .anyMatch(jar -> jar.getFileName().toString().startsWith("jackson-databind-3"));
         if (messages.contains("package tools.jackson") && !hasJackson) {
-            return ShownPath.of(script) + ": the helper needs Jackson 3; to include it, add this line at the top of "
+            return context.shown(script) + ": the helper needs Jackson 3; to include it, add this line at the top of "
                     + "the script: //DEPS " + JACKSON;
         }
         String first = Compiler.firstErrors(messages);
@@ -176,7 +183,7 @@ public final class Builder {
         Optional<MavenOrGradleProject> project = sources.packageLine()
                 .flatMap(_ -> MavenOrGradleProject.around(script));
         if (project.isPresent() && NOT_FOUND.matcher(messages).find()) {
-            return first + "\n" + project.get().advice();
+            return first + "\n" + project.get().advice(context);
         }
         if (OLD_JACKSON.matcher(messages).find()) {
             return first + "\nThe helper brings Jackson 3: import tools.jackson instead of com.fasterxml.jackson";
@@ -197,7 +204,7 @@ public final class Builder {
         try {
             jbang.build(sources.script);
         } catch (BuildException e) {
-            throw !e.getMessage().contains(NEW_SYNTAX) ? e : new BuildException(ShownPath.of(sources.script)
+            throw !e.getMessage().contains(NEW_SYNTAX) ? e : new BuildException(context.shown(sources.script)
                     + ": the helper needs Java 25 or newer; write this line at the top of the script: //JAVA 25+");
         }
         JBang.Info info = JBang.Info.parse(jbang.info(sources.script));

@@ -7,8 +7,10 @@ import bench.base.io.TemporaryFolder;
 /**
  * The user's folder for downloads and builds. Several commands may use it at once. Whatever has its final name is
  * complete, because it was assembled elsewhere and then moved.
+ *
+ * @param err is told when another command keeps this one waiting
  */
-public record Cache(Path folder) {
+public record Cache(Path folder, PrintStream err) {
 
     /** How a line on stderr begins that is no complaint. */
     public static final String WAITING = "maelstrom: waiting for another command that builds in ";
@@ -26,26 +28,19 @@ public record Cache(Path folder) {
     /** A work folder older than this was left behind by a killed command, because no command works that long. */
     private static final Duration LONGEST_WORK = Duration.ofHours(1);
 
-    /** The folder that {@code lib/bin/maelstrom} found; otherwise the one that it would look at first. */
-    public static Cache open() {
-        String home = System.getProperty("user.home");
-        String parent = System.getenv().getOrDefault("XDG_CACHE_HOME", home + "/.cache");
-        return at(Path.of(System.getProperty("bench.cache", parent + "/gossip-glomers")));
-    }
-
     /** The given folder, or a temporary one for this process if that cannot be written to. */
-    public static Cache at(Path folder) {
+    public static Cache at(Path folder, PrintStream err) {
         try {
             Files.createDirectories(folder);
-            return Files.isWritable(folder) ? new Cache(folder.toRealPath()) : temporary();
+            return Files.isWritable(folder) ? new Cache(folder.toRealPath(), err) : temporary(err);
         } catch (IOException e) {
-            return temporary();
+            return temporary(err);
         }
     }
 
-    private static Cache temporary() {
+    private static Cache temporary(PrintStream err) {
         try {
-            return new Cache(TemporaryFolder.create("gossip-glomers-").path()); // it lasts until the JVM ends
+            return new Cache(TemporaryFolder.create("gossip-glomers-").path(), err); // it lasts until the JVM ends
         } catch (IOException e) {
             throw new InstallException("maelstrom: cannot write to a cache folder: " + e.getMessage());
         }
@@ -76,7 +71,7 @@ public record Cache(Path folder) {
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
         }
-        System.err.println(WAITING + folder);
+        err.println(WAITING + folder);
         return file.lock();
     }
 

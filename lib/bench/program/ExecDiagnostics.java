@@ -1,8 +1,8 @@
 package bench.program;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.io.Resource;
-import bench.base.term.ShownPath;
 import java.util.jar.Attributes;
 
 /** Finds why the system cannot start a file as a program, and says what to type instead. */
@@ -60,8 +60,8 @@ public final class ExecDiagnostics {
     }
 
     /** A phrase that goes on after the file's name; empty if nothing is wrong. */
-    static Optional<String> mistake(Path file) {
-        Path name = ShownPath.of(file);
+    static Optional<String> mistake(Path file, Context context) {
+        Path name = context.shown(file);
         String ending = ending(name);
         Matcher hidden = HIDDEN_ENDING.matcher(name.getFileName().toString());
         if (hidden.matches()) {
@@ -107,12 +107,12 @@ public final class ExecDiagnostics {
      * What stands in front of a file to start it: nothing, or an interpreter if the file lacks its run bit, or has the
      * line ends of Windows. Empty if it is no program.
      */
-    public static Optional<List<String>> starter(Path file) {
+    public static Optional<List<String>> starter(Path file, Context context) {
         String begin = begin(file);
         String ending = ending(file);
         boolean isNative = !system(begin).isEmpty() && !ending.equals(DOTNET_LIBRARY);
-        if (isNative || Files.isExecutable(file) && mistake(file).isEmpty()) {
-            return foreign(file).isPresent() ? Optional.empty() : Optional.of(List.of());
+        if (isNative || Files.isExecutable(file) && mistake(file, context).isEmpty()) {
+            return foreign(file, context).isPresent() ? Optional.empty() : Optional.of(List.of());
         }
         if (ending.equals(DOTNET_LIBRARY)) { // others are parts of a program
             return Optional.of(List.of("dotnet")).filter(_ -> Files.exists(Path.of(file.toString()
@@ -120,15 +120,15 @@ public final class ExecDiagnostics {
         } else if (ending.equals(".jar")) {
             return Optional.of(List.of("java", "-jar")).filter(_ -> hasMainClass(file));
         }
-        return namedInFirstLine(begin).or(() ->
+        return namedInFirstLine(begin, context).or(() ->
                 Optional.ofNullable(INTERPRETERS.get(ending)).map(command -> List.of(command.split(" "))));
     }
 
     /** The interpreter in the first line, if it is here. */
-    private static Optional<List<String>> namedInFirstLine(String begin) {
+    private static Optional<List<String>> namedInFirstLine(String begin, Context context) {
         return FIRST_LINE.matcher(begin).results().map(line -> List.of(line.group(1).strip().split("\\s+")))
                 .filter(words -> words.getFirst().startsWith("/") ? Files.isExecutable(Path.of(words.getFirst()))
-                        : Program.onPath(System.getenv(), words.getFirst()).isPresent()).findFirst();
+                        : context.onPath(words.getFirst()).isPresent()).findFirst();
     }
 
     private static boolean hasMainClass(Path archive) {
@@ -148,8 +148,9 @@ public final class ExecDiagnostics {
     }
 
     /** Whether a program comes out of this file when it is compiled, or was built for another system. */
-    public static boolean isUnbuilt(Path file) {
-        return INSTEAD.getOrDefault(ending(file), "").startsWith("must be compiled") || foreign(file).isPresent();
+    public static boolean isUnbuilt(Path file, Context context) {
+        return INSTEAD.getOrDefault(ending(file), "").startsWith("must be compiled") || foreign(file, context)
+                .isPresent();
     }
 
     /** Other machines have their interpreters elsewhere: {@code /opt/homebrew/bin/python3}. */
@@ -161,7 +162,7 @@ public final class ExecDiagnostics {
     }
 
     /** Says that a program that failed was built for another system. Some systems can start it all the same. */
-    static Optional<String> foreign(Path file) {
+    static Optional<String> foreign(Path file, Context context) {
         String begin = begin(file);
         String here = System.getProperty("os.name").replace("Mac OS X", "macOS");
         String processor = System.getProperty("os.arch").replace("x86_64", "amd64");
@@ -172,7 +173,7 @@ public final class ExecDiagnostics {
             return Optional.empty();
         }
         return Optional.of("%s is a program for %s%s. This machine has %s on %s: build it here.".formatted(
-                ShownPath.of(file), system, built.equals(processor) ? "" : " on " + built, here, processor));
+                context.shown(file), system, built.equals(processor) ? "" : " on " + built, here, processor));
     }
 
     /** For which system a program was built; empty if it is none. */

@@ -1,6 +1,7 @@
 package bench.program;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.base.shell.WslPaths;
 import bench.base.text.Misspelling;
@@ -90,11 +91,12 @@ public sealed interface Program {
 
     /**
      * Understands {@code jbang echo.java}, {@code lib/bin/jbang echo.java}, {@code echo.java}, {@code ./node}, {@code
-     * python3 node.py} and {@code DEBUG=1 ./node}, each with arguments. Paths are relative to the given folder.
+     * python3 node.py} and {@code DEBUG=1 ./node}, each with arguments. Paths are relative to the working directory.
      */
-    static Program parse(String bin, Path folder) {
-        if (isFile(bin.strip(), folder) || !bin.isBlank() && Files.isDirectory(folder.resolve(bin.strip()))) {
-            return of(folder.resolve(bin.strip()), List.of()); // a path may contain blanks
+    static Program parse(String bin, Context context) {
+        if (isFile(bin.strip(), context) || !bin.isBlank() && Files.isDirectory(context.absoluteFolder()
+                .resolve(bin.strip()))) {
+            return of(context.absoluteFolder().resolve(bin.strip()), List.of(), context); // a path may contain blanks
         }
         WslPaths.translated(bin).ifPresent(here -> {
             throw new BuildException("--bin: paths are those of Linux here, and WSL has the drive C: in /mnt/c. Type: "
@@ -109,79 +111,80 @@ public sealed interface Program {
             assignments++;
         }
         List<String> command = words.subList(assignments, words.size());
-        return assignments == 0 ? command(command, folder) : withEnvironment(words.subList(0, assignments), command,
-                folder);
+        return assignments == 0 ? command(command, context) : withEnvironment(words.subList(0, assignments), command,
+                context);
     }
 
     /**
      * Whether this is a command, such as {@code go run .}, and not the path of a file. A command starts in the folder
      * where it was typed. A file starts in a temporary folder, as with Maelstrom, which knows no commands.
      */
-    static boolean isCommand(String bin) {
-        return !isFile(bin.strip(), Path.of(""));
+    static boolean isCommand(String bin, Context context) {
+        return !isFile(bin.strip(), context);
     }
 
     /** Why a program that failed could never run here, or may not have said why it failed; empty if neither. */
-    static Optional<String> whyNotHere(Path file) {
+    static Optional<String> whyNotHere(Path file, Context context) {
         String name = file.getFileName().toString();
         return TALKATIVE.contains(name) ? Optional.of("As a node, " + name + " is --silent. Run the command without "
-                + "maelstrom to see what it says.") : ExecDiagnostics.foreign(file);
+                + "maelstrom to see what it says.") : ExecDiagnostics.foreign(file, context);
     }
 
-    private static boolean isFile(String name, Path folder) {
+    private static boolean isFile(String name, Context context) {
         try {
-            return Files.isRegularFile(folder.resolve(name));
+            return Files.isRegularFile(context.absoluteFolder().resolve(name));
         } catch (InvalidPathException e) {
             throw new BuildException("--bin: " + e.getReason() + " in a file name");
         }
     }
 
-    private static Program withEnvironment(List<String> assignments, List<String> command, Path folder) {
-        if (command.isEmpty() || !(command(command, folder) instanceof Executable(Path file, List<String> args))) {
+    private static Program withEnvironment(List<String> assignments, List<String> command, Context context) {
+        if (command.isEmpty() || !(command(command, context) instanceof Executable(Path file, List<String> args))) {
             throw new BuildException("--bin: " + assignments.getFirst()
                     + " works only in front of an executable. For a script, put it in front of maelstrom");
         }
         List<String> all = new ArrayList<>(assignments);
         all.add(file.toString());
         all.addAll(args);
-        return new Executable(onPath(System.getenv(), "env").orElse(Path.of("/usr/bin/env")), all);
+        return new Executable(context.onPath("env").orElse(Path.of("/usr/bin/env")), all);
     }
 
-    private static Program command(List<String> words, Path folder) {
+    private static Program command(List<String> words, Context context) {
         String command = words.getFirst();
         List<String> args = words.subList(1, words.size());
         if (Path.of(command).endsWith("jbang")) {
-            return jbang(args, folder);
+            return jbang(args, context);
         }
         if (Path.of(command).endsWith("java")) {
-            args.stream().filter(arg -> arg.endsWith(".java") && isFile(arg, folder)
-                    && Sources.mentionedBy(folder.resolve(arg)).size() > 1).findFirst().ifPresent(script -> {
+            args.stream().filter(arg -> arg.endsWith(".java") && isFile(arg, context)
+                    && Sources.mentionedBy(context.absoluteFolder().resolve(arg), context).size() > 1).findFirst()
+                    .ifPresent(script -> {
                 throw new BuildException("--bin: java ignores the line //SOURCES of " + script
                         + "; type jbang instead of java");
             });
         }
         if (Path.of(command).endsWith("go") && args.size() > 1 && args.getFirst().equals("run")) {
-            Optional<Program> source = GoSource.run(args.subList(1, args.size()), folder);
+            Optional<Program> source = GoSource.run(args.subList(1, args.size()), context.absoluteFolder());
             if (source.isPresent()) {
                 return source.get();
             }
         }
-        Path file = folder.resolve(command);
+        Path file = context.absoluteFolder().resolve(command);
         List<String> found = Stream.concat(TALKATIVE.contains(command) ? Stream.of("--silent") : Stream.of(),
-                args.stream().map(arg -> absolute(arg, folder))).toList();
+                args.stream().map(arg -> absolute(arg, context))).toList();
         boolean isName = !command.contains(File.separator) && !command.endsWith(".java");
         if (isName && !Files.exists(file)) {
-            return new Executable(onPath(System.getenv(), command).orElseThrow(() -> new BuildException(
+            return new Executable(context.onPath(command).orElseThrow(() -> new BuildException(
                     "--bin: there is no file " + file.normalize() + ", and no program " + command + " on the PATH"
                             + Optional.of(WslPaths.program(command)).filter(other -> !other.equals(command)
-                                    && onPath(System.getenv(), other).isPresent())
+                                    && context.onPath(other).isPresent())
                                     .map(other -> "; did you mean " + other + "?").orElseGet(() -> alternative(file)))),
                     found);
         }
-        return of(file, found);
+        return of(file, found, context);
     }
 
-    private static JavaFile jbang(List<String> args, Path folder) {
+    private static JavaFile jbang(List<String> args, Context context) {
         int script = 0;
         while (script < args.size() && JBANG_WORDS.contains(args.get(script))) {
             script++;
@@ -200,18 +203,21 @@ public sealed interface Program {
             throw new BuildException("--bin: download " + name + " first, and give the path of the file");
         }
         if (name.endsWith(".java")) {
-            return script(folder.resolve(name), own);
+            return script(context.absoluteFolder().resolve(name), own);
         }
-        JBang.Alias alias = Optional.of(name).filter(_ -> !isFile(name, folder)).flatMap(JBang::alias)
+        JBang.Alias alias = Optional.of(name).filter(_ -> !isFile(name, context))
+                .flatMap(_ -> JBang.alias(name, context))
                 .orElseThrow(() -> new BuildException("--bin: jbang " + name + " cannot be prepared here: it is "
                         + "neither a .java file nor an alias. If it is a file that starts with JBang's first line, "
                         + "make it executable and give its path without jbang"));
-        return new JavaFile(alias.script(), own.isEmpty() && alias.arguments() != null ? alias.arguments() : own);
+        return new JavaFile(alias.script(context), own.isEmpty() && alias.arguments() != null ? alias.arguments()
+                : own);
     }
 
-    private static Program of(Path file, List<String> args) {
+    private static Program of(Path file, List<String> args, Context context) {
         return file.toString().endsWith(".java") ? script(file, args)
-                : GoSource.of(file, args).<Program>map(source -> source).orElseGet(() -> executable(file, args));
+                : GoSource.of(file, args).<Program>map(source -> source).orElseGet(() -> executable(file, args,
+                context));
     }
 
     private static JavaFile script(Path file, List<String> args) {
@@ -221,14 +227,14 @@ public sealed interface Program {
         return new JavaFile(file.toAbsolutePath().normalize(), args);
     }
 
-    private static Executable executable(Path file, List<String> args) {
+    private static Executable executable(Path file, List<String> args, Context context) {
         if (!Files.exists(file)) {
             throw new BuildException("--bin: there is no file " + file.normalize() + alternative(file));
         }
         if (Files.isDirectory(file)) {
             throw new BuildException("--bin: " + file.normalize() + " is a folder");
         }
-        ExecDiagnostics.mistake(file).ifPresent(mistake -> {
+        ExecDiagnostics.mistake(file, context).ifPresent(mistake -> {
             throw new BuildException("--bin: " + file.normalize() + mistake);
         });
         return new Executable(file.toAbsolutePath().normalize(), args);
@@ -249,17 +255,9 @@ public sealed interface Program {
     }
 
     /** Makes the path of a file absolute. A word that could be something else, as in {@code cargo run}, stays. */
-    private static String absolute(String arg, Path folder) {
-        Path file = folder.resolve(arg);
+    private static String absolute(String arg, Context context) {
+        Path file = context.absoluteFolder().resolve(arg);
         return PATH.matcher(arg).find() && Files.isRegularFile(file) ? file.toAbsolutePath().normalize().toString()
                 : arg;
-    }
-
-    /** @param environment the environment variables, usually those of this process */
-    static Optional<Path> onPath(Map<String, String> environment, String command) {
-        return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(entry -> Path.of(entry, command))
-                .filter(file -> Files.isExecutable(file) && !Files.isDirectory(file))
-                .findFirst();
     }
 }

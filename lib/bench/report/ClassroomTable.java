@@ -5,7 +5,7 @@ import bench.base.Version;
 import bench.base.io.AtomicFile;
 import bench.base.io.LenientText;
 import bench.base.term.Printable;
-import bench.base.term.Style;
+import bench.base.term.TerminalStream;
 import bench.base.text.Csv;
 import bench.check.Status;
 import bench.history.format.Json;
@@ -52,11 +52,11 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     }
 
     /** A line for each person, which fits a terminal. */
-    public String forTerminal() {
-        return Style.dim(LINE.formatted("name", "passed", "fails", "why")) + people.stream().map(person -> {
+    public String forTerminal(TerminalStream out) {
+        return out.dim(LINE.formatted("name", "passed", "fails", "why")) + people.stream().map(person -> {
             String line = cut(LINE.formatted(cut(Printable.text(person.name), NAME_COLUMNS),
                     person.passed() + " of " + levels.size(), person.failed, person.story).stripTrailing(), COLUMNS);
-            return "\n" + (person.story.isEmpty() ? Style.good(line) : line);
+            return "\n" + (person.story.isEmpty() ? out.good(line) : line);
         }).collect(Collectors.joining());
     }
 

@@ -1,6 +1,7 @@
 package bench.report;
 
 import module java.base;
+import bench.base.Context;
 import bench.check.Status;
 import bench.history.Recording;
 import bench.history.format.EdnMap;
@@ -78,16 +79,18 @@ public record StoredRun(Path folder) {
     }
 
     /** Writes down what went wrong in a run that has just ended, and makes its report. */
-    public void report(FinishedRun run, Recording recording, Stories stories) throws IOException {
+    public void report(Context.Installation bench, FinishedRun run, Recording recording, Stories stories)
+            throws IOException {
         List<Story> all = Stream.concat(run.stories().stream(), Stories.incompleteness(recording).stream()).toList();
         Story.write(folder, all);
-        Report.write(folder, new FinishedRun(run.workload(), run.command(), run.results(), all), stories.run,
+        Report.write(bench.build(), folder, new FinishedRun(run.workload(), run.command(), run.results(), all),
+                stories.run,
                 recording);
     }
 
     /** Makes its {@code report.html} again. */
-    public Path report() throws IOException {
-        return Report.write(folder, read().of(StoredCommand.read(folder)));
+    public Path report(Context.Installation bench) throws IOException {
+        return Report.write(bench.build(), folder, read().of(StoredCommand.read(folder)));
     }
 
     /** Reads how the run ended, and why, but not what was run. If that cannot be told, its story says so. */

@@ -12,7 +12,6 @@ import bench.node.NodeFactory;
 import bench.node.NodeFailure;
 import bench.node.SimulatedNode;
 import bench.node.SimulationAbortedException;
-import bench.node.jvm.NodeConsole;
 import bench.run.stress.Stress;
 import java.lang.management.ManagementFactory;
 import jdk.management.VirtualThreadSchedulerMXBean;
@@ -20,28 +19,23 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 /** Runs a test in virtual time: the same program, options and seed give the same history, byte for byte. */
 public final class Simulator {
 
-    /** The variable with options for the JVM of {@code lib/bin/maelstrom}. */
-    public static final String JAVA_OPTIONS = "MAELSTROM_JAVA_OPTIONS";
-
-    /**
-     * How long a script may compute, or wait for something, without returning to its loop. Under a debugger there is no
-     * limit, because somebody may be looking at a stopped node. Tests of this set less, in seconds.
-     */
-    public static final Duration PATIENCE = isDebugged() ? Duration.ofDays(36_500)
-            : Duration.ofSeconds(Integer.getInteger("bench.patience", 10));
-
     /** No event of a simulation takes so long, unless a node loops. */
     private static final Duration CARRIER_PATIENCE = Duration.ofMillis(500);
+
+    /** The carriers that the JVM began with, plus the reserved ones; 0 until the first reservation. */
+    private static int carriers;
 
     private Simulator() {
     }
 
     /**
-     * Lets this many simulations run at the same time. Each keeps one core busy, because its threads take turns. The
-     * JVM must not have more carriers of virtual threads than simulations, or they would take threads from each other.
+     * Makes room for this many more simulations at the same time, or takes it back if the number is negative. Each
+     * keeps one core busy, because its threads take turns. The JVM must not have more carriers of virtual threads than
+     * simulations, or they would take threads from each other.
      */
-    public static void allowAtOnce(int simulations) {
-        scheduler().setParallelism(simulations);
+    public static synchronized void reserveCarriers(int count) {
+        carriers = (carriers == 0 ? scheduler().getParallelism() : carriers) + count;
+        scheduler().setParallelism(carriers); // drops those that have replaced a carrier which is free again
         replaceCarrier();
     }
 
@@ -49,22 +43,16 @@ public final class Simulator {
         return ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
     }
 
-    /** Whether a debugger can stop this JVM, because a variable in the environment asks for its part in the JVM. */
-    public static boolean isDebugged() {
-        return Stream.of(JAVA_OPTIONS, "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS").map(System::getenv)
-                .filter(Objects::nonNull).anyMatch(options -> options.contains("jdwp"));
-    }
-
     /**
      * From now on, the end of the program counts as a broken test, until the result is closed. A simulated script can
      * end the JVM by reflection, in a library, or on a thread of its own. Signals end the bench as usual.
      */
-    public static ShutdownHook guardExit() {
+    public static ShutdownHook guardExit(PrintStream out) {
         return ShutdownHook.of(() -> {
             if (!ShutdownHook.endsBySignal()) {
-                NodeConsole.benchOut().println("The test broke: a node has ended the whole bench, which runs all "
+                out.println("The test broke: a node has ended the whole bench, which runs all "
                         + "nodes. Let the node go on, or use --engine live");
-                NodeConsole.benchOut().flush();
+                out.flush();
                 Runtime.getRuntime().halt(Status.BROKEN.status());
             }
         });
@@ -73,14 +61,9 @@ public final class Simulator {
     /**
      * Runs a test to its end. A node that gets stuck breaks it; an interrupt of this thread cancels it.
      *
-     * @param disks the folder of each node, by its name
+     * @param disks    the folder of each node, by its name
+     * @param patience how long a node may compute, or wait for anything but input, before it counts as stuck
      */
-    public static TestRun.Outcome run(TestOptions options, NodeFactory nodes, Function<String, Path> disks,
-                                      Journal journal, TestRun.Observer observer) {
-        return run(options, nodes, disks, journal, observer, PATIENCE);
-    }
-
-    /** @param patience how long a node may compute, or wait for anything but input, before it counts as stuck */
     public static TestRun.Outcome run(TestOptions options, NodeFactory nodes, Function<String, Path> disks,
                                       Journal journal, TestRun.Observer observer, Duration patience) {
         EventLoop loop = new EventLoop(new EventLoop.Clock.Virtual());
@@ -99,7 +82,7 @@ public final class Simulator {
             dice.add(own);
             SimulatedNode node = nodes.create(new NodeContext(loop, id, output,
                     line -> journal.record(loop.now(), new Event.Log(id, line)), own,
-                    () -> disks.apply(id), Stress.stalls(options), patience));
+                    () -> disks.apply(id), Stress.of(options).stallsGoroutines(), patience));
             dog.nodes.put(id, node); // instead of an earlier one of the same name
             node.start();
             return node;

@@ -24,14 +24,13 @@ import bench.run.result.Caveats;
 import bench.run.result.Judge;
 import bench.run.result.StuckKeys;
 import bench.run.stress.Stress;
-import bench.run.stress.TimerSendDetector;
 import bench.workload.ReplicaAudit;
 import bench.workload.Workload;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Runs one test from the first launch to the last operation: starts the nodes, sends init, sets up, lets clients work
- * while the nemesis injects faults, heals, waits, and makes the final reads.
+ * Runs one test from the first launch to the last operation. {@link #phases} lists its steps. Everything happens on one
+ * event loop, so a phase does not block: it calls the next one when it is done.
  */
 public final class TestRun {
 
@@ -46,7 +45,7 @@ public final class TestRun {
     private static final int OPERATIONS_A_REPORT = 150;
 
     /** Calibrated on the real Maelstrom. */
-    private static final long SIMULATED_HOP_NANOS = 300_000;
+    private static final long SIMULATED_DELIVERY_NANOS = 300_000;
 
     private final TestOptions options;
     private final Workload workload;
@@ -55,7 +54,8 @@ public final class TestRun {
     private final boolean isSimulated;
     private final Journal journal;
     private final Fates fates;
-    private final DeliveryCost hop;
+    private final Stress stress;
+    private final DeliveryCost deliveryCost;
     private final Network network;
     private final Cluster cluster;
     private final RandomGenerator random;
@@ -66,29 +66,32 @@ public final class TestRun {
     private final List<String> notes = new ArrayList<>();
     private final Set<String> crashed = new HashSet<>();
     private final Introduction introduction;
+    private final Interpreter interpreter;
+    private final Faults faults;
+    private Workload.Generator generator;
     private long lastClient = -1;
     private boolean isPatient;
-    private Interpreter interpreter;
     private String phase = "starting";
-    private long recoveryNanos = RECOVERY_NANOS;
     private long nextReportNanos;
     private int reportedOperations;
     private Network.Stats stats = Network.Stats.NONE;
     private Map<String, Verdict> auditVerdicts = Map.of();
     private boolean over;
+    private boolean isCancelled;
     private NodeFailure broken;
 
     /**
      * The result of a test. An audit counts for the verdict or is advice, like {@link Judge#advice}; misconduct and
-     * notes are for the reader. A test that could not be finished is broken.
+     * notes are for the reader. A test that could not be finished is broken, and one that its observer has
+     * stopped is cancelled.
      */
     public record Outcome(History history, Network.Stats stats, List<Cluster.Warning> warnings,
                           List<Conduct.Misconduct> misconduct, Map<String, Verdict> audit, Map<String, Verdict> advice,
-                          List<String> notes, NodeFailure broken) {
+                          List<String> notes, NodeFailure broken, boolean isCancelled) {
 
         /** The same, but this node has broken the test. */
         public Outcome brokenBy(NodeFailure breakdown) {
-            return new Outcome(history, stats, warnings, misconduct, audit, advice, notes, breakdown);
+            return new Outcome(history, stats, warnings, misconduct, audit, advice, notes, breakdown, isCancelled);
         }
 
         /** What a valid run leaves open, in a few words; mostly nothing. */
@@ -107,9 +110,14 @@ public final class TestRun {
 
         /**
          * Called once a second of the test's own time, and more often if clients are busy. It is told how many
-         * operations have begun or ended so far, and may throw {@link CalledOff}.
+         * operations have begun or ended so far.
          */
         default void progress(String phase, long seconds, int operations) {
+        }
+
+        /** Asked after each {@link #progress}: whether the result is no longer needed. The test then stops. */
+        default boolean cancels() {
+            return false;
         }
 
         /** The verdict is printed, and is good. The report is still to be written. */
@@ -117,8 +125,9 @@ public final class TestRun {
         }
     }
 
-    /** Ends a test whose result nobody needs any more. */
-    public static final class CalledOff extends CancellationException {
+    /** One step of a test. It calls {@code next} when it is done, which may be much later. */
+    private interface Phase {
+        void run(Runnable next);
     }
 
     /** @param isSimulated whether time is virtual; then the audit counts, too, which Maelstrom does not have */
@@ -131,18 +140,25 @@ public final class TestRun {
         this.observer = observer;
         this.isSimulated = isSimulated;
         this.random = seeds.split();
-        this.journal = journal;
+        this.stress = Stress.of(options);
         this.fates = new Fates(options.latency(), seeds.nextLong());
-        this.hop = new DeliveryCost(isSimulated ? SIMULATED_HOP_NANOS : 0);
-        this.network = new Network(loop, fates, hop,
-                options.stress() ? Journal.all(List.of(journal, new TimerSendDetector(this::hurryClients))) : journal);
+        this.deliveryCost = new DeliveryCost(isSimulated ? SIMULATED_DELIVERY_NANOS : 0);
+        this.journal = (nanos, event) -> {
+            journal.record(nanos, event);
+            deliveryCost.record(nanos, event);
+        };
+        this.network = new Network(loop, fates, deliveryCost, stress.watchNetwork(this.journal, this::hurryClients));
         this.cluster = new Cluster(loop, network, conduct.overhear(launcher, loop), journal, warning -> {
             warnings.add(warning);
             observer.warning(warning);
         }, this::abort);
         this.serviceDice = new Fates.Dice(seeds.nextLong());
-        Service.all(serviceDice, options.stress()).forEach(this::addService);
+        Service.all(serviceDice, stress.lagsSeqKv()).forEach(this::addService);
         this.introduction = new Introduction(nodes(), workload, cluster, this::newClient, conduct, this::abort);
+        this.interpreter = new Interpreter(loop, workload, options.settings(), recorder, random, this::newClient,
+                conduct, this.journal);
+        this.faults = new Faults(loop, nodes(), network, fates, cluster, this::restart, random,
+                stress.redrawsEmptyPartitions(), this::noteFault);
     }
 
     /**
@@ -174,13 +190,10 @@ public final class TestRun {
     public Outcome run(Duration farewell) {
         try {
             watch();
-            nodes().forEach(this::launch);
-            boolean isSetupLate = options.stress() && workload.setup() != null;
-            introduction.ofAll(isSetupLate ? setup -> loop.at(Stress.setupNanos(options), setup) : Runnable::run,
-                    this::work);
-            if (broken == null) {
+            runInOrder(phases().iterator());
+            if (broken == null && !isCancelled) {
                 loop.run();
-                if (!over) {
+                if (!over && !isCancelled) {
                     cluster.crashes().forEach(this::crashed);
                 }
             }
@@ -194,6 +207,133 @@ public final class TestRun {
         return outcome();
     }
 
+    /** The steps of a test. A replay has its operations and faults in its plan; otherwise they are drawn. */
+    private List<Phase> phases() {
+        List<Phase> phases = new ArrayList<>();
+        phases.add(this::startNodes);
+        if (options.plan() != null) {
+            phases.add(this::replay);
+        } else {
+            int extraRounds = stress.extraRounds(workload);
+            for (int round = 0; round <= extraRounds; round++) {
+                boolean isLast = round == extraRounds;
+                phases.add(next -> work(isLast, next));
+                phases.add(this::heal);
+                if (workload.finalGenerator() != null) {
+                    phases.add(this::recover);
+                    phases.add(next -> finalOperations(true, next));
+                }
+            }
+        }
+        phases.add(this::awaitLateCrashes);
+        phases.add(this::audit);
+        return phases;
+    }
+
+    private void runInOrder(Iterator<Phase> phases) {
+        if (phases.hasNext()) {
+            phases.next().run(() -> runInOrder(phases));
+        } else {
+            loop.stop();
+        }
+    }
+
+    /** Launches the nodes, and sends them {@code init} and the workload's setup. */
+    private void startNodes(Runnable next) {
+        nodes().forEach(this::launch);
+        introduction.ofAll(workload.setup() == null ? Runnable::run : setup -> stress.scheduleSetup(loop, setup), next);
+    }
+
+    /** Lets clients work while the nemesis injects faults. */
+    private void work(boolean isLastRound, Runnable next) {
+        phase = "working";
+        if (generator == null) { // it goes on from round to round
+            generator = options.chosen(stress.generator(workload, random));
+        }
+        fates.delay(stress.messageDelays(random));
+        long limitNanos = options.timeLimitSeconds() * SECOND_NANOS;
+        long workNanos = isLastRound ? limitNanos : stress.extraRoundNanos(random, limitNanos);
+        faults.alternate(options.nemesis(), (long) (options.nemesisIntervalSeconds() * SECOND_NANOS), workNanos);
+        if (options.rate() == 0) {
+            loop.after(workNanos, next);
+        } else {
+            interpreter.run(generator, stress.stagger(random, (long) (1e9 / options.rate())), workNanos, next);
+        }
+    }
+
+    private void heal(Runnable next) {
+        phase = "recovering";
+        faults.stop(options.nemesis());
+        fates.delay(Fates.Delays.NONE);
+        next.run();
+    }
+
+    private void recover(Runnable next) {
+        loop.after(stress.recoveryNanos(), next);
+    }
+
+    /** Runs the final operations, and once more if they failed when the simulated services were too slow. */
+    private void finalOperations(boolean mayRetry, Runnable next) {
+        phase = "final reads";
+        Workload.Generator finals = stress.finalGenerator(workload);
+        interpreter.run(finals, stress.stagger(random, 0), FINAL_LIMIT_NANOS, () -> {
+            if (mayRetry && !finals.isDone() && deliveryCost.mayHaveCausedFailure()) {
+                finalOperations(false, next);
+            } else {
+                next.run();
+            }
+        });
+    }
+
+    private void replay(Runnable next) {
+        phase = "working";
+        Plan plan = options.plan();
+        plan.mishaps().forEach(fates::force);
+        for (Plan.FaultChange change : plan.faults()) {
+            if (!change.begins()) {
+                loop.at(change.nanos(), () -> faults.end(change.fault()));
+            } else if (plan.reaches(change.nanos())) {
+                loop.at(change.nanos(), () -> faults.begin(change.fault(), change.target()));
+            }
+        }
+        if (plan.fork() != null) {
+            loop.at(plan.fork().nanos(), () -> {
+                faults.stop(Faults.NAMES);
+                fates.fork(plan.fork().seed());
+                serviceDice.reseed(plan.fork().seed());
+            });
+        }
+        interpreter.play(plan.calls(), next);
+    }
+
+    /** Waits a moment, which reveals a node that dies after its last reply. */
+    private void awaitLateCrashes(Runnable next) {
+        stats = network.stats();
+        loop.after(WATCH_NANOS, () -> {
+            cluster.crashes().forEach(this::crashed);
+            if (options.nemesis().contains("partition") && options.plan() == null) {
+                notes.add(Caveats.partitions(recorder.history()));
+            }
+            next.run();
+        });
+    }
+
+    /** Runs the workload's audit, if it has one. What nodes do from now on is not part of the test. */
+    private void audit(Runnable next) {
+        ReplicaAudit audit = broken != null ? null : workload.audit(recorder.history());
+        if (audit == null) {
+            next.run();
+            return;
+        }
+        over = true;
+        phase = "auditing";
+        loop.after(stress.recoveryNanos(), () ->
+                new ClosingAudit(loop, this::newClient, workload, audit, notes::add).ask(nodes(), verdicts -> {
+                    auditVerdicts = verdicts;
+                    next.run();
+                }));
+    }
+
     /** The partial result of a test that will never end because a node is stuck. */
     Outcome abandon(NodeFailure stuck) {
         noteCrash(stuck.node(), stuck.reason());
@@ -203,6 +343,9 @@ public final class TestRun {
 
     private Outcome outcome() {
         History history = recorder.history();
+        if (isCancelled) {
+            return new Outcome(history, stats, List.of(), List.of(), Map.of(), Map.of(), List.of(), broken, true);
+        }
         Caveats.lateness(loop.lateness()).ifPresent(notes::add);
         Caveats.failures(history, workload.mayAlwaysFail()).ifPresent(notes::add);
         Caveats.finalReads(history).ifPresent(notes::add);
@@ -210,7 +353,7 @@ public final class TestRun {
         notes.addAll(Caveats.errorReplies(history, options));
         return new Outcome(history, stats, warnings, conduct.kinds(), isSimulated ? auditVerdicts : Map.of(),
                 Judge.advice(history, options.settings(), isSimulated ? Map.of() : auditVerdicts),
-                List.copyOf(notes), broken);
+                List.copyOf(notes), broken, false);
     }
 
     private List<String> nodes() {
@@ -249,6 +392,10 @@ public final class TestRun {
             observer.progress(phase, loop.now() / SECOND_NANOS, recorder.size());
             nextReportNanos = (loop.now() / SECOND_NANOS + 1) * SECOND_NANOS;
             reportedOperations = recorder.size();
+            if (observer.cancels()) {
+                isCancelled = true;
+                loop.stop();
+            }
         }
         loop.after(WATCH_NANOS, this::watch);
     }
@@ -277,69 +424,8 @@ public final class TestRun {
         }
     }
 
-    private void work() {
-        boolean isStressed = options.stress() && options.plan() == null;
-        interpreter = new Interpreter(loop, isStressed, workload, options.settings(), recorder, random,
-                this::newClient, conduct, journal);
-        Faults faults = new Faults(loop, nodes(), network, fates, cluster, this::restart, random, isStressed,
-                this::noteFault);
-        phase = "working";
-        if (options.plan() != null) {
-            follow(options.plan(), faults);
-            return;
-        }
-        recoveryNanos = isStressed ? Stress.recoveryNanos(options.timeLimitSeconds()) : RECOVERY_NANOS;
-        work(options.chosen(isStressed ? workload.briefGenerator(random) : workload.generator(random)), faults,
-                isStressed && workload.hasRounds() ? Stress.rounds(options.timeLimitSeconds()) : 1);
-    }
-
-    private void work(Workload.Generator generator, Faults faults, int rounds) {
-        phase = "working";
-        hop.endFinalOperations();
-        if (options.stress()) {
-            fates.delay(Stress.delays(random));
-        }
-        long workNanos = options.timeLimitSeconds() * SECOND_NANOS;
-        long limitNanos = rounds > 1 ? Stress.roundNanos(random, workNanos) : workNanos;
-        faults.alternate(options.nemesis(), (long) (options.nemesisIntervalSeconds() * SECOND_NANOS), limitNanos);
-        Runnable then = () -> {
-            faults.stop(options.nemesis());
-            fates.delay(Fates.Delays.NONE);
-            recover(rounds == 1 ? this::end : () -> work(generator, faults, rounds - 1));
-        };
-        if (options.rate() == 0) {
-            loop.after(limitNanos, then);
-        } else {
-            interpreter.run(generator, (long) (1e9 / options.rate()), limitNanos, then);
-        }
-    }
-
     private void hurryClients() {
-        if (interpreter != null) {
-            interpreter.hurry();
-        }
-    }
-
-    private void follow(Plan plan, Faults faults) {
-        plan.mishaps().forEach(fates::force);
-        for (Plan.FaultChange change : plan.faults()) {
-            if (!change.begins()) {
-                loop.at(change.nanos(), () -> faults.end(change.fault()));
-            } else if (plan.reaches(change.nanos())) {
-                loop.at(change.nanos(), () -> faults.begin(change.fault(), change.target()));
-            }
-        }
-        if (plan.fork() != null) {
-            loop.at(plan.fork().nanos(), () -> {
-                faults.stop(Faults.NAMES);
-                fates.fork(plan.fork().seed());
-                serviceDice.reseed(plan.fork().seed());
-            });
-        }
-        if (plan.finalNanos() < Long.MAX_VALUE) {
-            loop.at(plan.finalNanos(), hop::beginFinalOperations);
-        }
-        interpreter.play(plan.calls(), this::end);
+        interpreter.hurry();
     }
 
     private void noteFault(Event.Fault fault) {
@@ -351,63 +437,5 @@ public final class TestRun {
     private void restart(String node) {
         launch(node);
         introduction.of(node);
-    }
-
-    private void recover(Runnable then) {
-        phase = "recovering";
-        Workload.Generator generator = finalGenerator();
-        if (generator == null) {
-            then.run();
-        } else {
-            loop.after(recoveryNanos, () -> finish(generator, then));
-        }
-    }
-
-    private Workload.Generator finalGenerator() {
-        return options.stress() ? workload.strictFinalGenerator() : workload.finalGenerator();
-    }
-
-    private void finish(Workload.Generator generator, Runnable then) {
-        phase = "final reads";
-        hop.beginFinalOperations();
-        int before = recorder.size();
-        interpreter.run(generator, 0, FINAL_LIMIT_NANOS, () -> {
-            if (!generator.isDone() && recorder.history().ops().stream().skip(before).anyMatch(op -> op.error() != null)
-                    && hop.secondTry()) {
-                finish(finalGenerator(), then);
-            } else {
-                then.run();
-            }
-        });
-    }
-
-    /** Ends the test after a short wait, which reveals a node that dies after its last reply. */
-    private void end() {
-        stats = network.stats();
-        hop.endFinalOperations();
-        loop.after(WATCH_NANOS, () -> {
-            cluster.crashes().forEach(this::crashed);
-            if (options.nemesis().contains("partition") && options.plan() == null) {
-                notes.add(Caveats.partitions(recorder.history()));
-            }
-            ReplicaAudit audit = broken != null ? null : workload.audit(recorder.history());
-            if (audit == null) {
-                loop.stop();
-            } else {
-                audit(audit);
-            }
-        });
-    }
-
-    /** Runs the workload's audit. What nodes do from now on is not part of the test. */
-    private void audit(ReplicaAudit audit) {
-        over = true;
-        phase = "auditing";
-        loop.after(recoveryNanos, () -> {
-            new ClosingAudit(loop, this::newClient, workload, audit, notes::add).ask(nodes(), verdicts -> {
-                auditVerdicts = verdicts;
-                loop.stop();
-            });
-        });
     }
 }

@@ -10,7 +10,7 @@ public record Deadline(long nanos) {
     }
 
     /** This one, unless it leaves less time than that. */
-    Deadline orAfter(Duration time) {
+    public Deadline orAfter(Duration time) {
         return leaves(time) ? this : in(time);
     }
 

@@ -22,7 +22,7 @@ class BadSurroundingsTest {
     @EnabledOnOs(value = OS.LINUX, disabledReason = "Python runs in virtual time on Linux only")
     void aBenchWithoutMemoryGivesNoVerdict() {
         Python.assumeInstalled();
-        Shell.Result result = MaelstromCommand.run(Shell.in(folder).with("JAVA_TOOL_OPTIONS", "-Xmx48m"), "test",
+        Shell.Result result = MaelstromCommand.alone(Shell.in(folder).with("JAVA_TOOL_OPTIONS", "-Xmx48m"), "test",
                 "-w", "echo", "--bin", String.join(" ", Python.command("broken/node.py")) + " babbles", "--engine",
                 "sim", "--node-count", "1", "--time-limit", "100000");
         assertEquals(255, result.status(), result.out() + result.err());

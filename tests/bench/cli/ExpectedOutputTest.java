@@ -2,7 +2,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
 import bench.base.shell.Words;
-import bench.run.Simulator;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -48,8 +47,7 @@ class ExpectedOutputTest {
     private final Path folder = WORKPLACE.folder();
     private final Shell shell = Shell.in(folder).with("MAELSTROM_HOME", folder.resolve("jepsen"))
             .with("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"))
-            .with("BROWSER", folder.resolve("bin/browser"))
-            .with(Simulator.JAVA_OPTIONS, "-XX:TieredStopAtLevel=1"); // its processes are short-lived
+            .with("BROWSER", folder.resolve("bin/browser"));
 
     static List<String> files() throws IOException {
         try (Stream<Path> files = Files.list(EXPECTED)) {

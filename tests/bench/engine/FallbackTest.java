@@ -24,7 +24,7 @@ class FallbackTest {
     @RegisterExtension
     static final Workplace WORKPLACE = new Workplace();
 
-    /** Has the stand-ins for go. The PATH leads here in all tests, so that they can share a JVM. */
+    /** Has the stand-ins for go. */
     private static final Path TOOLS = WORKPLACE.folder().resolveSibling(WORKPLACE.folder().getFileName() + "-tools");
 
     private final Path folder = WORKPLACE.folder();
@@ -85,6 +85,13 @@ class FallbackTest {
         assumeLibrary();
         useOldGo("");
         assertOnce(run(shell, 0, command), "node.go runs with the preloaded library", OLD_GO, NO_RACES);
+    }
+
+    @Test
+    void upstreamMaelstromWithoutGnuplotIsNotPassedOverInSilence() throws IOException {
+        Shell.program(TOOLS.resolve("maelstrom"), "exit 1");
+        String printed = run(shell.with("PATH", TOOLS), 0, "test --once --bin " + Shell.home().resolve("echo.java"));
+        assertOnce(printed, "without gnuplot", "What is lost: the verdict is the bench's own", "Engine: sim");
     }
 
     @Test

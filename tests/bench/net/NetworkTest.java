@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
 import bench.history.Event;
+import bench.history.Op;
 import bench.history.Partition;
 import bench.history.format.Edn;
 import bench.history.format.Keyword;
@@ -33,6 +34,7 @@ class NetworkTest {
     private final List<String> losses = new ArrayList<>();
     private final DeliveryCost hop = new DeliveryCost(HOP_NANOS);
     private final Network network = new Network(loop, fates, hop, (nanos, event) -> {
+        hop.record(nanos, event);
         if (event instanceof Event.Lost(long id, _, _, Event.Cause why)) {
             losses.add("%s %s %.1f".formatted(sent.get((int) id), why, (double) nanos / MILLI));
         }
@@ -117,7 +119,8 @@ class NetworkTest {
         "true, n1, 7501, 2350.3"})
     void aServiceIsQuickerOnceFinalOperationsHaveAskedItVeryOften(boolean isFinal, String to, int count, String last) {
         if (isFinal) {
-            hop.beginFinalOperations();
+            Op read = new Op(0, 0, Op.Type.INVOKE, 0, "read", null, null, List.of("final?"));
+            hop.record(0, new Event.Operation(read, "n0", "c1"));
         }
         play(String.join(", ", Collections.nCopies(count, "0 send n0 " + to + " a")));
         assertEquals("a " + last, arrivals.getLast());

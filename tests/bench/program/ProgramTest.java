@@ -11,7 +11,6 @@ import bench.cli.test.TestCommand;
 import bench.node.preload.ShimBuild;
 import bench.program.BuildException;
 import bench.program.Builder;
-import bench.program.Cache;
 import bench.program.NotSimulatableException;
 import bench.program.Program;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,7 +25,8 @@ import picocli.CommandLine;
 @Tag("quick")
 class ProgramTest {
 
-    private static final Validation TEST = new Validation(new CommandLine(new TestCommand()).getCommandSpec());
+    private static final Validation TEST = new Validation(new CommandLine(new TestCommand()).getCommandSpec(),
+            Contexts.in(Shell.home()));
 
     /** What JBang has answered. */
     @TempDir
@@ -66,14 +66,14 @@ class ProgramTest {
         for (String program : List.of("my nodes/node", "npm", "make")) {
             Shell.program(folder.resolve(program), "");
         }
-        assertEquals(words, Program.parse(bin, folder).words().toString().replace(folder + "/", "")
+        assertEquals(words, Program.parse(bin, Contexts.in(folder)).words().toString().replace(folder + "/", "")
                 .replaceFirst("[/\\w]*/env,", "/env,"));
     }
 
     @Test
     void onlyACommandStartsWhereItWasTyped() throws IOException {
-        assertTrue(Program.isCommand("python3 -m kv"));
-        assertFalse(Program.isCommand(Shell.program(folder.resolve("my node"), "").toString()));
+        assertTrue(Program.isCommand("python3 -m kv", Contexts.in(folder)));
+        assertFalse(Program.isCommand(Shell.program(folder.resolve("my node"), "").toString(), Contexts.in(folder)));
     }
 
     @ParameterizedTest
@@ -101,10 +101,10 @@ class ProgramTest {
         Path node = Shell.program(folder.resolve("node.py"), "");
         Files.writeString(node, text.translateEscapes());
         assertComplaint(complaint, "./node.py");
-        assertEquals(List.of(node.toString()), Program.parse("/bin/sh node.py", folder).args());
+        assertEquals(List.of(node.toString()), Program.parse("/bin/sh node.py", Contexts.in(folder)).args());
         Path bare = Files.copy(node, folder.resolve("bare"), StandardCopyOption.COPY_ATTRIBUTES);
         Files.writeString(bare, "echo\n"); // a shell runs it, and so does Maelstrom
-        assertEquals(bare, Program.parse("./bare", folder).file());
+        assertEquals(bare, Program.parse("./bare", Contexts.in(folder)).file());
     }
 
     /** Each level of a solution in Go is mostly a folder, with the level in its name. */
@@ -113,7 +113,7 @@ class ProgramTest {
         Path echo = Files.createDirectory(folder.resolve("my echo"));
         Files.writeString(echo.resolve("main.go"), "package main\n\nfunc main() {\n}\n");
         assertTrue(Program.allIn(folder).contains(echo));
-        assertEquals(echo, Program.parse("my echo", folder).file());
+        assertEquals(echo, Program.parse("my echo", Contexts.in(folder)).file());
     }
 
     /** On all systems, it begins as a program for Windows does. */
@@ -124,7 +124,7 @@ class ProgramTest {
     }
 
     private void assertComplaint(String complaint, String bin) {
-        BuildException e = assertThrows(BuildException.class, () -> Program.parse(bin, folder));
+        BuildException e = assertThrows(BuildException.class, () -> Program.parse(bin, Contexts.in(folder)));
         assertTrue(e.getMessage().contains(complaint), e.getMessage());
     }
 
@@ -133,7 +133,7 @@ class ProgramTest {
         for (String bin : List.of("nothing", "nothing.java", "jbang nothing.java", "notes", "bin", "",
                 "jbang x.jsh", "jbang x.kt", "jbang --debug hello.java", "jbang", "'hello.java", "./node | tee log",
                 "$HOME/node", "A=1", "A=1 hello.java", "nul\0")) {
-            BuildException e = assertThrows(BuildException.class, () -> Program.parse(bin, folder), bin);
+            BuildException e = assertThrows(BuildException.class, () -> Program.parse(bin, Contexts.in(folder)), bin);
             assertEquals(1, e.getMessage().lines().count());
         }
     }
@@ -190,8 +190,9 @@ class ProgramTest {
             Shell.program(home.resolve("node.py"), "");
             assertComplaint("node is on a file system that starts no programs", "'a home/node'");
             assertComplaint("or type --bin 'python3 ", "'a home/node.py'");
-            Builder builder = new Builder(Cache.at(home), home);
-            assertTrue(assertThrows(NotSimulatableException.class, new ShimBuild(builder.cache())::library).getMessage()
+            Builder builder = Contexts.builder(home, home);
+            assertTrue(assertThrows(NotSimulatableException.class, new ShimBuild(builder.context(),
+                    builder.cache())::library).getMessage()
                     .contains("set XDG_CACHE_HOME"));
         } finally {
             Shell.in(folder).run("", "umount", home);
@@ -203,11 +204,15 @@ class ProgramTest {
         Path mac = Files.write(folder.resolve("mac"), new byte[] {(byte) 0xCF, (byte) 0xFA, (byte) 0xED, (byte) 0xFE});
         Path windows = Files.writeString(folder.resolve("kv.exe"), "MZ");
         String here = System.getProperty("os.name");
-        assertEquals(!here.startsWith("Mac"), Program.whyNotHere(mac).orElse("").contains("for macOS"));
-        assertEquals(!here.startsWith("Windows"), Program.whyNotHere(windows).orElse("").contains("for Windows"));
-        assertEquals(Optional.empty(), Program.whyNotHere(Path.of(System.getProperty("java.home"), "bin/java")));
-        assertEquals(Optional.empty(), Program.whyNotHere(script));
-        assertTrue(Program.whyNotHere(Path.of("/usr/bin/npm")).orElse("").startsWith("As a node, npm is --silent."));
+        assertEquals(!here.startsWith("Mac"), Program.whyNotHere(mac, Contexts.in(folder)).orElse("")
+                .contains("for macOS"));
+        assertEquals(!here.startsWith("Windows"), Program.whyNotHere(windows, Contexts.in(folder)).orElse("")
+                .contains("for Windows"));
+        assertEquals(Optional.empty(), Program.whyNotHere(Path.of(System.getProperty("java.home"), "bin/java"),
+                Contexts.in(folder)));
+        assertEquals(Optional.empty(), Program.whyNotHere(script, Contexts.in(folder)));
+        assertTrue(Program.whyNotHere(Path.of("/usr/bin/npm"), Contexts.in(folder)).orElse("")
+                .startsWith("As a node, npm is --silent."));
     }
 
     @Test
@@ -256,7 +261,7 @@ class ProgramTest {
         String mark = word.startsWith("\uFEFF") ? "\uFEFF" : "";
         Files.write(script, (mark + "//JAVA 25+\nvoid main() { IO.println(\"" + word + "\"); }")
                 .getBytes(Charset.forName(charset)));
-        Builder builder = new Builder(Cache.at(folder.resolve("cache")), folder.resolve("no-jbang"));
+        Builder builder = Contexts.builder(folder.resolve("cache"), folder.resolve("no-jbang"));
         for (int i = 0; i < 2; i++) {
             BuildException e = assertThrows(BuildException.class, () -> builder.build(script));
             assertTrue(e.getMessage().contains("hello.java" + reason), e.getMessage());
@@ -281,7 +286,7 @@ class ProgramTest {
     void whatTheCompilerMissesIsNamedWithItsCause(String text, String cause) throws IOException {
         Files.writeString(folder.resolve("Clock.java"), "class Clock { }");
         Files.writeString(script, "//JAVA 25+\n" + text.replace("; ", ";\n") + "\n");
-        Builder builder = new Builder(Cache.at(answers), Shell.home().resolve("lib/bin/jbang"));
+        Builder builder = Contexts.builder(answers, Shell.home().resolve("lib/bin/jbang"));
         String complaint = assertThrows(BuildException.class, () -> builder.build(script)).getMessage();
         assertTrue(complaint.lines().toList().getLast().contains(cause), complaint);
     }

@@ -66,7 +66,8 @@ class ClassroomTableTest {
 
     @Test
     void aLineFitsATerminal() {
-        List<String> lines = table(person("b".repeat(200), "c".repeat(200))).forTerminal().lines().toList();
+        List<String> lines = table(person("b".repeat(200), "c".repeat(200))).forTerminal(Contexts.pipe(System.out))
+                .lines().toList();
         assertEquals(List.of("name", "b".repeat(23) + "…"), lines.stream().map(line -> line.split(" ")[0]).toList());
         assertEquals(100, lines.getLast().length());
     }

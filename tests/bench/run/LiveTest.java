@@ -3,7 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
-import org.junit.jupiter.api.AfterAll;
+import bench.base.Context;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -18,8 +18,8 @@ class LiveTest {
 
     private static final long PATIENCE_SECONDS = 120;
 
-    /** JVMs with little memory. Each runs one test after the other. */
-    private static final BlockingQueue<CommandServer> IDLE = new LinkedBlockingQueue<>();
+    /** Habits that could fill the bench's memory. They meet a JVM of their own, which has little. */
+    private static final Set<String> FLOODS = Set.of("raves", "raves_on", "begs", "babbles", "storms");
 
     @TempDir
     private static Path folder;
@@ -37,13 +37,11 @@ class LiveTest {
             return new Habit(name, options, status, List.of(said));
         }
 
-        Shell.Result run() throws InterruptedException {
-            CommandServer server = IDLE.take();
-            try {
-                return server.run(testOf(name, options));
-            } finally {
-                IDLE.add(server);
-            }
+        Shell.Result run() throws IOException {
+            Shell shell = Shell.in(Files.createTempDirectory(folder, name));
+            return FLOODS.contains(name)
+                    ? MaelstromCommand.alone(shell.with("JDK_JAVA_OPTIONS", "-Xmx256m"), testOf(name, options))
+                    : MaelstromCommand.run(shell, testOf(name, options));
         }
 
         @Override
@@ -111,20 +109,9 @@ class LiveTest {
     }
 
     @BeforeAll
-    static void beginAll() throws IOException {
+    static void beginAll() {
         Python.assumeInstalled();
-        for (int i = 0; i < Background.AT_A_TIME; i++) {
-            IDLE.add(MaelstromCommand.server(Shell.in(Files.createTempDirectory(folder, "habits"))
-                    .with("JDK_JAVA_OPTIONS", "-Xmx256m")));
-        }
         runs = Background.begin(habits(), Habit::run);
-    }
-
-    @AfterAll
-    static void endAll() throws Exception {
-        for (CommandServer server : IDLE) {
-            server.close();
-        }
     }
 
     @ParameterizedTest
@@ -155,7 +142,7 @@ class LiveTest {
     /** The store of a run that ended with this status, and in which a node may log 2 MB. */
     private static Path run(String habit, int seconds, int status) throws IOException {
         Path here = Files.createTempDirectory(folder, habit);
-        Shell.Result result = MaelstromCommand.run(Shell.in(here).with("JDK_JAVA_OPTIONS", "-Dbench.log.megabytes=2"),
+        Shell.Result result = MaelstromCommand.run(Shell.in(here), 1, new Context.NodeLimits(Scripts.PATIENCE, 2),
                 testOf(habit, "-w echo --time-limit " + seconds));
         assertEquals(status, result.status(), result.out() + result.err());
         return here.resolve("store/current");

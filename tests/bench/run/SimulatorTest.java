@@ -322,7 +322,7 @@ class SimulatorTest {
                     if (event instanceof Event.Log(String node, String line)) {
                         logs.computeIfAbsent(node, _ -> new ArrayList<>()).add(line);
                     }
-                }, new TestRun.Observer() { });
+                }, TestRun.Observer.NOBODY, Scripts.PATIENCE);
         assertEquals("red=blue ", firstLines().get("n0"));
         assertTrue(outcome.broken().reason().contains("AssertionError: checked"), outcome.broken().reason());
     }
@@ -415,7 +415,8 @@ class SimulatorTest {
                     }
                 }
                 """.formatted(Shell.home().resolve("lib/Maelstrom.java")));
-        Shell.Result result = MaelstromCommand.run(folder, "test", "-w", "echo", "--engine", "sim", "--time-limit", "1",
+        Shell.Result result = MaelstromCommand.alone(Shell.in(folder), "test", "-w", "echo", "--engine", "sim",
+                "--time-limit", "1",
                 "--bin", file.toString());
         assertEquals(255, result.status(), result.out() + result.err());
         assertTrue(result.out().matches("(?s).*The test broke: a node has ended the whole bench.*"),

@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.check.Status;
 import bench.history.History;
+import bench.history.Journal;
 import bench.history.Op;
 import bench.history.format.Keyword;
 import bench.net.nemesis.Fates.Latency;
+import bench.run.TestOptions;
+import bench.scenario.ScheduleRecorder;
 import bench.workload.Kafka;
 import bench.workload.Workload.Generator;
 import bench.workload.Workload.Settings;
@@ -54,14 +57,20 @@ class KafkaWorkloadTest {
 
     /** Its first final polls fail, because a simulated store is slower than Maelstrom's. */
     @Test
-    void aNodeWithAShortTimeOutGetsItsFinalPollsAgain(@TempDir Path classes) throws IOException {
+    void aNodeWithAShortTimeOutGetsItsFinalPollsAgainAlsoInAReplay(@TempDir Path classes) throws IOException {
         String script = "kafka_in_half_a_second";
         Path tests = Shell.home().resolve("tests");
-        Scripts.Run run = Scripts.compile(List.of(tests.resolve("good/" + script + ".java"),
-                tests.resolve("broken/Logs.java")), classes).run(script, List.of("-w", "kafka", "--node-count", "2",
-                        "--concurrency", "2n", "--rate", "1000", "--time-limit", "2", "--max-writes-per-key", "1"), 1);
+        Scripts scripts = Scripts.compile(List.of(tests.resolve("good/" + script + ".java"),
+                tests.resolve("broken/Logs.java")), classes);
+        TestOptions test = Scripts.parse(script, List.of("-w", "kafka", "--node-count", "2", "--concurrency", "2n",
+                "--rate", "1000", "--time-limit", "2", "--max-writes-per-key", "1"), 1);
+        ScheduleRecorder schedule = new ScheduleRecorder();
+        Scripts.Run run = scripts.run(script, test, schedule);
+        History history = run.outcome().history();
         assertEquals(Status.VALID, run.ending(), run.complaints()::toString);
-        assertEquals(4, run.outcome().history().clientOps().filter(op -> op.error() != null).count());
+        assertEquals(4, history.clientOps().filter(op -> op.error() != null).count());
+        Scripts.Run replay = scripts.run(script, test.withPlan(schedule.plan(test, history)), Journal.NOBODY);
+        assertEquals(history.ops(), replay.outcome().history().ops());
     }
 
     @Test

@@ -2,7 +2,6 @@ package bench.base.io;
 
 import module java.base;
 import bench.base.term.Printable;
-import bench.base.term.ShownPath;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
@@ -77,13 +76,13 @@ public final class LenientText {
 
     /** @throws Unreadable if the text is in an encoding that does not say which one it is */
     public static String read(Path file) throws IOException {
-        return decode(ShownPath.of(file), bytes(file));
+        return decode(file, bytes(file));
     }
 
     /** @throws Unreadable if it is a folder, of which Java says only that something is one */
     public static byte[] bytes(Path file) throws IOException {
         if (Files.isDirectory(file)) {
-            throw new Unreadable(ShownPath.of(file), 0, "it is a folder");
+            throw new Unreadable(file, 0, "it is a folder");
         }
         return Files.readAllBytes(file);
     }

@@ -96,6 +96,22 @@ public final class Children {
         }
     }
 
+    /** Runs a program to its end, and copies its stdout and stderr to these streams. Returns its exit status. */
+    public static int run(ProcessBuilder builder, OutputStream out, OutputStream err)
+            throws IOException, InterruptedException {
+        Process process = start(builder);
+        List<Thread> copiers = List.of(copy(process.getInputStream(), out), copy(process.getErrorStream(), err));
+        int status = await(process);
+        for (Thread copier : copiers) {
+            copier.join(FAREWELL); // an orphan of the process may keep its pipe open
+        }
+        return status;
+    }
+
+    private static Thread copy(InputStream from, OutputStream to) {
+        return Thread.ofPlatform().daemon().start(new FutureTask<>(() -> from.transferTo(to)));
+    }
+
     /** Runs a program to its end. Returns what it has said if it failed; empty if it succeeded. */
     public static Optional<String> complaint(ProcessBuilder builder) throws IOException {
         Process process = start(builder.redirectErrorStream(true));

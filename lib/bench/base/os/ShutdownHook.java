@@ -22,6 +22,15 @@ public final class ShutdownHook implements AutoCloseable {
         return hook;
     }
 
+    /** The same, but the action runs only if a signal ends the JVM. */
+    public static ShutdownHook onSignal(Runnable action) {
+        return of(() -> {
+            if (endsBySignal()) {
+                action.run();
+            }
+        });
+    }
+
     /** Never returns if the JVM is ending: the caller's work ends with it. */
     public static void haltIfEnding() {
         of(() -> { }).close();

@@ -7,18 +7,17 @@ public class StatusLine {
 
     private static final long REFRESH_NANOS = 100_000_000;
 
-    private final PrintStream out;
-    private final boolean moving = Style.isTerminal();
+    private final TerminalStream out;
     private long lastNanos;
 
-    public StatusLine(PrintStream out) {
+    public StatusLine(TerminalStream out) {
         this.out = out;
     }
 
     /** Shows this, unless the line changed a moment ago. */
     public void show(Supplier<String> text) {
         long now = System.nanoTime();
-        if (moving && now - lastNanos > REFRESH_NANOS) {
+        if (out.isTerminal() && now - lastNanos > REFRESH_NANOS) {
             lastNanos = now;
             out.print("\r" + text.get() + "\033[K");
             out.flush();
@@ -26,7 +25,7 @@ public class StatusLine {
     }
 
     public void clear() {
-        if (moving) {
+        if (out.isTerminal()) {
             out.print("\r\033[K");
             out.flush();
         }
@@ -41,7 +40,7 @@ public class StatusLine {
         private final long startNanos = System.nanoTime();
 
         /** @param things what is counted, such as {@code seeds} */
-        public ProgressBar(PrintStream out, long all, String things) {
+        public ProgressBar(TerminalStream out, long all, String things) {
             super(out);
             this.all = all;
             this.things = things;

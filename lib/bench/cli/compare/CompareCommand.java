@@ -91,18 +91,19 @@ public final class CompareCommand extends Subcommand {
             if (!done.has(subject.name(), subject.options())) {
                 Comparison comparison = compare(subject);
                 done.add(comparison);
-                System.err.println(ComparisonTable.line(comparison));
+                context().err().println(ComparisonTable.line(comparison));
             }
         }
-        done.print(System.out);
+        done.print(context().out());
         return (done.all().stream().allMatch(Comparison::isAgreed) ? Status.VALID : Status.INVALID).status();
     }
 
     private List<Subject> subjects() throws IOException {
         List<Subject> subjects = new ArrayList<>();
         if (files.isEmpty()) {
-            for (Challenge challenge : Catalogue.challenges(cli.home)) {
-                subjects.add(subject(challenge, Path.of(challenge.script()), cli.home.resolve(challenge.script())));
+            for (Challenge challenge : Catalogue.challenges()) {
+                subjects.add(subject(challenge, Path.of(challenge.script()), context().home()
+                        .resolve(challenge.script())));
             }
         }
         for (Path given : files) {
@@ -118,11 +119,11 @@ public final class CompareCommand extends Subcommand {
 
     /** The challenges that a script plays, or what its {@code // test:} line says; none if it says nothing. */
     private List<Subject> subjects(Path given) throws IOException {
-        Path file = Program.parse(given.toString(), Path.of("").toAbsolutePath()).file();
-        List<Subject> subjects = Catalogue.challenges(cli.home).stream()
-                .filter(challenge -> challenge.isPlayedBy(cli.home, file))
+        Path file = Program.parse(given.toString(), context()).file();
+        List<Subject> subjects = Catalogue.challenges().stream()
+                .filter(challenge -> challenge.isPlayedBy(context().home(), file))
                 .map(challenge -> subject(challenge, given, file)).toList();
-        return !subjects.isEmpty() ? subjects : OwnTest.of(cli.home, List.of(file)).stream()
+        return !subjects.isEmpty() ? subjects : OwnTest.of(context().home(), List.of(file)).stream()
                 .map(own -> new Subject(given.toString(), file, new Words(own.options()))).toList();
     }
 
@@ -141,9 +142,9 @@ public final class CompareCommand extends Subcommand {
         if (chosen.equals("sim") && !quickest.equals("sim")) {
             throw new BuildException(subject.name() + " cannot run on sim; without --engine, it runs on live");
         } else if (chosen.equals("sim")) {
-            cli.engines.sim().printFallback(request, System.err);
+            cli.engines.sim().printFallback(request, context().err());
         } else if (engine == null) {
-            cli.engines.fallbacks().print(Fallback.toRealTime(refusal.orElseThrow()), System.err);
+            cli.engines.fallbacks().print(Fallback.toRealTime(refusal.orElseThrow()), context().err());
         }
         TestResult judged = test(subject, "jepsen");
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
@@ -168,7 +169,7 @@ public final class CompareCommand extends Subcommand {
     private TestResult test(Subject subject, String engine) throws IOException, InterruptedException {
         Words words = subject.test().startingWith("test", "--bin", subject.file().toString())
                 .with(List.of("--engine", engine));
-        return TestProcess.run(cli.home, Path.of(""), words, TestProcess.FOREVER, subject.options(), subject.name());
+        return cli.processes.run(Path.of(""), words, TestProcess.FOREVER, subject.options(), subject.name());
     }
 
     private static Judgement judgement(TestResult run) {

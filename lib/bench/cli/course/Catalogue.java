@@ -2,8 +2,8 @@ package bench.cli.course;
 
 import module java.base;
 import bench.base.io.LenientText;
+import bench.base.io.Resource;
 import bench.base.shell.Words;
-import bench.base.term.ShownPath;
 import bench.program.BuildException;
 import bench.program.ShellWords;
 import tools.jackson.core.JacksonException;
@@ -11,7 +11,7 @@ import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The commands of the challenges, as {@code devbox.json} has them. */
+/** The official tests of the levels, from {@code official_tests.txt}, and those that users add to devbox.json. */
 public final class Catalogue {
 
     /** Their last level. The ones behind it are ours. */
@@ -24,18 +24,9 @@ public final class Catalogue {
     /** Where devbox puts the words that follow {@code devbox run NAME --}. */
     private static final String MORE_WORDS = " \"$@\"";
 
-    /** The levels, by the names that their tests have in {@code devbox.json}. */
-    private static final Map<String, String> LEVELS = new LinkedHashMap<>();
-
-    static {
-        String[] names = {"1 echo", "2 unique-ids", "3a broadcast-single-node", "3b broadcast-multi-node",
-            "3c broadcast-fault-tolerant", "3d broadcast-efficient-1", "3e broadcast-efficient-2",
-            "4 grow-only-counter", "5a kafka-single-node", "5b kafka-multi-node", "5c kafka-efficient",
-            "6a txn-single-node", "6b txn-read-uncommitted", "6c txn-read-committed",
-            "7a registers-single-node", "7b registers-multi-node", "7c registers-fault-tolerant",
-            "7d registers-durable", "8 broadcast-durable", "9 txn-strict-serializable"};
-        Stream.of(names).map(name -> name.split(" ")).forEach(pair -> LEVELS.put(pair[1], pair[0]));
-    }
+    private static final List<Challenge> LEVELS = Resource.text("bench/cli/course/official_tests.txt").lines()
+            .filter(line -> !line.startsWith("#")).map(line -> line.split(" ", 3))
+            .map(parts -> new Challenge(parts[0], parts[1], parts[2])).toList();
 
     /** JSON with what devbox allows there: comments, and a comma behind the last item. */
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -49,7 +40,7 @@ public final class Catalogue {
 
         /** Whether it is one of the Gossip Glomers. The others are for those who have finished these. */
         public boolean isFlyIos() {
-            return level.compareTo(LAST_OF_FLY_IO) <= 0;
+            return LEVELS.indexOf(this) <= LEVELS.indexOf(named(LAST_OF_FLY_IO).orElseThrow());
         }
 
         public String workload() {
@@ -94,13 +85,13 @@ public final class Catalogue {
         Path file = home.resolve(FILE);
         String text = "";
         try {
-            text = LenientText.read(file);
+            text = Files.exists(file) ? LenientText.read(file) : "";
             Map<String, String> commands = new LinkedHashMap<>();
             JSON.readTree(text).at("/shell/scripts").properties().forEach(script ->
                     commands.put(script.getKey(), command(script.getValue())));
             return commands;
         } catch (JacksonException e) {
-            throw new LenientText.Unreadable(ShownPath.of(file), text, e);
+            throw new LenientText.Unreadable(file, text, e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -113,36 +104,31 @@ public final class Catalogue {
     }
 
     /** The tests of fly.io's levels, in their order: what people must pass to have finished. */
-    public static List<Challenge> challenges(Path home) {
-        return levels(home).stream().filter(Challenge::isFlyIos).toList();
+    public static List<Challenge> challenges() {
+        return LEVELS.stream().filter(Challenge::isFlyIos).toList();
     }
 
     /** The same, and then those of the levels beyond. */
-    public static List<Challenge> levels(Path home) {
-        List<Challenge> challenges = tests(home).stream().filter(test -> !test.level().isEmpty())
-                .sorted(Comparator.comparing(Challenge::level)).toList();
-        if (challenges.isEmpty()) {
-            throw new LenientText.Unreadable(ShownPath.of(home.resolve(FILE)), 0, "it has no test of a level, such as "
-                    + LEVELS.keySet().iterator().next() + ": git checkout " + FILE + " brings them back");
-        }
-        return challenges;
+    public static List<Challenge> levels() {
+        return LEVELS;
     }
 
-    /** These, and behind them the tests that somebody has added to devbox.json. */
-    static List<Challenge> tests(Path home) {
-        return commands(home).entrySet().stream()
+    /** The levels, followed by the tests that a user has added to devbox.json or has changed there. */
+    public static List<Challenge> tests(Path home) {
+        Set<String> official = LEVELS.stream().map(Challenge::command).collect(Collectors.toSet());
+        Stream<Challenge> own = commands(home).entrySet().stream()
                 .flatMap(script -> Stream.of(script.getValue().split("\\s*(?:\\R|&&|;)\\s*"))
                         .map(line -> TYPED_TEST.matcher(line).replaceFirst(TEST))
                         .filter(line -> line.startsWith(TEST)).limit(1)
-                        .map(line -> new Challenge(LEVELS.getOrDefault(script.getKey(), ""), script.getKey(), line)))
-                .filter(test -> !test.level().isEmpty() || test.isComplete())
-                .sorted(Comparator.comparing(test -> test.level().isEmpty())).toList();
+                        .map(line -> new Challenge("", script.getKey(), line)))
+                .filter(test -> !official.contains(test.command()) && test.isComplete());
+        return Stream.concat(LEVELS.stream(), own).toList();
     }
 
     /** The challenge of a level, such as {@code 3d}, or of a name, such as {@code broadcast-efficient-1}. */
-    public static Optional<Challenge> named(Path home, String word) {
+    public static Optional<Challenge> named(String word) {
         String level = word.replaceAll("(?i)^(challenge|level)\\b|\\W", ""); // fly.io writes Challenge #3a
-        return levels(home).stream()
+        return LEVELS.stream()
                 .filter(challenge -> challenge.level().equalsIgnoreCase(level) || challenge.name().equals(word))
                 .findFirst();
     }

@@ -32,15 +32,16 @@ public final class ChallengeCommand extends TestCommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (word == null) {
-            new Levels(cli.home).print(System.out);
+            new Levels(context()).print();
             return ExitCode.OK;
         }
-        boolean isLevel = Catalogue.named(cli.home, word).isPresent(); // a program echo may be one, too
-        require(isLevel || !Files.isRegularFile(Path.of(word)), "The level comes first: maelstrom challenge 3c "
+        boolean isLevel = Catalogue.named(word).isPresent(); // a program echo may be one, too
+        require(isLevel || !Files.isRegularFile(context().resolve(word)),
+                "The level comes first: maelstrom challenge 3c "
                 + ShellWords.join(List.of(word)));
-        Challenge challenge = Levels.require(word, cli.home);
+        Challenge challenge = Levels.require(word);
         if (typed().all().size() == 1) {
-            new Levels(cli.home).print(System.out, challenge);
+            new Levels(context()).print(challenge);
             return ExitCode.OK;
         }
         List<String> more = new ArrayList<>(typed().without("--bin").all());
@@ -54,8 +55,9 @@ public final class ChallengeCommand extends TestCommand {
             args.removeFirst();
         }
         announce(challenge);
-        Path script = Path.of(Program.isCommand(bin) ? bin.substring(bin.lastIndexOf(' ') + 1) : bin);
-        List<String> official = challenge.isPlayedBy(cli.home, script) ? challenge.options()
+        Path script = context().resolve(Program.isCommand(bin, context()) ? bin.substring(bin.lastIndexOf(' ') + 1)
+                : bin);
+        List<String> official = challenge.isPlayedBy(context().home(), script) ? challenge.options()
                 : OwnTest.ofLevel(challenge, script);
         add("level " + challenge.level(), official);
         typed = new Words(more).after(official).startingWith("--bin", bin);
@@ -64,7 +66,8 @@ public final class ChallengeCommand extends TestCommand {
 
     /** Says what the test is. With other options it is another one, except for the seed. */
     private void announce(Challenge challenge) {
-        PrintStream out = hunt.shard != null ? System.err : System.out; // a part prints one line of JSON on stdout
+        PrintStream out = hunt.shard != null ? context().err() : context()
+                .out(); // a part prints one line of JSON on stdout
         Optional<String> change = spec.commandLine().getParseResult().matchedOptions().stream()
                 .map(OptionSpec::longestName).filter(spec.mixins().get("test").optionsMap()::containsKey)
                 .filter(option -> !option.equals("--seed")).findFirst();

@@ -1,7 +1,6 @@
 package bench.cli.course;
 
 import module java.base;
-import bench.base.term.LineWrapper;
 import bench.check.Status;
 import bench.cli.Subcommand;
 import bench.cli.help.CompletionCommand;
@@ -20,18 +19,16 @@ public final class HintCommand extends Subcommand {
             description = "Such as 3c, or broadcast-fault-tolerant.")
     private String level;
 
-    private final Path here = Path.of("").toAbsolutePath();
-
     @Override
     public Integer call() throws IOException {
-        Progress progress = Progress.in(here);
-        Optional<StoredRun> latest = StoredRun.latest(here.resolve("store"));
+        Progress progress = Progress.in(context());
+        Optional<StoredRun> latest = StoredRun.latest(context().absoluteFolder().resolve("store"));
         Optional<FinishedRun> failure = latest.isEmpty() ? Optional.empty() : failureOf(latest.get());
         Optional<Catalogue.Challenge> challenge = level == null ? suggested(latest, failure, progress)
-                : Optional.of(Levels.require(level, cli.home));
+                : Optional.of(Levels.require(level));
         failure.filter(run -> challenge.isEmpty() || challenge.get().workload().equals(run.workload()))
-                .ifPresent(HintCommand::print);
-        challenge.ifPresentOrElse(each -> hint(each.level(), progress), () -> System.out.println(
+                .ifPresent(this::print);
+        challenge.ifPresentOrElse(each -> hint(each.level(), progress), () -> context().out().println(
                 "No level has the workload " + failure.orElseThrow().workload() + ", so there is no other hint."));
         return ExitCode.OK;
     }
@@ -39,7 +36,7 @@ public final class HintCommand extends Subcommand {
     /** Of the last run's workload, the level tried last, or else the first not passed; none if no level has it. */
     private Optional<Catalogue.Challenge> suggested(Optional<StoredRun> latest, Optional<FinishedRun> failure,
                                                     Progress progress) throws IOException {
-        List<Catalogue.Challenge> all = Catalogue.levels(cli.home);
+        List<Catalogue.Challenge> all = Catalogue.levels();
         List<Catalogue.Challenge> fitting = all.stream()
                 .filter(each -> latest.isEmpty() || each.workload().equals(latest.get().workload())).toList();
         List<Catalogue.Challenge> levels = fitting.isEmpty() && failure.isEmpty() ? all : fitting;
@@ -55,7 +52,7 @@ public final class HintCommand extends Subcommand {
         if (shown < hints.size()) {
             print("Hint %d of %d for %s, %s:".formatted(shown + 1, hints.size(), of, lesson.title()),
                     hints.subList(shown, shown + 1));
-            progress.withHint(of, shown + 1).keepIn(here);
+            progress.withHint(of, shown + 1).keepIn(context());
         } else {
             print("All hints for %s, %s:".formatted(of, lesson.title()),
                     hints.stream().map(hint -> "- " + hint.indent(2).strip()).toList());
@@ -67,14 +64,14 @@ public final class HintCommand extends Subcommand {
         return Optional.of(run.read()).filter(each -> each.ending() != Status.VALID && !each.stories().isEmpty());
     }
 
-    private static void print(FinishedRun failure) {
+    private void print(FinishedRun failure) {
         Story story = failure.stories().getFirst();
         print("The last run: " + story.title(), story.hint().isEmpty() ? story.lines() : story.hint());
     }
 
-    private static void print(String title, List<String> texts) {
-        System.out.println(LineWrapper.fitted(title, 2));
-        texts.forEach(text -> System.out.println(LineWrapper.paragraph(text.indent(2).stripTrailing(), 2)));
-        System.out.println();
+    private void print(String title, List<String> texts) {
+        context().out().println(context().out().fitted(title, 2));
+        texts.forEach(text -> context().out().println(context().out().paragraph(text.indent(2).stripTrailing(), 2)));
+        context().out().println();
     }
 }

@@ -1,10 +1,10 @@
 package bench.cli.course;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.io.Resource;
 import bench.base.shell.Words;
-import bench.base.term.LineWrapper;
-import bench.base.term.Style;
+import bench.base.term.TerminalStream;
 import bench.base.text.Misspelling;
 import bench.cli.UsageException;
 import bench.run.result.Figures;
@@ -15,25 +15,27 @@ public final class Levels {
     /** Below the title of a level. */
     private static final int INDENT = 6;
 
-    private final Path home;
-    private final Path here = Path.of("").toAbsolutePath();
-    private final Progress progress = Progress.in(here);
+    private final TerminalStream out;
+    private final Path here;
+    private final Progress progress;
 
-    public Levels(Path home) {
-        this.home = home;
+    public Levels(Context context) {
+        this.out = context.out();
+        this.here = context.absoluteFolder();
+        this.progress = Progress.in(context);
     }
 
     /** All of them, in at most 100 columns. Those who have finished fly.io's are done, whatever comes after. */
-    void print(PrintStream out) throws IOException {
-        List<Catalogue.Challenge> all = Catalogue.levels(home);
-        List<Catalogue.Challenge> flyIos = Catalogue.challenges(home);
+    void print() {
+        List<Catalogue.Challenge> all = Catalogue.levels();
+        List<Catalogue.Challenge> flyIos = Catalogue.challenges();
         for (Catalogue.Challenge challenge : all) {
             if (all.indexOf(challenge) == flyIos.size()) {
                 out.println("\nFly.io's challenges end here. The road goes on:");
             }
             Lesson lesson = Lesson.of(challenge.level());
             Progress.Pass pass = progress.passed().get(challenge.level());
-            String line = LineWrapper.fitted("%s %-3s %-30s %s".formatted(sign(pass), challenge.level(),
+            String line = out.fitted("%s %-3s %-30s %s".formatted(sign(pass), challenge.level(),
                     lesson.title(), lesson.asks()), INDENT);
             out.println(pass == null ? line : styled(pass, line));
             if (pass != null) {
@@ -54,7 +56,7 @@ public final class Levels {
     }
 
     /** One of them: what it asks, the official test, and how to go about it. */
-    public void print(PrintStream out, Catalogue.Challenge challenge) {
+    public void print(Catalogue.Challenge challenge) {
         Lesson lesson = Lesson.of(challenge.level());
         out.println("Level " + challenge.level() + ", " + lesson.title() + ": " + lesson.asks());
         Progress.Pass pass = progress.passed().get(challenge.level());
@@ -74,8 +76,8 @@ public final class Levels {
         return pass == null ? " " : pass.warning() == null ? "✓" : "!";
     }
 
-    private static String styled(Progress.Pass pass, String line) {
-        return pass.warning() == null ? Style.good(line) : Style.doubtful(line);
+    private String styled(Progress.Pass pass, String line) {
+        return pass.warning() == null ? out.good(line) : out.doubtful(line);
     }
 
     private String describe(Progress.Pass pass) {
@@ -105,12 +107,12 @@ public final class Levels {
     }
 
     /** The level that somebody has typed. If there is none, names those it stands for, the nearest, or all. */
-    public static Catalogue.Challenge require(String word, Path home) throws IOException {
-        Optional<Catalogue.Challenge> level = Catalogue.named(home, word);
+    public static Catalogue.Challenge require(String word) {
+        Optional<Catalogue.Challenge> level = Catalogue.named(word);
         if (level.isPresent()) {
             return level.get();
         }
-        List<Catalogue.Challenge> all = Catalogue.levels(home);
+        List<Catalogue.Challenge> all = Catalogue.levels();
         Optional<String> nearest = Misspelling.nearest(word, all.stream().map(Catalogue.Challenge::name).toList());
         String parts = levels(all.stream().filter(each -> each.level().matches("\\Q" + word + "\\E\\D")
                 || each.workload().equals(word)));

@@ -3,7 +3,6 @@ package bench.cli.course;
 import module java.base;
 import bench.base.io.AtomicFile;
 import bench.base.io.Resource;
-import bench.base.term.ShownPath;
 import bench.cli.Subcommand;
 import bench.cli.UsageException;
 import bench.cli.help.CompletionCommand;
@@ -38,8 +37,9 @@ public final class NewCommand extends Subcommand {
             throw new UsageException("There is no folder " + folder);
         }
         WorkloadPage page = page();
-        Path own = cli.home.toRealPath().resolve(HELPER);
-        Path helper = folder.toRealPath().startsWith(cli.home.toRealPath()) ? own : folder.toRealPath().resolve(HELPER);
+        Path own = context().home().toRealPath().resolve(HELPER);
+        Path helper = folder.toRealPath().startsWith(context().home().toRealPath()) ? own : folder.toRealPath()
+                .resolve(HELPER);
         boolean lacksHelper = file.toString().endsWith(".java") && Files.notExists(helper);
         try {
             new Starter(file, page, helper).write();
@@ -47,23 +47,23 @@ public final class NewCommand extends Subcommand {
                 bringHelper(own, helper);
             }
         } catch (FileAlreadyExistsException e) {
-            throw new UsageException(ShownPath.of(Path.of(e.getFile())) + " already exists, and is left as it is");
+            throw new UsageException(context().shown(Path.of(e.getFile())) + " already exists, and is left as it is");
         } catch (IllegalArgumentException e) {
             throw new UsageException(e.getMessage());
         } catch (IOException e) {
             throw new IOException(file + " cannot be written: " + Store.reason(e));
         }
-        System.out.println(file + " is written. It runs as it is, but answers each request with an error: TODO.");
+        context().out().println(file + " is written. It runs as it is, but answers each request with an error: TODO.");
         if (lacksHelper) {
-            System.out.println("The helper that it includes is in " + ShownPath.of(helper.getParent())
+            context().out().println("The helper that it includes is in " + context().shown(helper.getParent())
                     + "; keep both together.");
         }
-        System.out.println();
+        context().out().println();
         String typed = ShellWords.join(List.of(file.toString()));
-        System.out.println("Test it:           maelstrom test --bin " + typed);
-        System.out.println("What clients ask:  maelstrom help " + page.workload());
-        Catalogue.levels(cli.home).stream().filter(challenge -> challenge.workload().equals(page.workload()))
-                .findFirst().ifPresent(challenge -> System.out.println("Its first level:   maelstrom challenge "
+        context().out().println("Test it:           maelstrom test --bin " + typed);
+        context().out().println("What clients ask:  maelstrom help " + page.workload());
+        Catalogue.levels().stream().filter(challenge -> challenge.workload().equals(page.workload()))
+                .findFirst().ifPresent(challenge -> context().out().println("Its first level:   maelstrom challenge "
                         + challenge.level() + " " + typed));
         return ExitCode.OK;
     }
@@ -80,7 +80,7 @@ public final class NewCommand extends Subcommand {
     }
 
     private WorkloadPage page() throws IOException {
-        String name = workload != null ? workload : OwnTest.workloadInName(cli.home, file).orElseThrow(() ->
+        String name = workload != null ? workload : OwnTest.workloadInName(context().home(), file).orElseThrow(() ->
                 new UsageException("Which workload is it for? For example: maelstrom new %s -w broadcast (there are %s)"
                         .formatted(ShellWords.join(List.of(file.toString())), String.join(", ", Workloads.names()))));
         return WorkloadPage.of(name).orElseThrow(() -> new UsageException("There is no workload " + name

@@ -100,7 +100,7 @@ public record OwnTest(String source, List<String> options) {
             workloads.putIfAbsent(letters(challenge.script().replaceFirst("\\.\\w+$", "")), challenge.workload());
         }
         String name = letters(file.getFileName().toString());
-        return longestIn(name, workloads).or(() -> longestIn(name, TITLES)).or(() -> ofLevelInName(home, file));
+        return longestIn(name, workloads).or(() -> longestIn(name, TITLES)).or(() -> ofLevelInName(file));
     }
 
     private static Optional<String> longestIn(String name, Map<String, String> workloads) {
@@ -108,11 +108,11 @@ public record OwnTest(String source, List<String> options) {
                 .map(workloads::get);
     }
 
-    private static Optional<String> ofLevelInName(Path home, Path file) {
+    private static Optional<String> ofLevelInName(Path file) {
         Matcher level = LEVEL.matcher(file.getFileName().toString().replaceFirst("\\.\\w+$", ""));
         Optional<String> number = !level.matches() ? Optional.empty() : IntStream.rangeClosed(1, level.groupCount())
                 .mapToObj(level::group).filter(Objects::nonNull).findFirst();
-        return number.flatMap(found -> Catalogue.challenges(home).stream()
+        return number.flatMap(found -> Catalogue.challenges().stream()
                 .filter(each -> each.level().startsWith(found.toLowerCase(Locale.ROOT))).findFirst())
                 .map(Catalogue.Challenge::workload);
     }

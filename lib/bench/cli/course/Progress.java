@@ -1,10 +1,10 @@
 package bench.cli.course;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.Version;
 import bench.base.io.AtomicFile;
 import bench.base.io.LenientText;
-import bench.base.term.ShownPath;
 import bench.check.Status;
 import bench.engine.Engine;
 import bench.run.result.Figures;
@@ -35,12 +35,15 @@ public record Progress(Map<String, Pass> passed, Map<String, Integer> hints, Str
         hints = hints == null ? new TreeMap<>() : new TreeMap<>(hints);
     }
 
-    /** The progress in a folder. A file that cannot be read counts as none, says so, and is never overwritten. */
-    public static Progress in(Path folder) {
+    /**
+     * The progress in the working directory. A file that cannot be read counts as none, says so, and is never
+     * overwritten.
+     */
+    public static Progress in(Context context) {
         try {
-            return read(folder);
+            return read(context.folder());
         } catch (IOException e) {
-            System.out.println("Note        " + Store.reason(e));
+            context.out().println("Note        " + Store.reason(e));
             return NONE;
         }
     }
@@ -81,7 +84,8 @@ public record Progress(Map<String, Pass> passed, Map<String, Integer> hints, Str
      * Writes it in one step, because another command may read it at this moment. A file that could not be read stays:
      * {@link #in} has said why. If writing fails, that is a note: no reason to lose a verdict or a hint.
      */
-    public void keepIn(Path folder) {
+    public void keepIn(Context context) {
+        Path folder = context.folder();
         try {
             read(folder);
         } catch (IOException e) {
@@ -92,7 +96,7 @@ public record Progress(Map<String, Pass> passed, Map<String, Integer> hints, Str
             Store.root(folder);
             AtomicFile.write(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
         } catch (IOException e) {
-            System.out.println("Note        the progress could not be written: " + Store.reason(e));
+            context.out().println("Note        the progress could not be written: " + Store.reason(e));
         }
     }
 
@@ -101,23 +105,22 @@ public record Progress(Map<String, Pass> passed, Map<String, Integer> hints, Str
     }
 
     /** Notes how a script did at a level, and says what to do next. */
-    public static void note(Path home, String level, Path script, String engine, Engine.Result result)
+    public static void note(Context context, String level, Path script, String engine, Engine.Result result)
             throws IOException {
-        Path here = Path.of("").toAbsolutePath();
-        Progress progress = in(here).withLast(level);
+        Progress progress = in(context).withLast(level);
         if (result.ending() != Status.VALID) {
-            progress.keepIn(here);
-            System.out.println("A hint: maelstrom hint " + level);
+            progress.keepIn(context);
+            context.out().println("A hint: maelstrom hint " + level);
             return;
         }
         Figures figures = result.figures();
-        progress.passed.put(level, new Pass(ShownPath.of(script).toString(),
+        progress.passed.put(level, new Pass(context.shown(script).toString(),
                 LocalDateTime.now().truncatedTo(ChronoUnit.SECONDS).toString(), engine, figures.msgsPerOp(),
                 figures.medianMillis(), figures.maxMillis(), result.warning().isEmpty() ? null : result.warning()));
-        progress.keepIn(here);
-        List<Catalogue.Challenge> levels = Catalogue.levels(home);
+        progress.keepIn(context);
+        List<Catalogue.Challenge> levels = Catalogue.levels();
         String warning = result.warning().isEmpty() ? "" : ", with a warning: " + result.warning();
-        System.out.println("Level " + level + " is passed" + warning + ". "
+        context.out().println("Level " + level + " is passed" + warning + ". "
                 + levels.stream().dropWhile(each -> !each.level().equals(level)).skip(1).findFirst()
                         .map(next -> (level.equals(Catalogue.LAST_OF_FLY_IO) ? "It was fly.io's last one. " : "")
                                 + "Next: maelstrom challenge " + next.level()).orElse("It was the last one."));

@@ -1,7 +1,8 @@
 package bench.cli.help;
 
 import module java.base;
-import bench.base.term.Style;
+import bench.base.Context;
+import bench.base.term.TerminalStream;
 import bench.engine.Fallback;
 import bench.engine.jepsen.RealMaelstrom;
 import bench.node.go.GoPatchException;
@@ -9,7 +10,6 @@ import bench.node.go.PatchedGoBuild;
 import bench.node.preload.ShimBuild;
 import bench.program.Builder;
 import bench.program.NotSimulatableException;
-import bench.program.Program;
 
 /**
  * Prints, for {@code maelstrom version}, how this machine can test nodes in each language. It tries what a test would
@@ -17,7 +17,7 @@ import bench.program.Program;
  *
  * @param maelstrom the command of upstream Maelstrom, if that is installed
  */
-public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom, PrintStream out) {
+public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
 
     private static final String ROW = "%s %-18s  %s%n";
 
@@ -29,13 +29,13 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom, Pri
                 why -> limited("Other languages", "run in real time, because a program " + why,
                         Fallback.WITHOUT_SIMULATOR),
                 () -> works("Other languages", "simulated with the preloaded library "
-                        + new ShimBuild(builder.cache()).library().origin()));
+                        + new ShimBuild(context(), builder.cache()).library().origin()));
         upstream();
     }
 
     private Optional<String> whyNoLibrary() {
         try {
-            new ShimBuild(builder.cache()).library();
+            new ShimBuild(context(), builder.cache()).library();
             return Optional.empty();
         } catch (NotSimulatableException e) {
             return Optional.of(e.getMessage());
@@ -56,19 +56,19 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom, Pri
 
     private void go(boolean hasLibrary) {
         try {
-            String version = PatchedGoBuild.onPath(builder.cache()).check(Path.of("").toAbsolutePath());
+            String version = PatchedGoBuild.onPath(context(), builder.cache()).check(context().absoluteFolder());
             works("Go", version + ", simulated with the patched runtime");
         } catch (GoPatchException e) {
             String unpatched = hasLibrary ? Fallback.WITHOUT_GO_RUNTIME : Fallback.WITHOUT_SIMULATOR;
             limited("Go", "no patched runtime, because " + e.getMessage(),
-                    Program.onPath(System.getenv(), "go").isPresent() ? unpatched : "Go source cannot be built");
+                    context().onPath("go").isPresent() ? unpatched : "Go source cannot be built");
         }
     }
 
     private void upstream() {
         String name = "Upstream Maelstrom";
         String loss = "tests run on the engines sim and live, and no verdict is upstream's own";
-        Optional<String> needs = RealMaelstrom.needs(System.getenv());
+        Optional<String> needs = RealMaelstrom.needs(context());
         if (maelstrom.isEmpty()) {
             limited(name, "not installed; maelstrom install fetches it" + needs.map("\n"::concat).orElse(""), loss);
         } else if (needs.isPresent()) {
@@ -78,13 +78,19 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom, Pri
         }
     }
 
+    private Context context() {
+        return builder.context();
+    }
+
     private void works(String name, String how) {
-        out.printf(ROW, Style.good("✓"), name, how);
+        TerminalStream out = context().out();
+        out.printf(ROW, out.good("✓"), name, how);
     }
 
     private void limited(String name, String why, String loss) {
+        TerminalStream out = context().out();
         List<String> lines = (why + "\nWhat is lost: " + loss).lines().toList();
-        out.printf(ROW, Style.doubtful("!"), name, lines.getFirst());
+        out.printf(ROW, out.doubtful("!"), name, lines.getFirst());
         lines.stream().skip(1).forEach(line -> out.printf(ROW, " ", "", line));
     }
 }

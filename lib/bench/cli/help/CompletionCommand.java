@@ -27,7 +27,7 @@ public final class CompletionCommand extends Subcommand {
     @Override
     public Integer call() {
         CommandLine root = spec.root().commandLine();
-        System.out.println(switch (shell) {
+        context().out().println(switch (shell) {
             case "bash", "zsh" -> AutoComplete.bash(root.getCommandName(), root); // it finds out which of them runs it
             case "fish" -> fish(root);
             default -> throw new UsageException("There is no completion for " + shell
@@ -91,7 +91,7 @@ public final class CompletionCommand extends Subcommand {
     public static final class OfLevels implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Catalogue.levels(Path.of(System.getProperty("bench.home", "."))).stream()
+            return Catalogue.levels().stream()
                     .map(Challenge::level).iterator();
         }
     }

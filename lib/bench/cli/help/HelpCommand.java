@@ -35,7 +35,7 @@ public final class HelpCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
-        PrintStream out = System.out;
+        PrintStream out = context().out();
         CommandLine root = spec.root().commandLine();
         Map<String, CommandLine> commands = root.getSubcommands();
         if (topic == null) {
@@ -70,9 +70,9 @@ public final class HelpCommand extends Subcommand {
     }
 
     private void explainLevel(PrintStream out, Collection<String> commands) throws IOException {
-        Optional<Catalogue.Challenge> level = Catalogue.named(cli.home, topic);
+        Optional<Catalogue.Challenge> level = Catalogue.named(topic);
         if (level.isPresent()) {
-            new Levels(cli.home).print(out, level.get());
+            new Levels(context()).print(level.get());
             return;
         }
         List<String> topics = new ArrayList<>(commands);

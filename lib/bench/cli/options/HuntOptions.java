@@ -5,10 +5,10 @@ import static bench.cli.UsageException.require;
 import static bench.cli.options.TestArguments.OURS;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.run.TestOptions;
 import bench.scenario.Scenario;
-import bench.search.Investigation;
 import bench.search.seeds.Seeds;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -30,7 +30,7 @@ public final class HuntOptions {
             + "because one may be luck; not with --seed, --scenario or --engine live.")
     public boolean once;
 
-    @Option(names = "--other-runs", paramLabel = "N", defaultValue = "${env:" + OTHER_RUNS + "}", description = OURS
+    @Option(names = "--other-runs", paramLabel = "N", description = OURS
             + "N such runs, however long they take, so that the verdict does not depend on the machine. Default: the "
             + "variable " + OTHER_RUNS + ", or as many as fit into a few seconds.")
     private String otherRuns;
@@ -81,6 +81,10 @@ public final class HuntOptions {
             + "debugger of their own.")
     public boolean debug;
 
+    /** What {@code --exhaustive} tries at most: runs with this many messages lost or late, for this long. */
+    public record Bounds(int messages, Duration time) {
+    }
+
     /** What to know before a program in another language runs with {@code --debug}. */
     public String aboutDebuggers(int nodes) {
         return "Debugger: no request times out, and there are no faults. Attach to a node, or start it with its "
@@ -90,7 +94,8 @@ public final class HuntOptions {
     }
 
     /** How many runs follow a valid one; empty if the time decides. */
-    public OptionalInt otherRuns() {
+    public OptionalInt otherRuns(Context context) {
+        String otherRuns = this.otherRuns != null ? this.otherRuns : context.environment().get(OTHER_RUNS);
         if (otherRuns == null || otherRuns.isBlank()) {
             return OptionalInt.empty();
         }
@@ -100,7 +105,7 @@ public final class HuntOptions {
     }
 
     /** Empty if the runs of the scenario are not all to be played. */
-    public Optional<Investigation.Bounds> exhaustive() {
+    public Optional<Bounds> exhaustive() {
         if (!exhaustive) {
             require(bound == null && exhaustiveSeconds == null,
                     "--bound and --exhaustive-time need --exhaustive");
@@ -113,7 +118,7 @@ public final class HuntOptions {
         require(bound == null || bound >= 0, "--bound is a number of messages, 0 or more");
         require(exhaustiveSeconds == null || exhaustiveSeconds > 0,
                 "--exhaustive-time is a number of seconds above 0");
-        return Optional.of(new Investigation.Bounds(bound == null ? Integer.MAX_VALUE : bound,
+        return Optional.of(new Bounds(bound == null ? Integer.MAX_VALUE : bound,
                 Duration.ofSeconds(exhaustiveSeconds == null ? EXHAUSTIVE_SECONDS : exhaustiveSeconds)));
     }
 

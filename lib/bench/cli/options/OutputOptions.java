@@ -4,6 +4,7 @@ import static bench.cli.UsageException.require;
 import static bench.cli.options.TestArguments.OURS;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.os.Browser;
 import bench.cli.print.JUnitFile;
 import bench.cli.print.JsonFile;
@@ -60,24 +61,25 @@ public final class OutputOptions {
     }
 
     /** @param notes those about fallbacks */
-    public void handOn(Engine engine, Engine.Result result, List<String> notes, Supplier<TestResult> forFiles)
+    public void handOn(Context context, Engine engine, Engine.Result result, List<String> notes,
+                       Supplier<TestResult> forFiles)
             throws IOException {
-        result.report().filter(_ -> open).ifPresent(report -> Browser.open(report.toUri().toString()));
+        result.report().filter(_ -> open).ifPresent(report -> Browser.open(context, report.toUri().toString()));
         if (storeTo != null && (result.store().isPresent() || !result.warning().isEmpty())) {
             Files.write(storeTo, List.of(engine.name(), result.warning(),
                     result.ofOfficial().store().map(Path::toString).orElse(""),
                     result.store().map(Path::toString).orElse(""), String.join("\n", notes)));
         }
-        handOn(forFiles);
+        handOn(context, forFiles);
     }
 
     /** The same for a test that did not begin, or broke off. */
-    public void handOn(Supplier<TestResult> forFiles) {
+    public void handOn(Context context, Supplier<TestResult> forFiles) {
         if (junit != null) {
-            new JUnitFile(junit).write(List.of(forFiles.get()));
+            new JUnitFile(junit).write(List.of(forFiles.get()), context.err());
         }
         if (json != null) {
-            new JsonFile(json).write(forFiles.get());
+            new JsonFile(json).write(forFiles.get(), context.err());
         }
     }
 }

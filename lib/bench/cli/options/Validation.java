@@ -1,6 +1,7 @@
 package bench.cli.options;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.base.shell.Words;
 import bench.base.text.Misspelling;
@@ -14,7 +15,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 import picocli.CommandLine;
 
 /** Says what is wrong with the words of a command line, and what was probably meant. */
-public record Validation(CommandSpec spec) {
+public record Validation(CommandSpec spec, Context context) {
 
     /** Commands that only the real Maelstrom has, with what to type here instead. */
     private static final Map<String, String> ELSEWHERE = Map.of(
@@ -26,7 +27,7 @@ public record Validation(CommandSpec spec) {
      * was typed for the test as well is meant for the nodes.
      */
     public Optional<String> quotedOptions(String bin, Words typed) {
-        List<String> words = Program.isCommand(bin) ? new Words(ShellWords.split(bin)).options() : List.of();
+        List<String> words = Program.isCommand(bin, context) ? new Words(ShellWords.split(bin)).options() : List.of();
         return words.stream().skip(1).filter(word -> takesValue(word.replaceFirst("=.*", ""))
                 && !word.startsWith("--bin") // cargo run --bin kv
                 && !typed.options().contains(word)).findFirst().map(option -> {
@@ -71,7 +72,8 @@ public record Validation(CommandSpec spec) {
                     .formatted(word, parts[0], parts[1]));
         } else if (word.endsWith(".scenario")) {
             return Optional.of("A scenario needs --scenario in front of it: --scenario " + word);
-        } else if (Files.isRegularFile(Path.of(word)) || Files.isRegularFile(Path.of(bin + " " + word))) {
+        } else if (Files.isRegularFile(context.resolve(word)) || Files.isRegularFile(context.resolve(bin + " "
+                + word))) {
             return Optional.of("Quote everything that belongs to --bin: --bin '" + bin + " " + word + "'");
         }
         return goingOn(typed.before(word), word).map(why -> "'" + word + "' is no option: " + why);

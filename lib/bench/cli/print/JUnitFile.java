@@ -42,7 +42,7 @@ public record JUnitFile(Path file) {
      * Replaces the file. Each program is a suite with an element of its own, which begins and ends with a line. If that
      * fails, it is a note: no reason to lose a verdict.
      */
-    public void write(List<TestResult> results) {
+    public void write(List<TestResult> results, PrintStream err) {
         Map<String, List<TestResult>> suites = results.stream()
                 .collect(Collectors.groupingBy(TestResult::program, LinkedHashMap::new, Collectors.toList()));
         try {
@@ -50,7 +50,7 @@ public record JUnitFile(Path file) {
                     + suites.entrySet().stream().map(suite -> suite(suite.getKey(), suite.getValue()))
                             .collect(Collectors.joining()) + "</testsuites>\n");
         } catch (IOException e) {
-            System.err.println("--junit: the file could not be written: " + Store.reason(e));
+            err.println("--junit: the file could not be written: " + Store.reason(e));
         }
     }
 

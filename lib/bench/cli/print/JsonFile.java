@@ -14,13 +14,13 @@ public record JsonFile(Path file) {
             + "results.edn has.";
 
     /** Replaces the file. If that fails, it is a note: no reason to lose a verdict. */
-    public void write(TestResult result) {
+    public void write(TestResult result, PrintStream err) {
         Map<Keyword, Object> all = result.toMap();
         try {
             result.results().names().forEach(name -> all.putIfAbsent(Keyword.of(name), result.results().get(name)));
             AtomicFile.write(file, Json.print(all) + "\n");
         } catch (IOException | RuntimeException e) {
-            System.err.println("--json: the file could not be written: "
+            err.println("--json: the file could not be written: "
                     + (e instanceof IOException io ? Store.reason(io) : e.getMessage()));
         }
     }

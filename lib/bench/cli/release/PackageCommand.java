@@ -32,31 +32,31 @@ public final class PackageCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         String name = "gossip-glomers-" + Version.PROJECT;
-        Path archive = Files.createDirectories(target.toAbsolutePath())
+        Path archive = Files.createDirectories(context().absoluteFolder().resolve(target))
                 .resolve(name + (withJava ? "-" + BundledJdk.platform() : "") + ".tar.gz");
         try (TemporaryFolder temporary = TemporaryFolder.create("package-")) {
             Path work = temporary.path();
             if (withJava) {
                 BundledJdk.link(work.resolve(name).resolve("lib/java"));
             }
-            Path bench = Path.of(System.getProperty("bench.build"));
-            copy(cli.home, work.resolve(name), PARTS);
+            Path bench = context().installation().build().orElseThrow();
+            copy(context().home(), work.resolve(name), PARTS);
             copy(bench, work.resolve(name).resolve("lib/bench"), Pattern.compile("bench\\.jar|lib/[^/]+\\.jar"));
             Report.writeTemplate(work.resolve(name).resolve("lib/bench"));
-            List<String> processors = new ShimBuild(cli.engines.builder().cache()).pack(work.resolve(name)
+            List<String> processors = new ShimBuild(context(), cli.engines.builder().cache()).pack(work.resolve(name)
                     .resolve("lib/bench"));
-            System.err.println("Virtual time for programs without a C compiler: "
+            context().err().println("Virtual time for programs without a C compiler: "
                     + (processors.isEmpty() ? "none, because this machine has none" : String.join(", ", processors)));
             openToAll(work.resolve(name));
             Files.createSymbolicLink(work.resolve(name).resolve("bin"), Path.of("lib/bin"));
-            Process tar = Children.start(new ProcessBuilder("tar", "-czf", archive.toString(), "-C", work.toString(),
-                    name).redirectError(ProcessBuilder.Redirect.INHERIT));
-            if (Children.await(tar) != 0) {
+            ProcessBuilder tar = context().process(List.of("tar", "-czf", archive.toString(), "-C", work.toString(),
+                    name));
+            if (Children.run(tar, context().out(), context().err()) != 0) {
                 Files.deleteIfExists(archive); // a part of it looks like the whole
                 throw new IOException("tar cannot write " + archive);
             }
         }
-        System.out.println(archive);
+        context().out().println(archive);
         return ExitCode.OK;
     }
 

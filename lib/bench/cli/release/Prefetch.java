@@ -7,16 +7,17 @@ import bench.node.go.PatchedGoBuild;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.InstallException;
-import bench.program.Program;
 
 /** Downloads and builds everything that a command may need later, so that all commands work offline. */
-public record Prefetch(Builder builder, RealMaelstrom maelstrom, PrintStream out) {
+public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
 
     /**
      * Prints each step. It goes on after a script that does not build, because somebody may be in the middle of writing
      * it, and returns these scripts.
      */
-    public List<Path> run(Path home) throws IOException {
+    public List<Path> run() throws IOException {
+        PrintStream out = builder.context().out();
+        Path home = builder.context().home();
         List<Path> notBuilt = new ArrayList<>();
         try (DirectoryStream<Path> scripts = Files.newDirectoryStream(home, "*.java")) {
             for (Path script : scripts) {
@@ -30,7 +31,7 @@ public record Prefetch(Builder builder, RealMaelstrom maelstrom, PrintStream out
                 }
             }
         }
-        if (Program.onPath(System.getenv(), "go").isPresent()) {
+        if (builder.context().onPath("go").isPresent()) {
             out.println("compiling Go's own library for virtual time");
             prepareGo(home);
         }
@@ -51,9 +52,9 @@ public record Prefetch(Builder builder, RealMaelstrom maelstrom, PrintStream out
 
     private void prepareGo(Path folder) {
         try {
-            PatchedGoBuild.onPath(builder.cache()).prepare(folder);
+            PatchedGoBuild.onPath(builder.context(), builder.cache()).prepare(folder);
         } catch (GoPatchException e) {
-            out.println("Go programs cannot use the patched runtime: " + e.getMessage());
+            builder.context().out().println("Go programs cannot use the patched runtime: " + e.getMessage());
         }
     }
 }

@@ -15,8 +15,6 @@ import picocli.CommandLine.Option;
 @Command(name = "clean", description = "Deletes all but the newest runs in store/, and says how much room they take.")
 public final class CleanCommand extends Subcommand {
 
-    private static final Path STORE = Path.of("store");
-
     /** What a run's folder is called. Somebody may keep other things in {@code store/}. */
     private static final Pattern TIME = Pattern.compile("\\d{8}T\\d{6}\\b.*");
 
@@ -30,14 +28,16 @@ public final class CleanCommand extends Subcommand {
     @Override
     public Integer call() throws IOException {
         requireRange("--keep", kept, 0, Integer.MAX_VALUE);
-        List<StoredRun> runs = StoredRun.allIn(STORE).stream().filter(run -> TIME.matcher(run.name()).matches())
+        Path store = context().resolve("store");
+        List<StoredRun> runs = StoredRun.allIn(store).stream().filter(run -> TIME.matcher(run.name()).matches())
                 .toList();
         List<StoredRun> old = runs.stream().skip(kept).filter(CleanCommand::isOver).toList();
         String oldOnes = describe(old);
         old.forEach(run -> FileTree.delete(run.folder()));
-        deleteDeadLinks();
-        System.out.println("Deleted     " + oldOnes);
-        System.out.println("Kept        " + describe(runs.stream().filter(run -> Files.exists(run.folder())).toList()));
+        deleteDeadLinks(store);
+        context().out().println("Deleted     " + oldOnes);
+        context().out().println("Kept        " + describe(runs.stream().filter(run -> Files.exists(run.folder()))
+                .toList()));
         return ExitCode.OK;
     }
 
@@ -61,8 +61,8 @@ public final class CleanCommand extends Subcommand {
     }
 
     /** {@code store/latest} and the like, which lead to a run. */
-    private static void deleteDeadLinks() throws IOException {
-        try (Stream<Path> links = Files.isDirectory(STORE) ? Files.walk(STORE, 2) : Stream.of()) {
+    private static void deleteDeadLinks(Path store) throws IOException {
+        try (Stream<Path> links = Files.isDirectory(store) ? Files.walk(store, 2) : Stream.of()) {
             for (Path link : links.filter(Files::isSymbolicLink).filter(Files::notExists).toList()) {
                 Files.delete(link);
             }

@@ -4,7 +4,6 @@ import static bench.cli.UsageException.require;
 
 import module java.base;
 import bench.base.os.Browser;
-import bench.base.term.ShownPath;
 import bench.cli.Subcommand;
 import bench.report.StoredRun;
 import picocli.CommandLine.Command;
@@ -16,9 +15,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "report", description = "Makes the report of a run again, from its journal, and opens it in a browser.")
 public final class ReportCommand extends Subcommand {
 
-    private static final Path STORE = Path.of("store");
-    private static final Path CURRENT = STORE.resolve("current");
-
     @Parameters(arity = "0..1", paramLabel = "RUN",
             description = "The folder of the run. Default: store/latest, the last run that finished.")
     private Path folder;
@@ -29,21 +25,23 @@ public final class ReportCommand extends Subcommand {
     @Override
     public Integer call() throws IOException {
         StoredRun run = folder == null ? latest() : existing(folder);
-        require(run.isComplete(), ShownPath.of(run.folder())
+        require(run.isComplete(), context().shown(run.folder())
                 + " has no history: the run was interrupted, or is not over");
         require(run.has("journal.jsonl"), run.folder() + " has no journal.jsonl, which a report is made from");
-        Browser.open(run.report().toUri().toString());
+        Browser.open(context(), run.report(context().installation()).toUri().toString());
         return ExitCode.OK;
     }
 
     private StoredRun latest() throws IOException {
-        boolean isNewerIncomplete = Files.isDirectory(CURRENT) && !new StoredRun(CURRENT).isComplete();
-        Optional<StoredRun> latest = StoredRun.latest(STORE);
+        Path store = context().resolve("store");
+        Path current = store.resolve("current");
+        boolean isNewerIncomplete = Files.isDirectory(current) && !new StoredRun(current).isComplete();
+        Optional<StoredRun> latest = StoredRun.latest(store);
         if (isNewerIncomplete && latest.isPresent()) {
-            System.out.println("The last run, " + ShownPath.of(CURRENT.toRealPath())
+            context().out().println("The last run, " + context().shown(current.toRealPath())
                     + ", was interrupted or is not over; this is the one before.");
         }
-        return latest.isPresent() ? latest.get() : existing(isNewerIncomplete ? CURRENT : STORE.resolve("latest"));
+        return latest.isPresent() ? latest.get() : existing(isNewerIncomplete ? current : store.resolve("latest"));
     }
 
     private StoredRun existing(Path given) throws IOException {

@@ -19,7 +19,6 @@ import picocli.CommandLine.Option;
 @Command(name = "runs", description = "Lists the runs in store/ with their verdicts and figures, the newest first.")
 public final class RunsCommand extends Subcommand {
 
-    private static final Path STORE = Path.of("store");
     private static final List<String> COLUMNS = List.of("began", "level", "workload", "script", "engine", "verdict",
             "messages", "median", "max", "story", "folder");
     private static final String ROW = "%-19s %-7s %-15s %-20s %-6s %-10s %8s %6s %6s";
@@ -33,20 +32,20 @@ public final class RunsCommand extends Subcommand {
     @Override
     public Integer call() throws IOException {
         require(!csv || !json, "--csv and --json: choose one");
-        Path store = STORE.toAbsolutePath();
-        List<RunSummary.Level> levels = ServeCommand.levels(cli.home);
+        Path store = context().absoluteFolder().resolve("store");
+        List<RunSummary.Level> levels = ServeCommand.levels();
         List<Map<Keyword, Object>> runs = StoredRun.allIn(store).stream()
                 .map(run -> RunSummary.of(run, store, levels)).toList();
         if (json) {
-            System.out.println(Json.print(runs));
+            context().out().println(Json.print(runs));
             return ExitCode.OK;
         }
         List<List<Object>> rows = new ArrayList<>(List.of(new ArrayList<>(COLUMNS)));
         runs.forEach(run -> rows.add(new ArrayList<>(COLUMNS.stream().map(Keyword::of).map(run::get).toList())));
         if (csv) {
-            System.out.print(Csv.write(rows));
+            context().out().print(Csv.write(rows));
         } else {
-            rows.forEach(row -> System.out.println(Printable.text(
+            rows.forEach(row -> context().out().println(Printable.text(
                     ROW.formatted(row.stream().map(RunsCommand::shown).toArray())).stripTrailing()));
         }
         return ExitCode.OK;

@@ -33,10 +33,10 @@ public final class ServeCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        try (StoreServer server = new StoreServer(Path.of("store"), host, port, levels(cli.home))) {
-            System.out.println("The runs in store/ are at " + server.address() + " (Ctrl-C ends this)");
+        try (StoreServer server = new StoreServer(context().resolve("store"), host, port, levels())) {
+            context().out().println("The runs in store/ are at " + server.address() + " (Ctrl-C ends this)");
             if (InetAddress.getByName(host).isLoopbackAddress()) {
-                System.out.println("Only this machine sees them. From a container: --host 0.0.0.0, and publish "
+                context().out().println("Only this machine sees them. From a container: --host 0.0.0.0, and publish "
                         + "the port");
             }
             Thread.currentThread().join();
@@ -51,8 +51,8 @@ public final class ServeCommand extends Subcommand {
     }
 
     /** The levels in their order. Two that have the same test become one. */
-    static List<Level> levels(Path home) throws IOException {
-        return List.copyOf(Catalogue.levels(home).stream().map(ServeCommand::level)
+    static List<Level> levels() {
+        return List.copyOf(Catalogue.levels().stream().map(ServeCommand::level)
                 .collect(Collectors.toMap(Level::options, level -> level, Level::and, LinkedHashMap::new)).values());
     }
 

@@ -3,6 +3,7 @@ package bench.cli.scorecard;
 import static bench.cli.UsageException.require;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.os.Children;
 import bench.base.shell.Words;
 import bench.base.term.Printable;
@@ -21,7 +22,8 @@ import bench.report.ClassroomTable;
  */
 final class ClassroomGrader {
 
-    private final Path home;
+    private final Context context;
+    private final TestProcess processes;
     private final List<Challenge> challenges;
     private final List<String> engine;
     private final Duration patience;
@@ -35,9 +37,10 @@ final class ClassroomGrader {
      * @param engine   the words that choose one, or none
      * @param patience how long a test may take, in real time
      */
-    ClassroomGrader(Path home, List<String> engine, Duration patience) {
-        this.home = home;
-        this.challenges = Catalogue.challenges(home);
+    ClassroomGrader(Context context, TestProcess processes, List<String> engine, Duration patience) {
+        this.context = context;
+        this.processes = processes;
+        this.challenges = Catalogue.challenges();
         this.engine = engine;
         this.patience = patience;
     }
@@ -48,7 +51,7 @@ final class ClassroomGrader {
         people.forEach((person, folder) -> {
             results.put(person, new ArrayList<>());
             try {
-                List<Submission> programs = Submission.in(home, folder, true);
+                List<Submission> programs = Submission.in(context, folder, true);
                 require(!programs.isEmpty(), "No program here belongs to a level.");
                 programs.forEach(program -> work.add(() -> judge(person, program)));
                 waiting.put(person, programs.stream().flatMap(program -> program.levels().stream())
@@ -57,8 +60,8 @@ final class ClassroomGrader {
                 add(person, TestResult.refused("programs", person, e));
             }
         });
-        ProgressBar progress = new ProgressBar(System.err, Math.max(1, work.size()), "programs");
-        try (ExecutorService judges = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
+        ProgressBar progress = new ProgressBar(context.err(), Math.max(1, work.size()), "programs");
+        try (ExecutorService judges = Executors.newFixedThreadPool(context.processors())) {
             work.forEach(each -> judges.submit(() -> {
                 each.run();
                 show(progress);
@@ -78,7 +81,7 @@ final class ClassroomGrader {
         for (Challenge level : program.levels()) {
             TestResult result;
             try {
-                result = refused != null ? refused.as(level.level()) : TestProcess.run(home, Path.of(""),
+                result = refused != null ? refused.as(level.level()) : processes.run(Path.of(""),
                         new Words(OwnTest.ofLevel(level, program.file())).with(engine)
                                 .startingWith("test", "--bin", program.bin()),
                         patience, level.level(), shown);
@@ -101,7 +104,7 @@ final class ClassroomGrader {
         Optional.ofNullable(waiting.get(person)).ifPresent(levels -> levels.remove(result.test()));
         failures += result.isValid() ? 0 : 1;
         try {
-            table().write(Path.of("").toAbsolutePath());
+            table().write(context.absoluteFolder());
         } catch (IOException e) {
             // The table is printed all the same.
         }

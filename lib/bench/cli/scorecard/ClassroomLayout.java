@@ -1,13 +1,14 @@
 package bench.cli.scorecard;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.cli.course.OwnTest;
 import bench.program.BuildException;
 import bench.program.discover.ProgramFinder;
 
 /** Tells the folder of a class, which has a folder for each person, from the folder of one person. */
-record ClassroomLayout(Path home) {
+record ClassroomLayout(Context context) {
 
     /** What people call the folders within a project. Nobody has such a name. */
     private static final Set<String> OF_PROJECTS = Set.of("src", "cmd", "bin", "exe", "app", "apps", "packages",
@@ -36,7 +37,7 @@ record ClassroomLayout(Path home) {
         }
         for (Path part : foldersIn(folder)) {
             boolean isPart = OF_PROJECTS.contains(part.getFileName().toString())
-                    || OwnTest.workloadInName(home, part).isPresent();
+                    || OwnTest.workloadInName(context.home(), part).isPresent();
             if (isPart && hasPrograms(part, true)) {
                 return true;
             }
@@ -55,7 +56,7 @@ record ClassroomLayout(Path home) {
     /** Also those that cannot be read, because a table says why. */
     private boolean hasPrograms(Path folder, boolean isDeep) {
         try {
-            return !Submission.in(home, folder, isDeep).isEmpty();
+            return !Submission.in(context, folder, isDeep).isEmpty();
         } catch (IOException | BuildException | LenientText.Unreadable e) {
             return true;
         }

@@ -3,8 +3,9 @@ package bench.cli.scorecard;
 import static bench.cli.UsageException.require;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.shell.Words;
-import bench.base.term.Style;
+import bench.base.term.TerminalStream;
 import bench.cli.course.Catalogue.Challenge;
 import bench.cli.course.Catalogue;
 import bench.cli.course.OwnTest;
@@ -19,7 +20,7 @@ import bench.run.result.Figures;
  * @param folder somebody's own; without one, the scripts of this repository are judged
  * @param judge  the words that choose an engine, or none
  */
-public record Scorecard(Path home, Optional<Path> folder, List<String> judge) {
+public record Scorecard(Context context, TestProcess processes, Optional<Path> folder, List<String> judge) {
 
     /** The fewest messages between servers for each operation that anyone has published, as far as we know. */
     public static final Map<String, String> BEST_PUBLISHED = Map.of(
@@ -38,33 +39,34 @@ public record Scorecard(Path home, Optional<Path> folder, List<String> judge) {
     private static final Pattern LIMIT = Pattern.compile(" --max-(msgs-per-op|median|latency) ([0-9.]+)");
 
     /** Runs the scripts on their levels one after the other, and prints a row for each. */
-    List<TestResult> fill(PrintStream out) throws IOException, InterruptedException {
-        List<Submission> own = folder.isPresent() ? Submission.in(home, folder.get(), true) : List.of();
+    List<TestResult> fill(TerminalStream out) throws IOException, InterruptedException {
+        Path home = context.home();
+        List<Submission> own = folder.isPresent() ? Submission.in(context, folder.get(), true) : List.of();
         require(folder.isEmpty() || !own.isEmpty(), "No script in " + folder.orElse(home) + " belongs to a level. "
                 + "A script has the level's workload in its name (my_broadcast.java), or in that of its folder "
                 + "(broadcast/main.py), or in a line: // test: -w broadcast");
         own.forEach(Submission::makeExecutable);
-        out.println(Style.isTerminal()
-                ? Style.dim(ROW.formatted(" ", "", "level", "script", "messages", "median", "max", "avail.", "engine",
+        out.println(out.isTerminal()
+                ? out.dim(ROW.formatted(" ", "", "level", "script", "messages", "median", "max", "avail.", "engine",
                         "").stripTrailing())
                 : "| " + String.join(" | ", MARKDOWN) + " |\n" + "| --- ".repeat(MARKDOWN.size()) + "|");
         List<TestResult> results = new ArrayList<>();
         Map<String, TestResult> refused = new LinkedHashMap<>();
-        for (Challenge level : Catalogue.challenges(home)) {
+        for (Challenge level : Catalogue.challenges()) {
             List<Submission> scripts = folder.isEmpty() ? List.of(new Submission(level.script(),
                     home.resolve(level.script()), List.of(level.script()), List.of(level)))
                     : own.stream().filter(each -> each.levels().contains(level)).toList();
             for (Submission submission : scripts) {
                 String script = submission.shown();
                 TestResult result = refused.containsKey(script) ? refused.get(script).as(level.level())
-                        : TestProcess.run(home, folder.orElse(home),
+                        : processes.run(folder.orElse(home),
                                 new Words(submission.challenge(level, folder.orElse(home))).with(judge),
                                 TestProcess.FOREVER, level.level(), script);
                 results.add(result);
                 if (result.engine().isEmpty()) {
                     refused.put(script, result);
                 } else {
-                    out.println(Style.isTerminal() ? row(level, result) : markdown(level, result));
+                    out.println(out.isTerminal() ? row(out, level, result) : markdown(level, result));
                 }
             }
         }
@@ -76,7 +78,7 @@ public record Scorecard(Path home, Optional<Path> folder, List<String> judge) {
 
     /** All in one line, to be pasted into a chat. */
     private String summary(List<TestResult> results) {
-        List<String> levels = Catalogue.challenges(home).stream()
+        List<String> levels = Catalogue.challenges().stream()
                 .map(level -> sign(level.level(), results) + level.level()).toList();
         return "Gossip Glomers, %d of %d levels (%s): ".formatted(
                 levels.stream().filter(level -> level.matches("[✓!].*")).count(), levels.size(),
@@ -114,7 +116,7 @@ public record Scorecard(Path home, Optional<Path> folder, List<String> judge) {
         return figure == null ? "" : Math.round(figure) + "ms";
     }
 
-    private static String row(Challenge level, TestResult result) {
+    private static String row(TerminalStream out, Challenge level, TestResult result) {
         Figures figures = result.figures();
         String script = result.program();
         boolean isGood = sign(result).equals("✓");
@@ -122,7 +124,7 @@ public record Scorecard(Path home, Optional<Path> folder, List<String> judge) {
                 script.length() <= SCRIPT_COLUMNS ? script : script.substring(0, SCRIPT_COLUMNS - 1) + "…",
                 shown(figures.msgsPerOp()), millis(figures.medianMillis()), millis(figures.maxMillis()),
                 shown(figures.okFraction()), result.engine(), isGood ? "" : verdict(result)).stripTrailing();
-        return isGood ? Style.good(row) : Style.bad(row);
+        return isGood ? out.good(row) : out.bad(row);
     }
 
     /** A row with the command that repeats it. Its limits have a column of their own. */

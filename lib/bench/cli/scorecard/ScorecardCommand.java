@@ -4,7 +4,6 @@ import static bench.cli.UsageException.require;
 import static bench.cli.UsageException.requireRange;
 
 import module java.base;
-import bench.base.term.Style;
 import bench.cli.Subcommand;
 import bench.cli.help.CompletionCommand;
 import bench.cli.print.JUnitFile;
@@ -50,25 +49,26 @@ public final class ScorecardCommand extends Subcommand {
         requireRange("--patience", patienceSeconds, 1, 1_000_000);
         folders.forEach(folder -> require(Files.isDirectory(folder), "There is no folder " + folder));
         List<String> judge = engine == null ? List.of() : List.of("--engine", engine);
-        Map<String, Path> people = new ClassroomLayout(cli.home).people(folders, csv);
+        Map<String, Path> people = new ClassroomLayout(context()).people(folders, csv);
         require(!csv || !json, "--csv and --json: choose one");
         require(!csv || !people.isEmpty(), "--csv needs the folder of a person, or a folder with many");
         List<TestResult> results = people.isEmpty()
-                ? new Scorecard(cli.home, folders.stream().findFirst(), judge)
-                        .fill(json ? new PrintStream(OutputStream.nullOutputStream()) : System.out)
-                : ofClass(people, new ClassroomGrader(cli.home, judge, Duration.ofSeconds(patienceSeconds)));
+                ? new Scorecard(context(), cli.processes, folders.stream().findFirst(), judge)
+                        .fill(json ? context().out().redirectedTo(OutputStream.nullOutputStream()) : context().out())
+                : ofClass(people, new ClassroomGrader(context(), cli.processes, judge,
+                Duration.ofSeconds(patienceSeconds)));
         if (json && people.isEmpty()) {
-            System.out.println(Json.print(results.stream().map(TestResult::toMap).toList()));
+            context().out().println(Json.print(results.stream().map(TestResult::toMap).toList()));
         }
-        report.ifPresent(file -> file.write(results));
+        report.ifPresent(file -> file.write(results, context().err()));
         return results.stream().mapToInt(result -> result.ending().status()).max().orElseThrow();
     }
 
     private List<TestResult> ofClass(Map<String, Path> people, ClassroomGrader card) {
         card.judge(people);
         ClassroomTable table = card.table();
-        System.out.println(json ? table.json() : csv ? table.csv().stripTrailing()
-                : Style.isTerminal() ? table.forTerminal() : table.markdown());
+        context().out().println(json ? table.json() : csv ? table.csv().stripTrailing()
+                : context().out().isTerminal() ? table.forTerminal(context().out()) : table.markdown());
         return card.results();
     }
 }

@@ -1,6 +1,7 @@
 package bench.cli.scorecard;
 
 import module java.base;
+import bench.base.Context;
 import bench.cli.course.Catalogue.Challenge;
 import bench.cli.course.Catalogue;
 import bench.cli.course.OwnTest;
@@ -51,15 +52,15 @@ public record Submission(String shown, Path file, List<String> words, List<Chall
     }
 
     /** Those in somebody's folder, or only those that lie there and not deeper. */
-    public static List<Submission> in(Path home, Path folder, boolean isDeep) throws IOException {
+    public static List<Submission> in(Context context, Path folder, boolean isDeep) throws IOException {
         Path top = folder.toAbsolutePath().normalize();
         Map<String, List<Candidate>> byWorkload = new TreeMap<>();
-        for (Found program : ProgramFinder.in(top, isDeep)) {
-            candidate(home, top, program).ifPresent(each ->
+        for (Found program : ProgramFinder.in(top, isDeep, context)) {
+            candidate(context.home(), top, program).ifPresent(each ->
                     byWorkload.computeIfAbsent(each.workload, _ -> new ArrayList<>()).add(each));
         }
         return byWorkload.entrySet().stream().flatMap(entry -> {
-            List<Challenge> levels = Catalogue.challenges(home).stream()
+            List<Challenge> levels = Catalogue.challenges().stream()
                     .filter(level -> level.workload().equals(entry.getKey())).toList();
             return levels.isEmpty() ? Stream.of() : meant(entry.getValue()).map(each -> new Submission(
                     shown(top, each.program), each.program.file(), each.program.words(), levels));

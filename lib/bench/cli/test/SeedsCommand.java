@@ -7,13 +7,13 @@ import bench.base.io.LenientText;
 import bench.base.text.Nouns;
 import bench.check.Status;
 import bench.cli.Subcommand;
+import bench.cli.print.SoakTable;
+import bench.cli.print.SweepPrinter;
 import bench.run.result.Reason;
 import bench.search.seeds.Seeds;
-import bench.search.seeds.Sweep;
 import bench.search.seeds.Tally;
 import bench.search.soak.Ledger;
 import bench.search.soak.LedgerFile;
-import bench.search.soak.SoakTable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -32,12 +32,12 @@ public final class SeedsCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
-        if (files.remove(Path.of("-")) || files.isEmpty()) {
-            LedgerFile.read("stdin", System.in.readAllBytes(), this::add);
+        if (files.remove(context().resolve("-")) || files.isEmpty()) {
+            LedgerFile.read("stdin", context().in().readAllBytes(), this::add, context().err()::println);
         }
         for (Path file : files) {
             require(Files.exists(file), "there is no file " + file);
-            LedgerFile.read(file, LenientText.bytes(file), this::add);
+            LedgerFile.read(file, LenientText.bytes(file), this::add, context().err()::println);
         }
         boolean isSoak = !soak.totals().isEmpty();
         require(isSoak || !experiments.isEmpty(), "there is no line that a soak or --shard printed in "
@@ -59,23 +59,23 @@ public final class SeedsCommand extends Subcommand {
         experiments.computeIfAbsent(experiment, _ -> new TreeMap<>()).put(seeds.shard(), tally);
     }
 
-    private static int printSeeds(SortedMap<Integer, Tally> parts) {
+    private int printSeeds(SortedMap<Integer, Tally> parts) {
         Seeds any = parts.firstEntry().getValue().seeds();
         Tally sum = Tally.sum(Seeds.parse(any.range()), parts.values());
-        Sweep.print(System.out, sum, parts.values().stream().mapToLong(Tally::unseen).sum());
+        new SweepPrinter(context(), false).print(sum, parts.values().stream().mapToLong(Tally::unseen).sum());
         List<String> missing = IntStream.rangeClosed(1, any.shards()).filter(part -> !parts.containsKey(part))
                 .mapToObj(Integer::toString).toList();
         if (!missing.isEmpty()) {
-            System.out.println("Missing     " + (missing.size() == 1 ? "part " : "parts ")
+            context().out().println("Missing     " + (missing.size() == 1 ? "part " : "parts ")
                     + String.join(", ", missing) + " of " + any.shards());
         }
         return status(sum.worst(), missing.isEmpty());
     }
 
     private int printSoak() {
-        SoakTable table = new SoakTable(command -> SoakCommand.task(cli.home, command), soak.totals());
-        table.print(System.out);
-        return status(table.worst(), table.printMissing(System.out) == 0);
+        SoakTable table = new SoakTable(command -> SoakCommand.task(context(), command), soak.totals());
+        table.print(context().out());
+        return status(table.worst(), table.printMissing(context().out()) == 0);
     }
 
     /** Where runs are missing, nobody knows that all are valid. */

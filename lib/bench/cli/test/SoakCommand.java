@@ -6,19 +6,26 @@ import static bench.cli.UsageException.requireOneOf;
 import static bench.cli.UsageException.requireRange;
 
 import module java.base;
+import bench.base.Context;
+import bench.base.os.ShutdownHook;
 import bench.base.shell.Words;
+import bench.base.term.StatusLine.ProgressBar;
+import bench.base.text.Nouns;
 import bench.cli.Subcommand;
 import bench.cli.UsageException;
 import bench.cli.course.Catalogue;
 import bench.cli.course.Levels;
 import bench.cli.help.CompletionCommand;
 import bench.cli.options.Validation;
+import bench.cli.print.SoakTable;
 import bench.engine.Engine.Request;
 import bench.net.nemesis.Faults;
 import bench.program.ShellWords;
 import bench.run.TestOptions;
+import bench.run.result.Reason;
 import bench.search.pool.Crew;
 import bench.search.seeds.Seeds;
+import bench.search.seeds.Tally;
 import bench.search.seeds.Variants;
 import bench.search.soak.Ledger;
 import bench.search.soak.LedgerFile;
@@ -78,9 +85,11 @@ public final class SoakCommand extends Subcommand {
             + "runs. Runs that are already in FILE are not repeated: the same command continues an interrupted soak.")
     private Path out;
 
+    private boolean isPrinted;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (bin == null && !levels.isEmpty() && Files.isRegularFile(Path.of(levels.getLast()))) {
+        if (bin == null && !levels.isEmpty() && Files.isRegularFile(context().resolve(levels.getLast()))) {
             bin = levels.removeLast(); // behind the levels, as for challenge
         }
         require(bin == null || !levels.isEmpty(), "A script needs a level, as in: maelstrom soak 3c " + bin);
@@ -89,11 +98,36 @@ public final class SoakCommand extends Subcommand {
         Seeds wanted = shard == null ? all : parsed("--shard", shard, all::shard);
         List<Soak.Task> tasks = tasks();
         Ledger ledger = new Ledger();
-        try (LedgerFile file = out == null ? null : LedgerFile.open(out, ledger::add)) {
+        try (LedgerFile file = out == null ? null : LedgerFile.open(out, ledger::add, context().err()::println)) {
             Crew.Listener sink = file != null ? file::append
-                    : shard != null ? piece -> System.out.println(piece.toLine()) : _ -> { };
-            return new Soak(tasks, command -> task(cli.home, command), wanted, ledger, sink, shard == null)
-                    .run(task -> TestProcess.server(cli.home, task.bin(), task.args()));
+                    : shard != null ? piece -> context().out().println(piece.toLine()) : _ -> { };
+            return run(new Soak(tasks, wanted, ledger, sink));
+        }
+    }
+
+    /** Prints the result at the end, or when a signal comes before that. Returns the exit status. */
+    private int run(Soak soak) throws IOException, InterruptedException {
+        ProgressBar bar = new ProgressBar(context().out(), soak.runs(), "runs");
+        try (ShutdownHook _ = ShutdownHook.onSignal(() -> {
+            Soak.Result soFar = soak.interrupt();
+            print(bar, soFar, "\nInterrupted after " + soFar.ran() + " of " + soak.runs() + " runs.\n");
+        })) {
+            Soak.Result result =
+                    soak.run(task -> cli.processes.crew(task.bin(), task.args(), task.variants()), bar::update);
+            print(bar, result, "");
+            return Reason.worst(result.totals().stream().map(Tally::worst)).ending().status();
+        }
+    }
+
+    /** Prints the table once and whole, even if a signal comes meanwhile. A shard has printed its pieces instead. */
+    private synchronized void print(ProgressBar bar, Soak.Result result, String end) {
+        bar.clear();
+        if (shard == null && !isPrinted) {
+            isPrinted = true;
+            PrintStream out = context().out();
+            new SoakTable(command -> task(context(), command), result.totals()).print(out);
+            out.printf("%nSpeed       %s in %.1f s, %.1f a second%n%s", Nouns.count(result.ran(), "run"),
+                    result.seconds(), result.ran() / result.seconds(), end);
         }
     }
 
@@ -102,20 +136,20 @@ public final class SoakCommand extends Subcommand {
             faults(nemesis).forEach(fault -> requireOneOf(NEMESIS, fault,
                     Stream.concat(Faults.NAMES.stream(), Stream.of(ALL)).toList()));
         }
-        Validation test = new Validation(spec.root().subcommands().get("test").getCommandSpec());
+        Validation test = new Validation(spec.root().subcommands().get("test").getCommandSpec(), context());
         Optional.ofNullable(bin).flatMap(program -> test.quotedOptions(program, new Words(List.of())))
-                .ifPresent(note -> System.err.println("Note: " + note));
+                .ifPresent(note -> context().err().println("Note: " + note));
         List<Soak.Task> tasks = new ArrayList<>();
         for (String level : !levels.isEmpty() ? levels
-                : Catalogue.challenges(cli.home).stream().map(Catalogue.Challenge::level).toList()) {
-            List<String> command = new ArrayList<>(List.of("soak", Levels.require(level, cli.home).name()));
+                : Catalogue.challenges().stream().map(Catalogue.Challenge::level).toList()) {
+            List<String> command = new ArrayList<>(List.of("soak", Levels.require(level).name()));
             if (!nemesis.equals(ALL)) {
                 command.addAll(List.of(NEMESIS, nemesis));
             }
             if (bin != null) {
                 command.addAll(List.of("--bin", bin));
             }
-            tasks.add(task(cli.home, command).orElseThrow());
+            tasks.add(task(context(), command).orElseThrow());
         }
         for (Soak.Task task : tasks) { // builds it now; otherwise many processes would build it at once
             Request request = Request.of(task.bin(), cli.engines.builder(), task.args(),
@@ -123,7 +157,7 @@ public final class SoakCommand extends Subcommand {
             cli.engines.sim().refusalOfMany(request).ifPresent(why -> {
                 throw new UsageException(why);
             });
-            cli.engines.sim().printFallback(request, System.err);
+            cli.engines.sim().printFallback(request, context().err());
         }
         return tasks;
     }
@@ -137,11 +171,11 @@ public final class SoakCommand extends Subcommand {
      * What such a command soaks: {@code soak echo --nemesis kill --bin my_echo.java}. Without {@code --nemesis} it
      * tries all faults, as earlier versions did.
      */
-    static Optional<Soak.Task> task(Path home, List<String> command) {
-        Path here = Path.of("").toAbsolutePath();
-        return command.size() < 2 ? Optional.empty() : Catalogue.named(home, command.get(1)).map(challenge -> {
+    static Optional<Soak.Task> task(Context context, List<String> command) {
+        return command.size() < 2 ? Optional.empty() : Catalogue.named(command.get(1)).map(challenge -> {
             Words words = new Words(command);
-            Path script = here.relativize(home.toAbsolutePath().resolve(challenge.script()));
+            Path script = context.absoluteFolder().relativize(context.home().toAbsolutePath()
+                    .resolve(challenge.script()));
             Optional<String> own = words.value("--bin");
             Optional<SequencedSet<String>> more = words.value(NEMESIS).map(SoakCommand::faults);
             Words test = new Words(challenge.options());

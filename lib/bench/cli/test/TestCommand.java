@@ -6,7 +6,9 @@ import static bench.cli.UsageException.requireRange;
 import static bench.cli.options.TestArguments.OURS;
 
 import module java.base;
+import bench.base.os.ShutdownHook;
 import bench.base.shell.Words;
+import bench.base.term.StatusLine.ProgressBar;
 import bench.check.Status;
 import bench.cli.Subcommand;
 import bench.cli.UsageException;
@@ -17,6 +19,9 @@ import bench.cli.options.HuntOptions;
 import bench.cli.options.OutputOptions;
 import bench.cli.options.TestArguments;
 import bench.cli.options.Validation;
+import bench.cli.print.CounterexamplePrinter;
+import bench.cli.print.DeterminismPrinter;
+import bench.cli.print.SweepPrinter;
 import bench.cli.print.TestResult;
 import bench.cli.watch.WatchLoop;
 import bench.engine.Engine.Request;
@@ -24,17 +29,16 @@ import bench.engine.Engine;
 import bench.engine.Engines;
 import bench.program.Program;
 import bench.program.ShellWords;
-import bench.run.Simulator;
 import bench.run.TestOptions;
 import bench.scenario.Scenario;
-import bench.search.Investigation;
 import bench.search.pool.Crew;
 import bench.search.pool.SeedWorker;
 import bench.search.seeds.DeterminismCheck;
+import bench.search.seeds.Seeds;
 import bench.search.seeds.SingleFaultMutations;
 import bench.search.seeds.Sweep;
+import bench.search.seeds.Tally;
 import bench.search.seeds.Variants;
-import bench.search.swarm.SwarmSearch;
 import bench.workload.Workloads;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -92,19 +96,21 @@ public class TestCommand extends Subcommand {
     public Integer call() throws IOException, InterruptedException {
         if (bin == null) {
             throw new UsageException(args.stream()
-                    .filter(word -> Files.isRegularFile(Path.of(word)) && !word.endsWith(".scenario")).findFirst()
+                    .filter(word -> Files.isRegularFile(context().resolve(word)) && !word.endsWith(".scenario"))
+                    .findFirst()
                     .map(script -> "The script needs --bin in front of it: maelstrom " + spec.name() + " --bin "
                             + script)
                     .orElse(complaintWithoutBin()));
         } else if (serves) {
-            new SeedWorker(cli.engines.sim(), Request.of(bin, cli.engines.builder(), args, null)).serve();
+            new SeedWorker(cli.engines.sim(), Request.of(bin, cli.engines.builder(), args, null)).serve(context().in(),
+                    context().out(), context().environment());
             return Status.VALID.status();
         }
         output.check(hunt.ofMany());
         try {
             return begin();
         } catch (IOException | RuntimeException e) {
-            output.handOn(() -> TestResult.refused(name(), bin, e));
+            output.handOn(context(), () -> TestResult.refused(name(), bin, e));
             throw e;
         }
     }
@@ -122,27 +128,27 @@ public class TestCommand extends Subcommand {
 
     private int begin() throws IOException, InterruptedException {
         List<String> stray = args.subList(0, args.size() - typed().args().size());
-        String notes = new Validation(spec).notes(bin, test.rangeOfNodes(), stray, typed());
-        Program program = Program.parse(bin, Path.of("").toAbsolutePath());
+        String notes = new Validation(spec, context()).notes(bin, test.rangeOfNodes(), stray, typed());
+        Program program = Program.parse(bin, context());
         String announcement = notes + complete(program);
         if (watch) {
-            System.out.print(announcement);
+            context().out().print(announcement);
             return watch(program);
         }
         Request request = request(program);
         if (hunt.debug && !request.usesHelper()) {
-            System.out.print(announcement + hunt.aboutDebuggers(request.options().settings().nodes().size()));
+            context().out().print(announcement + hunt.aboutDebuggers(request.options().settings().nodes().size()));
             return runAll(request.forDebugger(), cli.engines.debugged()).ending().status();
         }
         Engine chosen = choose(request);
-        if (hunt.debug && !Simulator.isDebugged()) {
+        if (hunt.debug && !context().isDebugged()) {
             cli.engines.sim().refusalInJvm(request).ifPresent(why -> {
                 throw new UsageException(why);
             });
-            return TestProcess.debug(cli.home, typed(), program.file());
+            return cli.processes.debug(typed(), program.file());
         }
         if (hunt.shard == null) {
-            System.out.print(announcement);
+            context().out().print(announcement);
         }
         return run(request, chosen);
     }
@@ -153,10 +159,10 @@ public class TestCommand extends Subcommand {
             printFallback(request);
         }
         if (hunt.exhaustive().isPresent()) {
-            return investigate(request).exhaust(hunt.exhaustive().get());
+            return investigate(request).exhaust(hunt.exhaustive().get()).status();
         } else if (hunt.seeds().isPresent()) {
             Variants runs = runs(request);
-            Sweep sweep = sweep(runs);
+            Sweep.Result sweep = sweep(runs);
             Map.Entry<Long, Path> first = sweep.stored().firstEntry();
             if (hunt.shrink && first != null) {
                 investigate(request.withOptions(runs.test(first.getKey()))).shrink(first.getValue());
@@ -165,15 +171,17 @@ public class TestCommand extends Subcommand {
             }
             return sweep.tally().worst().ending().status();
         } else if (hunt.checkDeterminism) {
-            return DeterminismCheck.check(() -> crew(Variants.only(request.options())), request.options().seed())
-                    .status();
+            DeterminismCheck check = DeterminismCheck.run(() -> crew(Variants.only(request.options())),
+                    request.options().seed());
+            new DeterminismPrinter(context().out()).print(check);
+            return check.status().status();
         }
         return runAll(request, chosen).ending().status();
     }
 
     /** For commands that have no single run on sim, which would print it. The stdout of a shard is JSON. */
     void printFallback(Request request) {
-        cli.engines.sim().printFallback(request, hunt.shard == null ? System.out : System.err);
+        cli.engines.sim().printFallback(request, hunt.shard == null ? context().out() : context().err());
     }
 
     /** What each seed stands for: a run of the test, or a scenario with another message lost or late. */
@@ -182,22 +190,34 @@ public class TestCommand extends Subcommand {
                 : SingleFaultMutations.of(request.options(), cli.engines.sim().player(request));
     }
 
-    Sweep sweep(Variants runs) throws IOException, InterruptedException {
-        List<String> command = typedForOneRun().startingWith("test").all();
+    Sweep.Result sweep(Variants runs) throws IOException, InterruptedException {
+        Seeds seeds = hunt.seeds().orElseThrow();
+        ProgressBar bar = new ProgressBar(context().out(), seeds.count(), "seeds");
+        SweepPrinter printer = new SweepPrinter(context(), hunt.shard != null);
+        Sweep sweep = new Sweep(typedForOneRun().startingWith("test").all(), seeds, hunt.keepGoing, bar::update);
         try (Crew crew = crew(runs)) {
-            Sweep sweep = Sweep.play(crew, command, hunt.seeds().orElseThrow(), hunt.keepGoing,
-                    hunt.shard != null);
-            sweep.print(System.out, hunt.shard != null);
-            return sweep;
+            Sweep.Result result;
+            try (ShutdownHook _ = ShutdownHook.onSignal(() -> {
+                Tally soFar = sweep.interrupt().tally();
+                bar.clear();
+                printer.printInterrupted(soFar);
+            })) {
+                result = sweep.run(crew);
+            }
+            bar.clear();
+            Sweep.storeFailures(result, crew);
+            printer.print(result);
+            return result;
         }
     }
 
     private Crew crew(Variants runs) {
-        return new Crew(TestProcess.server(cli.home, bin, args), runs);
+        return cli.processes.crew(bin, args, runs);
     }
 
     Investigation investigate(Request request) {
-        return new Investigation(cli.engines.sim(), request, args, bin, Duration.ofSeconds(hunt.shrinkSeconds));
+        return new Investigation(context(), cli.engines.sim(), request, args, bin,
+                Duration.ofSeconds(hunt.shrinkSeconds));
     }
 
     /** Runs the test again and again; its status is the last run's. */
@@ -205,7 +225,7 @@ public class TestCommand extends Subcommand {
         simOnly().filter(option -> !option.equals("--scenario")).ifPresent(option -> {
             throw new UsageException("--watch cannot be combined with " + option);
         });
-        return new WatchLoop(program, options().seed(), seed -> {
+        return new WatchLoop(context(), program, options().seed(), seed -> {
             cli.engines.fallbacks().reset();
             Request request = request(program).withSeed(seed);
             return runAll(request, choose(request));
@@ -218,7 +238,7 @@ public class TestCommand extends Subcommand {
     }
 
     private Words typedWithout(String... options) {
-        return typed().without(Set.of(options), new Validation(spec)::takesValue);
+        return typed().without(Set.of(options), new Validation(spec, context())::takesValue);
     }
 
     /** What was typed, without what chooses among runs, or looks into one. */
@@ -240,8 +260,9 @@ public class TestCommand extends Subcommand {
             announcement = "Scenario: " + String.join(" ", command) + "\n"
                     + addTest("the command of the scenario", command.subList(1, command.size()));
         } else if (test.workload == null) {
-            OwnTest own = OwnTest.of(cli.home, program.files()).orElseThrow(() -> new UsageException(
-                    new Validation(spec).quotedOptions(bin, typed()).orElse("Which workload? Name it with -w, one of "
+            OwnTest own = OwnTest.of(context().home(), program.files()).orElseThrow(() -> new UsageException(
+                    new Validation(spec, context()).quotedOptions(bin, typed())
+                    .orElse("Which workload? Name it with -w, one of "
                             + String.join(", ", Workloads.names()) + ", or in the script with a line such as: "
                             + "// test: -w broadcast --node-count 5")));
             String note = addTest(own.source(), own.options());
@@ -286,7 +307,8 @@ public class TestCommand extends Subcommand {
     private Request request(Program program) throws IOException {
         TestOptions given = options();
         TestOptions options = hunt.scenario(given).map(scenario -> given.withPlan(scenario.plan())).orElse(given);
-        return Request.of(program, Program.isCommand(bin), cli.engines.builder(), args, options, output.prints());
+        return Request.of(program, Program.isCommand(bin, context()), cli.engines.builder(), args, options,
+                output.prints());
     }
 
     /** Chooses the engine, and refuses what that engine cannot do. */
@@ -329,7 +351,7 @@ public class TestCommand extends Subcommand {
             boolean isLast = ran == testCount - 1;
             result = runOnce(last, chosen, isLast);
             if (result.gaveUp() && engine == null && simOnly().isEmpty()) {
-                System.out.println("\nThe simulator gave up. The test begins again in real time.\n");
+                context().out().println("\nThe simulator gave up. The test begins again in real time.\n");
                 chosen = cli.engines.liveBecause("the simulator cannot run this node, for the reason above");
                 result = chosen.run(last);
             } else if (level != null && engine == null && result.ending() == Status.REFUSED) {
@@ -340,13 +362,14 @@ public class TestCommand extends Subcommand {
         } while (ran < testCount && result.ending() == Status.VALID);
         if (testCount > 1) {
             int passed = result.ending() == Status.VALID ? ran : ran - 1;
-            System.out.printf("Runs        %d of %d ran, %d passed%n", ran, testCount, passed);
+            context().out().printf("Runs        %d of %d ran, %d passed%n", ran, testCount, passed);
         }
         if (level != null) {
-            Progress.note(cli.home, level, request.file(), chosen.name(), result);
+            Progress.note(context(), level, request.file(), chosen.name(), result);
         }
         if (test.seed != null && chosen.name().equals("live")) {
-            System.out.println("Note        --seed repeats no run on live, because real time never repeats itself; on "
+            context().out()
+                    .println("Note        --seed repeats no run on live, because real time never repeats itself; on "
                     + "sim it does");
         }
         handOn(chosen, result, begin);
@@ -362,19 +385,20 @@ public class TestCommand extends Subcommand {
         if (!isLast || !isFollowed()) {
             return chosen.run(request);
         }
-        SwarmSearch luck = new SwarmSearch(cli.engines.sim(), request, args, bin, hunt.otherRuns());
+        SwarmPhase others = new SwarmPhase(context(), cli.engines.sim(), request, bin, args,
+                hunt.otherRuns(context()), context().processors());
         if (chosen == cli.engines.sim()) {
-            return luck.test();
+            return others.withOfficialRun();
         }
         Engine.Result result = chosen.run(request);
         return result.ending() == Status.VALID && chosen == cli.engines.jepsen()
-                && cli.engines.canAddSimulatedRuns(request, System.out) ? luck.add(result) : result;
+                && cli.engines.canAddSimulatedRuns(request, context().out()) ? others.afterUpstream(result) : result;
     }
 
     /** Gives the result to whoever waits for it. */
     void handOn(Engine chosen, Engine.Result result, long beginNanos) throws IOException {
         List<String> notes = cli.engines.fallbacks().notes();
-        output.handOn(chosen, result, notes, () -> TestResult.of(name(), bin, chosen.name(), result.ending(),
+        output.handOn(context(), chosen, result, notes, () -> TestResult.of(name(), bin, chosen.name(), result.ending(),
                 result.warning(), Duration.ofNanos(System.nanoTime() - beginNanos), result.store(), result.run())
                 .with(result.figures()));
     }
@@ -386,10 +410,10 @@ public class TestCommand extends Subcommand {
         if (hunt.shrink && result.ending() != Status.VALID && result.store().isPresent()) {
             investigate(request).shrink(result.store().get());
         } else if (result.onlyLimits()) {
-            System.out.println(Investigation.LIMITS);
+            context().out().println(CounterexamplePrinter.LIMITS);
         } else if (result.ending() == Status.INVALID && chosen == cli.engines.sim()
                 && request.options().plan() == null) {
-            System.out.println("The moment at which it went wrong:  " + ShellWords.join(
+            context().out().println("The moment at which it went wrong:  " + ShellWords.join(
                     typedForOneRun("--seed", "--watch", "--junit", "--json", "--test-count")
                             .startingWith("maelstrom", "why")
                             .with(List.of("--seed", Long.toString(request.options().seed()))).all()));

@@ -1,6 +1,7 @@
 package bench.cli.test;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.os.Children;
 import bench.base.shell.Words;
 import bench.check.Status;
@@ -8,18 +9,21 @@ import bench.cli.print.TestResult;
 import bench.program.Cache;
 import bench.program.ShellWords;
 import bench.report.StoredRun;
-import bench.run.Simulator;
 import bench.run.result.Figures;
+import bench.search.pool.Crew;
+import bench.search.seeds.Variants;
 
-/** A {@code maelstrom test} or {@code challenge} in a process of its own, which ends with this one. */
+/** Starts a {@code maelstrom test} or {@code challenge} in a process of its own, which ends with this one. */
 public final class TestProcess {
 
     public static final Duration FOREVER = Duration.ofDays(10_000);
 
+    private final Context context;
     /** The notes about fallbacks that were shown. A program has the same ones at each level. */
-    private static final Set<String> RELAYED = ConcurrentHashMap.newKeySet();
+    private final Set<String> relayed = ConcurrentHashMap.newKeySet();
 
-    private TestProcess() {
+    public TestProcess(Context context) {
+        this.context = context;
     }
 
     /**
@@ -28,15 +32,15 @@ public final class TestProcess {
      * @param test    what a table calls the test
      * @param program what it calls the program
      */
-    public static TestResult run(Path home, Path folder, Words words, Duration patience, String test, String program)
+    public TestResult run(Path folder, Words words, Duration patience, String test, String program)
             throws IOException, InterruptedException {
         Path note = temporary(".store");
         Path errors = temporary(".errors");
         long begin = System.nanoTime();
         try {
-            List<String> command = command(home, words.with(List.of("--store-to", note.toString())));
-            OptionalInt status = Children.await(Children.start(new ProcessBuilder(command)
-                    .directory(folder.toAbsolutePath().toFile())
+            List<String> command = command(words.with(List.of("--store-to", note.toString())));
+            OptionalInt status = Children.await(Children.start(context.process(command)
+                    .directory(context.absoluteFolder().resolve(folder).toFile())
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(errors.toFile())), patience);
             Duration time = Duration.ofNanos(System.nanoTime() - begin);
             if (status.isEmpty()) {
@@ -65,10 +69,10 @@ public final class TestProcess {
     }
 
     /** Shows a test's notes about fallbacks, which would be discarded with the rest of its output. */
-    private static void relay(String program, String notes) {
+    private void relay(String program, String notes) {
         String text = program + ":\n" + notes;
-        if (!notes.isEmpty() && RELAYED.add(text)) {
-            System.err.println(text);
+        if (!notes.isEmpty() && relayed.add(text)) {
+            context.err().println(text);
         }
     }
 
@@ -82,22 +86,22 @@ public final class TestProcess {
         return Files.createFile(file);
     }
 
-    /** The command that starts one that serves as a {@link bench.search.pool.SeedWorker}. */
-    static List<String> server(Path home, String bin, List<String> args) {
-        return command(home, new Words(args).startingWith("test", "--serve", "--bin", bin, "--"));
+    /** Processes that serve as {@link bench.search.pool.SeedWorker}s for these runs. */
+    Crew crew(String bin, List<String> args, Variants runs) {
+        return new Crew(context, command(new Words(args).startingWith("test", "--serve", "--bin", bin, "--")), runs);
     }
 
-    private static List<String> command(Path home, Words words) {
-        return words.startingWith(home.resolve("lib/bin/maelstrom").toString()).all();
+    private List<String> command(Words words) {
+        return words.startingWith(context.home().resolve("lib/bin/maelstrom").toString()).all();
     }
 
     /** {@code --debug}: the same command in a JVM that waits for a debugger; a breakpoint stops all nodes. */
-    static int debug(Path home, Words words, Path script) throws IOException, InterruptedException {
+    int debug(Words words, Path script) throws IOException, InterruptedException {
         int port = freePort();
-        ProcessBuilder builder = new ProcessBuilder(command(home, words.startingWith("test"))).inheritIO();
-        builder.environment().put(Simulator.JAVA_OPTIONS,
+        ProcessBuilder builder = context.process(command(words.startingWith("test"))).inheritIO();
+        builder.environment().put(Context.JAVA_OPTIONS,
                 "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:" + port);
-        System.out.println("Debugger: waiting on port " + port + " once Java says so. Attach an IDE (remote JVM, "
+        context.out().println("Debugger: waiting on port " + port + " once Java says so. Attach an IDE (remote JVM, "
                 + "localhost:" + port + "), or: jdb -sourcepath "
                 + ShellWords.join(List.of(script.toAbsolutePath().getParent().toString())) + " -attach " + port);
         return Children.await(Children.start(builder));

@@ -25,7 +25,7 @@ public final class WhyCommand extends TestCommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (typed().all().isEmpty()) {
-            List<String> failing = lastFailure(Path.of("store"));
+            List<String> failing = lastFailure(context().resolve("store"));
             add("the last failing run", failing);
             typed = new Words(failing);
         }
@@ -64,7 +64,7 @@ public final class WhyCommand extends TestCommand {
     }
 
     /** The words of the test that failed last in a store; prints which run it was. */
-    private static List<String> lastFailure(Path store) throws IOException {
+    private List<String> lastFailure(Path store) throws IOException {
         for (StoredRun run : StoredRun.allIn(store)) {
             if (run.isComplete() && run.ending().filter(Status.VALID::equals).isEmpty()) {
                 try {
@@ -72,11 +72,13 @@ public final class WhyCommand extends TestCommand {
                             .orElseThrow(() -> new UsageException("The last failing run, " + run.folder()
                             + ", was not on "
                                     + "sim: only sim can repeat a run, and so explain it"));
-                    System.out.println("Run         " + run.folder() + " (maelstrom " + ShellWords.join(test.command())
+                    context().out().println("Run         " + run.folder() + " (maelstrom "
+                            + ShellWords.join(test.command())
                             + ")");
                     return test.command().subList(1, test.command().size());
                 } catch (LenientText.Unreadable e) {
-                    System.out.println("Note        " + e.getMessage() + "; this run is passed over");
+                    context().out().println("Note        " + context().shown(e.getMessage())
+                            + "; this run is passed over");
                 }
             }
         }

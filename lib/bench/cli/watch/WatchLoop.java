@@ -1,12 +1,12 @@
 package bench.cli.watch;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.base.os.Browser;
 import bench.base.os.ShutdownHook;
-import bench.base.term.LineWrapper;
-import bench.base.term.ShownPath;
-import bench.base.term.Style;
+import bench.base.term.Stty;
+import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.check.Status;
 import bench.cli.UsageException;
@@ -26,7 +26,8 @@ public final class WatchLoop {
 
     private final Program program;
     private final Attempt attempt;
-    private final PrintStream out = System.out;
+    private final Context context;
+    private final TerminalStream out;
     /** What has happened, as what to do about it. */
     private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
     private long seed;
@@ -42,7 +43,9 @@ public final class WatchLoop {
     }
 
     /** @param seed of the first run, and of the others until somebody asks for the next one */
-    public WatchLoop(Program program, long seed, Attempt attempt) {
+    public WatchLoop(Context context, Program program, long seed, Attempt attempt) {
+        this.context = context;
+        this.out = context.out();
         this.program = program;
         this.seed = seed;
         this.attempt = attempt;
@@ -52,7 +55,7 @@ public final class WatchLoop {
     public Status run() throws InterruptedException {
         SavedFiles files = new SavedFiles(this::files);
         Thread watcher = Thread.ofPlatform().daemon().name("saved-files").start(() -> watch(files));
-        try (Keys _ = new Keys(this::press)) {
+        try (Keys _ = new Keys(context.in(), this::press)) {
             start();
             while (!quits) {
                 events.take().run();
@@ -64,7 +67,7 @@ public final class WatchLoop {
     }
 
     private List<Path> files() {
-        return WatchedFiles.of(program, Path.of("").toAbsolutePath());
+        return WatchedFiles.of(program, context);
     }
 
     private void watch(SavedFiles files) {
@@ -73,7 +76,7 @@ public final class WatchLoop {
                 String saved = files.await().stream().map(file -> file.getFileName().toString())
                         .collect(Collectors.joining(", "));
                 events.add(() -> {
-                    out.println("\n" + Style.dim(saved + " saved"));
+                    out.println("\n" + out.dim(saved + " saved"));
                     restart();
                 });
             }
@@ -104,7 +107,8 @@ public final class WatchLoop {
 
     private void openReport() {
         Optional.ofNullable(last).flatMap(Engine.Result::report).ifPresentOrElse(
-                report -> Browser.open(report.toUri().toString()), () -> out.println("There is no report yet."));
+                report -> Browser.open(context, report.toUri().toString()),
+                () -> out.println("There is no report yet."));
     }
 
     /** Stops a run that has not ended, because it tests files that have changed since. */
@@ -135,7 +139,7 @@ public final class WatchLoop {
             start();
         } else {
             out.println("Watching %s. Keys: r rerun, n next seed (%d), o open the report, q quit".formatted(
-                    Nouns.list(files().stream().map(file -> ShownPath.of(file).toString()).toList()), seed + 1));
+                    Nouns.list(files().stream().map(file -> context.shown(file).toString()).toList()), seed + 1));
         }
     }
 
@@ -157,7 +161,7 @@ public final class WatchLoop {
             boolean isRefused = e instanceof BuildException || e instanceof UsageException
                     || e instanceof LenientText.Unreadable;
             ending = isStopped ? ending : isRefused ? Status.REFUSED : Status.BROKEN;
-            out.println(isStopped ? Style.dim("stopped") : isRefused ? Style.bad(e.getMessage())
+            out.println(isStopped ? out.dim("stopped") : isRefused ? out.bad(context.shown(e.getMessage()))
                     : "The bench itself failed: " + e);
         }
     }
@@ -196,19 +200,19 @@ public final class WatchLoop {
     private static final class Keys implements AutoCloseable {
 
         /** Those of the terminal before; empty if the input is no terminal. Ctrl-C stays what it is. */
-        private final String modes = LineWrapper.stty("-g");
+        private final String modes = Stty.run("-g");
         private final ShutdownHook restorer = ShutdownHook.of(this::restore);
         private boolean isRestored;
 
         /** @param listener is told each key, on a thread of its own */
-        Keys(Consumer<Character> listener) {
+        Keys(InputStream in, Consumer<Character> listener) {
             takeOver();
-            Thread.ofPlatform().daemon().name("keys").start(() -> read(listener));
+            Thread.ofPlatform().daemon().name("keys").start(() -> read(in, listener));
         }
 
-        private static void read(Consumer<Character> listener) {
+        private static void read(InputStream in, Consumer<Character> listener) {
             try {
-                for (int key = System.in.read(); key >= 0; key = System.in.read()) {
+                for (int key = in.read(); key >= 0; key = in.read()) {
                     listener.accept((char) key);
                 }
             } catch (IOException e) {
@@ -224,14 +228,14 @@ public final class WatchLoop {
 
         private synchronized void takeOver() {
             if (!modes.isEmpty() && !isRestored) {
-                LineWrapper.stty("-icanon -echo min 1 time 0");
+                Stty.run("-icanon -echo min 1 time 0");
             }
         }
 
         private synchronized void restore() {
             isRestored = true;
             if (!modes.isEmpty()) {
-                LineWrapper.stty(modes);
+                Stty.run(modes);
             }
         }
     }

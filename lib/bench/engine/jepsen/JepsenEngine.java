@@ -1,10 +1,10 @@
 package bench.engine.jepsen;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
 import bench.base.shell.Words;
-import bench.base.term.ShownPath;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.engine.Engine.Request;
@@ -64,20 +64,21 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
     /** It ends as Maelstrom says, or invalid if Maelstrom found the run valid but a limit is exceeded. */
     @Override
     public Result run(Request request) throws IOException, InterruptedException {
+        Context context = builder.context();
         Path installed = maelstrom.orElseThrow(() -> new InstallException(
                 "--engine jepsen: Maelstrom is not installed; maelstrom install fetches it"));
-        System.out.println("Engine: jepsen (the real Maelstrom, " + installed + ")");
-        RealMaelstrom.needs(System.getenv()).ifPresent(System.out::println);
-        Path parent = Path.of("").toAbsolutePath();
+        context.out().println("Engine: jepsen (the real Maelstrom, " + installed + ")");
+        RealMaelstrom.needs(context).ifPresent(context.out()::println);
+        Path parent = context.absoluteFolder();
         try (TemporaryFolder work = TemporaryFolder.create(Store.root(parent), ".jepsen-")) {
-            ProcessBuilder starter = new ProcessBuilder(command(installed, request)).directory(work.path().toFile())
-                    .inheritIO();
-            RealMaelstrom.mark(System.getenv(), starter.environment(), installed);
+            ProcessBuilder starter = context.process(command(installed, request)).directory(work.path().toFile())
+                    .redirectInput(ProcessBuilder.Redirect.INHERIT);
+            RealMaelstrom.mark(context.environment(), starter.environment(), installed);
             Path disk = Files.createDirectory(work.path().resolve("disks")); // all nodes get the same environment
             starter.environment().put(LaunchSpec.DISK, disk.toString());
-            Status ending = Status.ofStatus(Children.await(Children.start(starter)));
+            Status ending = Status.ofStatus(Children.run(starter, context.out(), context.err()));
             if (ending == Status.REFUSED) {
-                System.out.println("The installed Maelstrom refuses this test; --engine sim has all faults.");
+                context.out().println("The installed Maelstrom refuses this test; --engine sim has all faults.");
             }
             Optional<Store> store = Store.adopt(work.path().resolve("store"), parent, request.options().workload());
             Optional<Path> folder = store.map(Store::folder);
@@ -123,7 +124,8 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
             return ending;
         }
         if (store.isEmpty()) {
-            System.out.println("The limits cannot be judged: the real Maelstrom has left no results in its store.");
+            builder.context().out()
+                    .println("The limits cannot be judged: the real Maelstrom has left no results in its store.");
             return Status.BROKEN;
         }
         Figures figures = Figures.of(store);
@@ -151,7 +153,7 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
             history = JepsenHistory.read(store.resolve("history.edn"));
         } catch (IllegalArgumentException e) { // such as :two words, from a field of that name
             summary.note("%s is not EDN (%s; does a reply have a field with an odd name?), so the bench cannot explain "
-                    .formatted(ShownPath.of(store.resolve("history.edn")), e.getMessage()) + "this run");
+                    .formatted(builder.context().shown(store.resolve("history.edn")), e.getMessage()) + "this run");
             return Optional.empty();
         }
         Recording recording = new Recording(store.resolve("journal.jsonl"));
@@ -166,7 +168,7 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
         StoredRun stored = new StoredRun(store);
         stored.warn(warning);
         FinishedRun run = new FinishedRun(options.workload(), Optional.of(test), stored.read().results(), told);
-        stored.report(run, recording, stories);
+        stored.report(builder.context().installation(), run, recording, stories);
         List<String> mistakes = new ArrayList<>(stories.deafness()); // Maelstrom has it only in stack traces
         mistakes.addAll(mistakes(options.settings().nodes(), store));
         Caveats.errorReplies(history, options).forEach(summary::note);

@@ -2,11 +2,11 @@ package bench.engine.jepsen;
 
 import module java.base;
 import module java.net.http;
+import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.base.os.Children;
 import bench.program.Cache;
 import bench.program.InstallException;
-import bench.program.Program;
 import java.net.http.HttpClient.Redirect;
 import java.net.http.HttpResponse.BodyHandlers;
 
@@ -119,11 +119,20 @@ public record RealMaelstrom(Cache cache, URI release, String sha256) {
     }
 
     /** Its command: from {@code MAELSTROM_HOME}, the PATH, or the cache. */
-    public static Optional<Path> find(Map<String, String> environment, Cache cache) {
+    public static Optional<Path> find(Context context, Cache cache) {
+        Map<String, String> environment = context.environment();
         Stream<Path> home = Stream.ofNullable(environment.get("MAELSTROM_HOME")).map(Path::of);
         Stream<Path> path = Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator)).map(Path::of);
-        return Stream.of(home, path, Stream.of(folder(cache)))
-                .flatMap(folders -> folders)
+        return firstIn(Stream.concat(home, path).map(context::resolve)).or(() -> inCache(cache));
+    }
+
+    /** The command that {@link #install} has put there. */
+    public static Optional<Path> inCache(Cache cache) {
+        return firstIn(Stream.of(folder(cache)));
+    }
+
+    private static Optional<Path> firstIn(Stream<Path> folders) {
+        return folders
                 .map(folder -> folder.resolve("maelstrom"))
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file) && !isOurs(file))
                 .findFirst()
@@ -140,9 +149,9 @@ public record RealMaelstrom(Cache cache, URI release, String sha256) {
     }
 
     /** What must be installed before it can judge every run, as one sentence. */
-    public static Optional<String> needs(Map<String, String> environment) {
+    public static Optional<String> needs(Context context) {
         List<String> missing = HELPERS.keySet().stream().sorted(Comparator.reverseOrder())
-                .filter(program -> Program.onPath(environment, program).isEmpty())
+                .filter(program -> context.onPath(program).isEmpty())
                 .toList();
         return missing.isEmpty() ? Optional.empty() : Optional.of(("The real Maelstrom cannot judge every run without "
                 + "%s: install %s, with apt or brew").formatted(String.join(" and ", missing),

@@ -1,7 +1,7 @@
 package bench.engine.sim;
 
 import module java.base;
-import bench.base.term.Style;
+import bench.base.term.TerminalStream;
 import bench.engine.Engine.Request;
 import bench.history.Event;
 import bench.history.Journal;
@@ -9,7 +9,6 @@ import bench.net.EventLoop;
 import bench.net.Node;
 import bench.node.LaunchSpec;
 import bench.node.NodeDisks;
-import bench.node.NodeFactory;
 import bench.node.NodeFailure;
 import bench.node.live.ProcessNode;
 import bench.program.BuildException;
@@ -41,23 +40,23 @@ public final class ProcessParityCheck implements AutoCloseable {
     private final Builder builder;
     private final Build build;
     private final List<String> args;
-    private final NodeFactory nodes;
+    private final Player player;
     private final TestOptions options;
     private final Behaviour simulated = new Behaviour();
     private final Behaviour real = new Behaviour();
     private final Thread thread = Thread.ofPlatform().daemon().name("process-check").unstarted(this::run);
 
-    private ProcessParityCheck(Builder builder, Request request, NodeFactory nodes) {
+    private ProcessParityCheck(Builder builder, Request request, Player player) {
         this.builder = builder;
         this.build = request.build().orElseThrow();
         this.args = request.args();
-        this.nodes = nodes;
+        this.player = player;
         this.options = request.options().withNodes(List.of("n0")).hurried(RATE);
     }
 
     /** Starts the process, unless this version has passed before. */
-    public static ProcessParityCheck begin(Builder builder, Request request, NodeFactory nodes) {
-        ProcessParityCheck check = new ProcessParityCheck(builder, request, nodes);
+    public static ProcessParityCheck begin(Builder builder, Request request, Player player) {
+        ProcessParityCheck check = new ProcessParityCheck(builder, request, player);
         if (!Files.exists(check.passed())) {
             check.thread.start();
         }
@@ -86,7 +85,7 @@ public final class ProcessParityCheck implements AutoCloseable {
             }
         };
         LaunchSpec launch = new LaunchSpec(Stream.of(builder.command(build), args).flatMap(List::stream).toList(),
-                Path.of(System.getProperty("java.io.tmpdir")), System.getenv());
+                Path.of(System.getProperty("java.io.tmpdir")), builder.context().environment());
         try (NodeDisks disks = NodeDisks.temporary()) {
             Node.Launcher launcher = ProcessNode.launcher(loop, launch, disks::of, (node, line) ->
                     real.record(0, new Event.Log(node, line)));
@@ -116,9 +115,9 @@ public final class ProcessParityCheck implements AutoCloseable {
     }
 
     /** Whether the process behaves differently, and prints how: for a verdict that has not waited for the process. */
-    public boolean objects(PrintStream out) {
+    public boolean objects(TerminalStream out) {
         Optional<NodeFailure> difference = difference();
-        difference.ifPresent(found -> out.println("\n" + Style.bad("The test broke: ") + "node " + found.node() + " "
+        difference.ifPresent(found -> out.println("\n" + out.bad("The test broke: ") + "node " + found.node() + " "
                 + found.reason()));
         return difference.isPresent();
     }
@@ -132,7 +131,7 @@ public final class ProcessParityCheck implements AutoCloseable {
         Map<String, String> differences = real.unlike(simulated);
         if (!differences.isEmpty()) { // the same operations with as few nodes may fail in a simulation, too
             Behaviour twin = new Behaviour();
-            new Player(nodes).play(options, twin);
+            player.play(options, twin);
             differences.keySet().retainAll(real.unlike(twin).keySet());
         }
         if (differences.isEmpty()) {

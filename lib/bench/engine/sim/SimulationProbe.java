@@ -137,7 +137,7 @@ public final class SimulationProbe {
         }
         Fit withClock;
         try {
-            withClock = fitWithClock(request.launchWithClock(), options);
+            withClock = fitWithClock(request.launchWithClock(builder.context()), options);
         } catch (GoPatchException e) { // an error in the source ends the command here, in the ordinary build
             return remember(request.launch(builder), launch -> fit(launch, options, e.getMessage()));
         }
@@ -177,7 +177,7 @@ public final class SimulationProbe {
     }
 
     /** Why a program does not answer its first message, also if it has neighbours; null if it does. */
-    private static String silence(NodeFailure broken, LaunchSpec launch, Path library, TestOptions options) {
+    private String silence(NodeFailure broken, LaunchSpec launch, Path library, TestOptions options) {
         int nodes = options.settings().nodes().size();
         boolean answers = broken == null || nodes > 1 && !broken.isSimulators()
                 && new Trial(launch, library).run(options, nodes).broken() == null;
@@ -199,7 +199,7 @@ public final class SimulationProbe {
             }
             Path library;
             try {
-                library = new ShimBuild(builder.cache()).library().file();
+                library = new ShimBuild(builder.context(), builder.cache()).library().file();
                 launch = dynamic(launch);
             } catch (NotSimulatableException e) {
                 throw misfit(subject, whyUnpatched, e.getMessage());
@@ -258,9 +258,9 @@ public final class SimulationProbe {
     private Fit rebuiltWithClock(LaunchSpec launch, TestOptions options) {
         GoBuildInfo program = goProgram(launch).orElseThrow();
         if (!program.isCurrent()) {
-            throw new GoPatchException(program.whyNotCurrent());
+            throw new GoPatchException(program.whyNotCurrent(builder.context()));
         }
-        Path patched = PatchedGoBuild.onPath(builder.cache()).build(program.program());
+        Path patched = PatchedGoBuild.onPath(builder.context(), builder.cache()).build(program.program());
         Fit fit = fitWithClock(launch.of(patched), options);
         if (!fit.answers()) {
             throw new GoPatchException(whySilent(fit));
@@ -303,10 +303,10 @@ public final class SimulationProbe {
     }
 
     /** Whether a shell script of the user's starts the node. It may prepare something for each node. */
-    private static boolean isOwnScript(LaunchSpec launch) {
+    private boolean isOwnScript(LaunchSpec launch) {
         boolean isForShell = SHELL.matcher(launch.words().getFirst()).matches(); // then it needs no #!
-        return launch.words().stream().map(Path::of).filter(Files::isRegularFile)
-                .filter(file -> !WatchedFiles.isInstalled(file))
+        return launch.words().stream().map(launch.folder()::resolve).filter(Files::isRegularFile)
+                .filter(file -> !WatchedFiles.isInstalled(file, builder.context()))
                 .anyMatch(file -> isForShell || isShellScript(file));
     }
 
@@ -319,7 +319,7 @@ public final class SimulationProbe {
     }
 
     /** A run without any operation. One node is quicker than all, but some programs end if they have no neighbours. */
-    private static final class Trial {
+    private final class Trial {
 
         private final NodeFactory factory;
         private final Duration patience;
@@ -327,7 +327,7 @@ public final class SimulationProbe {
 
         private Trial(LaunchSpec launch, Path library) {
             this.factory = ExternalSimNode.factory(launch, library);
-            this.patience = library == null ? CLOCK_PATIENCE : Simulator.PATIENCE;
+            this.patience = library == null ? CLOCK_PATIENCE : builder.context().patience();
         }
 
         private TestRun.Outcome run(TestOptions options, int nodes) {

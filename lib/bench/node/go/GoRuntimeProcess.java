@@ -10,7 +10,7 @@ import bench.node.external.SteppedProcess;
 import bench.node.preload.PreloadProcess;
 
 /**
- * A program in Go with the simulator's clock inside: {@code scripts/virtual_time.go} is the other side. What we write
+ * A program in Go with the simulator's clock inside: {@code virtual_time.go} is the other side. What we write
  * to its stdin says what time it is, and has the messages that it can read. What it writes to its stdout says until
  * when it waits, and has all that it has printed.
  */

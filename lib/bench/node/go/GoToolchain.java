@@ -54,7 +54,7 @@ record GoToolchain(GoCommand go, String version, String system, String flags, Pa
         if (root.startsWith(settings.path("GOMODCACHE").asString())) {
             // Go has downloaded this toolchain. It refuses to overlay files below GOMODCACHE, but only compares paths.
             root = link(folder.resolve("goroot"), root);
-            go = new GoCommand(root.resolve("bin/go"), go.folder(), go.environment())
+            go = new GoCommand(go.context(), root.resolve("bin/go"), go.environment())
                     .with("GOROOT", root.toString()).with("GOTOOLCHAIN", "local");
         }
         GoToolchain toolchain = new GoToolchain(go, version, system, settings.path("GOFLAGS").asString(),

@@ -1,6 +1,7 @@
 package bench.node.go;
 
 import module java.base;
+import bench.base.Context;
 import bench.program.Cache;
 import bench.program.Program;
 import bench.program.go.GoBuild;
@@ -16,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param go          the command
  * @param environment more variables for it
  */
-public record PatchedGoBuild(Cache cache, Path go, Map<String, String> environment) {
+public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, String> environment) {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final Pattern FLAG = Pattern.compile("--?(tags|overlay)(?:=(.*))?", Pattern.DOTALL);
@@ -36,8 +37,8 @@ public record PatchedGoBuild(Cache cache, Path go, Map<String, String> environme
     private static final String FAILURE = "failure";
 
     /** @throws GoPatchException if there is no Go */
-    public static PatchedGoBuild onPath(Cache cache) {
-        return new PatchedGoBuild(cache, Program.onPath(System.getenv(), "go").orElseThrow(
+    public static PatchedGoBuild onPath(Context context, Cache cache) {
+        return new PatchedGoBuild(context, cache, context.onPath("go").orElseThrow(
                 () -> new GoPatchException("there is no go on the PATH. Install it: https://go.dev/dl")), Map.of());
     }
 
@@ -47,7 +48,7 @@ public record PatchedGoBuild(Cache cache, Path go, Map<String, String> environme
      * @throws GoPatchException if it needs C, does not compile, or the patch does not support this Go
      */
     public Path build(Program.GoPackage source) {
-        return cache.exclusively(() -> build(source, new GoBuild(cache).patchedFile(source)));
+        return cache.exclusively(() -> build(source, new GoBuild(context, cache).patchedFile(source)));
     }
 
     /** The same into a file of the caller's choice, without the cache's lock. */
@@ -55,7 +56,8 @@ public record PatchedGoBuild(Cache cache, Path go, Map<String, String> environme
         GoToolchain toolchain = GoToolchain.patched(command(source.folder()), cache);
         refuseCgo(source);
         if (!Files.exists(marker(toolchain, READY)) && !Files.exists(marker(toolchain, FAILURE))) {
-            System.err.println("maelstrom: compiling Go's own library for virtual time (once; it takes some seconds)");
+            context.err()
+                    .println("maelstrom: compiling Go's own library for virtual time (once; it takes some seconds)");
         }
         List<String> command = new ArrayList<>(List.of("build", "-o", node.toString()));
         command.addAll(flags(source, toolchain, node.resolveSibling("overlay.json")));
@@ -99,7 +101,7 @@ public record PatchedGoBuild(Cache cache, Path go, Map<String, String> environme
     }
 
     private GoCommand command(Path folder) {
-        return new GoCommand(go, folder, environment);
+        return new GoCommand(context.in(folder), go, environment);
     }
 
     private static void compileLibrary(GoToolchain toolchain, List<String> packages) throws IOException {

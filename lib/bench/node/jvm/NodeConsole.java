@@ -14,6 +14,7 @@ public final class NodeConsole {
     private static final InheritableThreadLocal<NodeConsole> CONSOLE = new InheritableThreadLocal<>();
     private static PrintStream benchOut = System.out;
     private static PrintStream sharedOut = System.out;
+    private static boolean isInstalled;
 
     private final Lines stdout;
     private final Lines log;
@@ -54,16 +55,15 @@ public final class NodeConsole {
     }
 
     /** Replaces {@code System.out} and {@code System.err}. Threads that belong to no node print as before. */
-    public static void install() {
+    public static synchronized void install() {
+        if (isInstalled) {
+            return;
+        }
+        isInstalled = true;
         benchOut = System.out;
         sharedOut = switchable(System.out, NodeConsole::out);
         System.setOut(sharedOut);
         System.setErr(switchable(System.err, console -> console.log));
-    }
-
-    /** The bench's own stdout for any thread, because node threads also print messages of the bench. */
-    public static PrintStream benchOut() {
-        return benchOut;
     }
 
     private static PrintStream switchable(PrintStream bench, Function<NodeConsole, OutputStream> ofNode) {

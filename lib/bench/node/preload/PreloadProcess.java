@@ -13,7 +13,7 @@ import bench.node.external.SteppedProcess;
 import bench.node.preload.ShimSocket.Connection;
 
 /**
- * A process in virtual time. {@code scripts/virtual_time.c} is loaded into it, and asks what time it is whenever all
+ * A process in virtual time. {@code virtual_time.c} is loaded into it, and asks what time it is whenever all
  * its threads wait. It must be answered before it goes on.
  */
 public final class PreloadProcess implements SteppedProcess {

@@ -1,20 +1,20 @@
 package bench.node.preload;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.base.io.Resource;
 import bench.base.os.Children;
 import bench.program.Cache;
 import bench.program.ExecDiagnostics;
 import bench.program.NotSimulatableException;
-import bench.program.Program;
 import bench.program.StaticLinkDetector;
 
 /**
  * The library that lets programs live in a simulator's time. It is written in C, and compiled once for each compiler. A
  * package brings it along, for machines without one that works.
  */
-public record ShimBuild(Cache cache) {
+public record ShimBuild(Context context, Cache cache) {
 
     private static final String FOLDER = "bench/node/preload/";
     private static final String SOURCE = "virtual_time.c";
@@ -39,8 +39,7 @@ public record ShimBuild(Cache cache) {
             + "forbids it by default), so a seed may not repeat the run of a program that depends on "
             + "addresses. lib/docs/install.md says more.";
 
-    /** A worker process leaves the warning to the command that has started it. */
-    private static final AtomicBoolean HAS_WARNED = new AtomicBoolean(System.getenv("MAELSTROM_WORKER") != null);
+    private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
     /** @param origin where it comes from, in words that follow "the library" */
     public record Library(Path file, String origin) {
@@ -74,8 +73,8 @@ public record ShimBuild(Cache cache) {
                 failures.add(e);
             }
         }
-        Path packed = Path.of(System.getProperty("bench.build", "")).resolve(name(processor()));
-        if (Files.exists(packed)) {
+        Path packed = context.installation().built(name(processor())).orElse(null);
+        if (packed != null) {
             try {
                 return tested(cached(List.of(Files.readAllBytes(packed)), file -> Files.copy(packed, file)),
                         "of this package (install gcc to get one for this machine)");
@@ -120,7 +119,7 @@ public record ShimBuild(Cache cache) {
      * @param origin where the library comes from, in words that follow "the library"
      * @throws NotSimulatableException with the loader's message if the test fails
      */
-    private static Library tested(Path library, String origin) throws IOException {
+    private Library tested(Path library, String origin) throws IOException {
         for (Path program : SYSTEM_PROGRAMS) {
             if (Files.exists(program) && !StaticLinkDetector.is(program)) {
                 String said = selfTest(library, program);
@@ -129,8 +128,9 @@ public record ShimBuild(Cache cache) {
                             "cannot run in virtual time, because %s does not start with the library %s: %s"
                             .formatted(program, origin, said.lines().findFirst().orElse("it crashes")));
                 }
-                if (said.endsWith("random addresses") && !HAS_WARNED.getAndSet(true)) {
-                    System.err.println(RANDOM_ADDRESSES);
+                boolean isWorker = context.environment().containsKey("MAELSTROM_WORKER"); // its parent warns
+                if (said.endsWith("random addresses") && !isWorker && !HAS_WARNED.getAndSet(true)) {
+                    context.err().println(RANDOM_ADDRESSES);
                 }
                 break;
             }
@@ -139,8 +139,8 @@ public record ShimBuild(Cache cache) {
     }
 
     /** Returns what the library or the loader prints. */
-    private static String selfTest(Path library, Path program) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(program.toString(), "--version").redirectErrorStream(true);
+    private String selfTest(Path library, Path program) throws IOException {
+        ProcessBuilder builder = context.process(List.of(program.toString(), "--version")).redirectErrorStream(true);
         builder.environment().putAll(Map.of("LD_PRELOAD", library.toString(), "VIRTUAL_TIME_SELF_TEST", "1"));
         Process process = Children.start(builder);
         try (Reader output = process.inputReader()) {
@@ -185,17 +185,17 @@ public record ShimBuild(Cache cache) {
     }
 
     /** The installed compilers for a kind of processor, the preferred one first. */
-    private static List<Path> compilers(String processor) {
+    private List<Path> compilers(String processor) {
         Stream<String> own = processor.equals(processor()) ? Stream.of("cc", "gcc", "clang") : Stream.empty();
         return Stream.concat(own, Stream.of(CROSS_COMPILERS.get(processor)))
-                .flatMap(name -> Program.onPath(System.getenv(), name).stream()).toList();
+                .flatMap(name -> context.onPath(name).stream()).toList();
     }
 
-    private static void compile(Path source, Path library, Path compiler) throws IOException {
+    private void compile(Path source, Path library, Path compiler) throws IOException {
         List<String> command = new ArrayList<>(List.of(compiler.toString(), "-o", library.toString(),
                 source.toString()));
         command.addAll(OPTIONS);
-        Children.complaint(new ProcessBuilder(command)).ifPresent(said -> {
+        Children.complaint(context.process(command)).ifPresent(said -> {
             throw new NotSimulatableException("cannot run in virtual time, because %s failed: %s".formatted(
                     compiler.getFileName(),
                     said.lines().filter(line -> line.contains("error")).findFirst().orElse(said).strip()));

@@ -4,7 +4,7 @@ import module java.base;
 
 /**
  * The socket on which programs in virtual time report, one for all simulations of this JVM. The other side is {@code
- * scripts/virtual_time.c}. Each program greets with the number of its node.
+ * virtual_time.c}. Each program greets with the number of its node.
  */
 final class ShimSocket {
 

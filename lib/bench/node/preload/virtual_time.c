@@ -11,9 +11,9 @@
  * Computing takes no time.
  *
  * Three ways lead here, because programs wait in three ways:
- *   - functions of libc that wait, or that tell the time, are replaced by those below;
+ *   - functions of libc that wait, or that tell the time, are replaced in the part for their topic, such as clocks.c;
  *   - other code in libc, and programs that call the kernel themselves (Go), run into a filter (seccomp). The kernel
- *     then sends SIGSYS instead of doing the call, and the signal's handler does what the functions below do;
+ *     then sends SIGSYS instead of doing the call, and the signal's handler (syscall_filter.c) does the same;
  *   - Go reads the clock in the vDSO, a library that the kernel maps. We hide it before Go looks for it.
  *
  * Code here must not call functions of libc that may wait: they would come back to us. Use raw().
@@ -221,7 +221,7 @@ static long realNumber(long shown) {
 #include "virtual_time/identity.c"
 #include "virtual_time/proc.c"
 #include "virtual_time/paths.c"
-#include "virtual_time/calls.c"
+#include "virtual_time/syscall_filter.c"
 
 /* Programs that only start the one that was meant. They run in real time. */
 static int isStarter(const char *program) {
@@ -262,7 +262,7 @@ static int isErlang(const char *program) {
 
 /*
  * Keeps .NET from making files for debuggers, which a killed program leaves behind. It is the program `dotnet`, or one
- * that lies beside its code. What it is told stands in the place of a variable that only Go reads: see VirtualProcess.
+ * that lies beside its code. What it is told stands in the place of a variable that only Go reads: see PreloadProcess.
  */
 static void quietDotnet(char *program, char **environment) {
     const char *name = strrchr(program, '/');
@@ -300,7 +300,7 @@ static void hideClock(char **environment) {
 }
 
 /*
- * Shows VirtualTime.java that the library loads and can catch a call, and whether addresses can be fixed. It runs in
+ * Shows ShimBuild.java that the library loads and can catch a call, and whether addresses can be fixed. It runs in
  * place of the program.
  */
 static void selfTest(void) {
@@ -311,7 +311,7 @@ static void selfTest(void) {
     raw(SYS_exit_group, 0, 0, 0, 0, 0, 0);
 }
 
-/* Begins before any other library, because some read the clock when they are loaded: see VirtualTime.java. */
+/* Begins before any other library, because some read the clock when they are loaded: see ShimBuild.java. */
 __attribute__((constructor)) static void start(int argc, char **arguments, char **environment) {
     environ = environment; /* libc sets it later */
     handleSignal(); /* also in a program that ours has started: the filter may hold for it */

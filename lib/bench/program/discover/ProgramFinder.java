@@ -1,6 +1,7 @@
 package bench.program.discover;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.program.ExecDiagnostics;
 import bench.program.Program;
@@ -72,10 +73,10 @@ public final class ProgramFinder {
     }
 
     /** The programs in this folder, and below it if asked for. */
-    public static List<Found> in(Path top, boolean isDeep) throws IOException {
+    public static List<Found> in(Path top, boolean isDeep, Context context) throws IOException {
         Map<Path, Found> found = new TreeMap<>();
         for (Path file : Program.allIn(top)) {
-            of(file, true).ifPresent(program -> found.put(program.file(), program));
+            of(file, true, context).ifPresent(program -> found.put(program.file(), program));
         }
         List<Found> named = new ArrayList<>();
         int[] files = {0};
@@ -87,7 +88,8 @@ public final class ProgramFinder {
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                of(file, file.getParent().equals(top)).ifPresent(program -> found.putIfAbsent(program.file(), program));
+                of(file, file.getParent().equals(top), context).ifPresent(program -> found.putIfAbsent(program.file(),
+                        program));
                 named.addAll(ManifestEntryPoints.of(file));
                 return ++files[0] < MOST_FILES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
             }
@@ -108,7 +110,7 @@ public final class ProgramFinder {
     }
 
     /** The program that a file is, or belongs to; empty if it is none. */
-    private static Optional<Found> of(Path file, boolean isOnTop) throws IOException {
+    private static Optional<Found> of(Path file, boolean isOnTop, Context context) throws IOException {
         String name = file.getFileName().toString();
         if (name.endsWith(".go") || Files.isDirectory(file)) {
             boolean isOne = GoSource.of(file, List.of()).isPresent() && (isOnTop || GoSource.hasMain(file));
@@ -123,11 +125,12 @@ public final class ProgramFinder {
             boolean isPart = !isOnTop && PACKAGE.matcher(LenientText.head(file, HEAD_BYTES)).find();
             return Optional.of(found(file, List.of(file.toString()), isPart ? Sign.UNBUILT : Sign.CERTAIN));
         }
-        Optional<Found> program = ExecDiagnostics.starter(file).map(starter -> found(file,
+        Optional<Found> program = ExecDiagnostics.starter(file, context).map(starter -> found(file,
                 Stream.concat(starter.stream(), Stream.of(file.toString())).toList(),
                 ExecDiagnostics.isProgram(file) ? Sign.CERTAIN : Sign.SOURCE));
         return program.isPresent() ? program.filter(_ -> !isTester(file))
-                : ExecDiagnostics.isUnbuilt(file) ? Optional.of(found(file, List.of(file.toString()), Sign.UNBUILT))
+                : ExecDiagnostics.isUnbuilt(file, context) ? Optional.of(found(file, List.of(file.toString()),
+                Sign.UNBUILT))
                         : Optional.empty();
     }
 

@@ -1,6 +1,7 @@
 package bench.program.discover;
 
 import module java.base;
+import bench.base.Context;
 import bench.program.Program;
 import bench.program.java.Sources;
 
@@ -23,19 +24,20 @@ public final class WatchedFiles {
      * The files that a program names, or a script includes. If it names none but what is installed, or a folder in Go,
      * also the sources under the folder where it is started.
      */
-    public static List<Path> of(Program program, Path folder) {
+    public static List<Path> of(Program program, Context context) {
         if (program instanceof Program.JavaFile) {
-            return Sources.mentionedBy(program.file());
+            return Sources.mentionedBy(program.file(), context);
         }
-        List<Path> own = program.files().stream().filter(file -> !isInstalled(file)).toList();
+        List<Path> own = program.files().stream().filter(file -> !isInstalled(file, context)).toList();
         boolean isPackage = program instanceof Program.GoPackage && Files.isDirectory(program.file());
         return !own.isEmpty() && !isPackage ? own
-                : Stream.concat(program.files().stream(), in(folder, DEEPEST).limit(MOST_FILES)).distinct().toList();
+                : Stream.concat(program.files().stream(), in(context.absoluteFolder(), DEEPEST).limit(MOST_FILES))
+                .distinct().toList();
     }
 
     /** Whether a file lies where the system looks for programs. */
-    public static boolean isInstalled(Path file) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+    public static boolean isInstalled(Path file, Context context) {
+        return Stream.of(context.environment().getOrDefault("PATH", "").split(File.pathSeparator))
                 .anyMatch(entry -> Path.of(entry).equals(file.getParent()));
     }
 

@@ -1,7 +1,7 @@
 package bench.program.go;
 
 import module java.base;
-import bench.base.term.ShownPath;
+import bench.base.Context;
 import bench.program.BuildException;
 import bench.program.Cache;
 import bench.program.NotSimulatableException;
@@ -11,7 +11,7 @@ import bench.program.Program;
  * Builds a node from its source in Go. Go links statically, and nothing can be loaded into such a program. So one more
  * file is built with it, which needs C: then it is linked dynamically, and can live in virtual time.
  */
-public record GoBuild(Cache cache) {
+public record GoBuild(Context context, Cache cache) {
 
     private static final String ADDED = "zz_linked_dynamically.go";
     private static final String NEEDS_C = "package main\n\nimport \"C\"\n";
@@ -29,7 +29,7 @@ public record GoBuild(Cache cache) {
             if (!result.isSuccess()) {
                 throw new BuildException(result.errors().lines().limit(LONGEST_COMPLAINT)
                         .map(line -> PLACE.matcher(line).replaceFirst(place -> Matcher.quoteReplacement(
-                                ShownPath.of(source.folder().resolve(place.group()).normalize()).toString())))
+                                context.shown(source.folder().resolve(place.group()).normalize()).toString())))
                         .collect(Collectors.joining("\n")));
             }
             return built(source);
@@ -71,16 +71,16 @@ public record GoBuild(Cache cache) {
         return Files.createDirectories(folder(source).resolve("clock")).resolve(name(source));
     }
 
-    private static GoCommand command(Program.GoPackage source) {
-        Path go = Program.onPath(System.getenv(), "go").orElseThrow(() -> new BuildException(
-                ShownPath.of(source.file()) + " is a program in Go, and there is no go on the PATH to build it: "
+    private GoCommand command(Program.GoPackage source) {
+        Path go = context.onPath("go").orElseThrow(() -> new BuildException(
+                context.shown(source.file()) + " is a program in Go, and there is no go on the PATH to build it: "
                         + "https://go.dev/dl"));
-        return new GoCommand(go, source.folder(), Map.of());
+        return new GoCommand(context.in(source.folder()), go, Map.of());
     }
 
     private Path built(Program.GoPackage source) throws IOException {
         if (!Files.isExecutable(node(source))) {
-            throw new BuildException(ShownPath.of(source.file()) + " is no program: it has no package main");
+            throw new BuildException(context.shown(source.file()) + " is no program: it has no package main");
         }
         return node(source);
     }

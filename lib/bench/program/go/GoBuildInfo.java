@@ -1,7 +1,7 @@
 package bench.program.go;
 
 import module java.base;
-import bench.base.term.ShownPath;
+import bench.base.Context;
 import bench.program.Program;
 import bench.program.ShellWords;
 
@@ -77,9 +77,9 @@ public record GoBuildInfo(String name, Path source, List<String> flags, boolean 
     }
 
     /** Why one that is not current cannot be built again, and what to do instead. */
-    public String whyNotCurrent() {
+    public String whyNotCurrent(Context context) {
         String folder = source == null ? "FOLDER"
-                : (ShownPath.of(source).isAbsolute() ? "" : "./") + ShownPath.of(source);
+                : (context.shown(source).isAbsolute() ? "" : "./") + context.shown(source);
         String bin = flags.isEmpty() ? folder : ShellWords.join(Stream.of(List.of("go", "run"), flags, List.of(folder))
                 .flatMap(List::stream).toList());
         return (source == null ? "its source was not found" : "its source has changed since it was built")

@@ -1,14 +1,16 @@
 package bench.program.go;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.os.Children;
 
 /**
- * Runs the {@code go} command in a folder. The folder matters, because its {@code go.mod} can select another toolchain.
+ * Runs the {@code go} command in the context's folder. That matters, because its {@code go.mod} can select another
+ * toolchain.
  *
- * @param environment variables in addition to this process's
+ * @param environment variables in addition to the context's
  */
-public record GoCommand(Path go, Path folder, Map<String, String> environment) {
+public record GoCommand(Context context, Path go, Map<String, String> environment) {
 
     /** Lines that report progress, or name the package whose errors follow. */
     private static final Pattern NO_ERROR = Pattern.compile("# .*|go: downloading .*|\\s*");
@@ -25,16 +27,16 @@ public record GoCommand(Path go, Path folder, Map<String, String> environment) {
     public GoCommand with(String variable, String value) {
         Map<String, String> more = new HashMap<>(environment);
         more.put(variable, value);
-        return new GoCommand(go, folder, more);
+        return new GoCommand(context, go, more);
     }
 
     public Result run(List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(go.toAbsolutePath().toString()));
         command.addAll(arguments);
-        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+        ProcessBuilder builder = context.process(command);
         builder.environment().putAll(environment);
         // Go prefers $PWD if it leads to the same folder. Through a link, paths in an overlay would then not match.
-        builder.environment().put("PWD", folder.toAbsolutePath().toString());
+        builder.environment().put("PWD", context.absoluteFolder().toString());
         Process process;
         try {
             process = Children.start(builder);

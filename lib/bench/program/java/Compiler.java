@@ -2,8 +2,8 @@ package bench.program.java;
 
 import module java.base;
 import module java.compiler;
+import bench.base.Context;
 import bench.base.io.FileTree;
-import bench.base.term.ShownPath;
 import bench.program.BuildException;
 import java.lang.classfile.Attributes;
 import java.util.jar.Attributes.Name;
@@ -20,7 +20,7 @@ public final class Compiler {
     }
 
     /** Compiles a script into a jar with a main class, or throws what the compiler prints. */
-    public static void compile(Sources sources, List<Path> classpath, List<String> options, Path jar)
+    public static void compile(Context context, Sources sources, List<Path> classpath, List<String> options, Path jar)
             throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
@@ -32,12 +32,14 @@ public final class Compiler {
         List<String> arguments = new ArrayList<>(options);
         arguments.addAll(List.of("-d", classes.toString(), "-classpath", join(classpath)));
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
-            var units = files.getJavaFileObjectsFromPaths(sources.files().stream().map(ShownPath::of).toList());
+            var units = files.getJavaFileObjectsFromPaths(sources.files().stream().map(context::shown)
+                    .map(context::resolve).toList());
             if (!compiler.getTask(messages, files, null, arguments, null, units).call()) {
                 throw new BuildException(messages.toString().stripTrailing());
             }
         }
-        pack(classes, sources.mainClass().isPresent() ? named(sources, classes) : mainClass(classes, sources.script),
+        pack(classes, sources.mainClass().isPresent() ? named(context, sources, classes) : mainClass(classes,
+                context.shown(sources.script)),
                 jar);
         FileTree.delete(classes);
     }
@@ -54,10 +56,10 @@ public final class Compiler {
     }
 
     /** The class that the script names as its main class. */
-    private static String named(Sources sources, Path classes) {
+    private static String named(Context context, Sources sources, Path classes) {
         String name = sources.mainClass().orElseThrow();
         if (Files.notExists(classes.resolve(name.replace('.', '/') + ".class"))) {
-            throw new BuildException(ShownPath.of(sources.script) + ": there is no class " + name
+            throw new BuildException(context.shown(sources.script) + ": there is no class " + name
                     + ", which the line //MAIN names");
         }
         return name;
@@ -80,7 +82,7 @@ public final class Compiler {
             }
             return mains.stream()
                     .min(Comparator.comparing((String name) -> !name.endsWith(likeTheFile)).thenComparing(name -> name))
-                    .orElseThrow(() -> new BuildException(ShownPath.of(script) + ": there is no main method"));
+                    .orElseThrow(() -> new BuildException(script + ": there is no main method"));
         }
     }
 

@@ -1,6 +1,7 @@
 package bench.program.java;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.base.os.Children;
 import bench.program.Cache;
@@ -49,6 +50,7 @@ public final class FastStart {
     /** The jars of scripts that did not answer init. One command can ask for a launcher several times. */
     private static final Set<Path> SILENT = ConcurrentHashMap.newKeySet();
 
+    private final Context context;
     private final Build build;
     private final Cache cache;
     /** Ours, except those for which the script has its own: a JVM with two collectors does not start. */
@@ -57,18 +59,18 @@ public final class FastStart {
     /** The jars whose classes are in the archive. */
     private final List<Path> archived;
 
-    public FastStart(Build build, Cache cache) throws IOException {
+    public FastStart(Context context, Build build, Cache cache) throws IOException {
+        this.context = context;
         this.build = build;
         this.cache = cache;
-        List<String> inPlace = build.jdk().equals(Build.Jdk.current()) ? ofLauncher("bench.in-place") : List.of();
+        List<String> inPlace = build.jdk().equals(Build.Jdk.current()) ? context.installation().inPlace() : List.of();
         Set<String> given = build.options().stream().map(FastStart::subject).collect(Collectors.toSet());
         if (!System.getProperty("os.name").equals("Linux") || needsLocales(build)) {
             given.add(FEW_LOCALES);
         }
         this.common = OPTIONS.stream().filter(option -> !given.contains(subject(option))).toList();
-        this.java = Stream.of(List.of(build.jdk().java().toString()), common, inPlace, ofLauncher("bench.huge-pages"),
-                        build.options())
-                .flatMap(List::stream).toList();
+        this.java = Stream.of(List.of(build.jdk().java().toString()), common, inPlace,
+                context.installation().hugePages(), build.options()).flatMap(List::stream).toList();
         this.archived = new ArrayList<>(build.libraries());
         helper().ifPresent(archived::add);
     }
@@ -79,11 +81,6 @@ public final class FastStart {
                 || build.options().stream().anyMatch(option -> option.startsWith("-Duser."))
                 || Files.isRegularFile(build.script())
                         && Files.readString(build.script(), StandardCharsets.ISO_8859_1).contains("Locale");
-    }
-
-    /** Options that {@code lib/bin/maelstrom} has found for the bench's own Java. */
-    private static List<String> ofLauncher(String property) {
-        return Stream.of(System.getProperty(property, "").split(" ")).filter(Predicate.not(String::isEmpty)).toList();
     }
 
     /** What an option is about: the collector, the size of the heap, or something of its own. */
@@ -109,10 +106,8 @@ public final class FastStart {
 
     /** The helper of this bench in a jar of its own, if the script includes the same one. */
     private Optional<Path> helper() throws IOException {
-        Path own = Path.of(System.getProperty("bench.build", "")).resolve("lib/helper.jar");
-        return Files.exists(own) && helperClasses(own).equals(helperClasses(build.jar()))
-                ? Optional.of(own)
-                : Optional.empty();
+        Optional<Path> own = context.installation().built("lib/helper.jar");
+        return own.isPresent() && helperClasses(own.get()).equals(helperClasses(build.jar())) ? own : Optional.empty();
     }
 
     /** Their names and checksums. */
@@ -157,10 +152,11 @@ public final class FastStart {
         if (!intact && (!mayMake || SILENT.contains(build.jar()))) {
             return List.of();
         } else if (!intact) {
-            System.err.println("maelstrom: preparing nodes to start fast (once for these libraries)");
+            context.err().println("maelstrom: preparing nodes to start fast (once for these libraries)");
             String reason = makeArchive(archive, checksum);
             if (reason != null) {
-                System.err.println("maelstrom: cannot prepare them: " + reason + ". Nodes take twice as long to start; "
+                context.err().println("maelstrom: cannot prepare them: " + reason
+                        + ". Nodes take twice as long to start; "
                         + "the next run tries again.");
                 return List.of();
             }
@@ -196,7 +192,7 @@ public final class FastStart {
     }
 
     /** Runs a node until it has answered init, and lets it end: the JVM adds to its list of classes as it ends. */
-    private static boolean answersInit(List<String> command, Path folder) throws IOException {
+    private boolean answersInit(List<String> command, Path folder) throws IOException {
         Process node = start(command, folder, Redirect.PIPE);
         CompletableFuture.delayedExecutor(INIT_SECONDS, TimeUnit.SECONDS).execute(() -> Children.kill(node));
         try {
@@ -214,7 +210,7 @@ public final class FastStart {
         }
     }
 
-    private static boolean succeeds(List<String> command, Path folder) throws IOException {
+    private boolean succeeds(List<String> command, Path folder) throws IOException {
         try {
             return Children.await(start(command, folder, Redirect.DISCARD), DUMP).equals(OptionalInt.of(0));
         } catch (InterruptedException e) {
@@ -223,8 +219,8 @@ public final class FastStart {
         }
     }
 
-    private static Process start(List<String> command, Path folder, Redirect output) throws IOException {
-        return Children.start(new ProcessBuilder(command).directory(folder.toFile())
+    private Process start(List<String> command, Path folder, Redirect output) throws IOException {
+        return Children.start(context.process(command).directory(folder.toFile())
                 .redirectOutput(output).redirectError(Redirect.DISCARD));
     }
 

@@ -1,6 +1,7 @@
 package bench.program.java;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
 import bench.program.BuildException;
@@ -11,7 +12,7 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Asks JBang, which alone decides what the directives of a script mean. Each call takes half a second. */
-public record JBang(Path command) {
+public record JBang(Context context, Path command) {
 
     private static final ObjectMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -67,8 +68,8 @@ public record JBang(Path command) {
                         String mainClass, Map<String, String> properties) {
 
         /** The script, absolute. */
-        public Path script() {
-            Path file = scriptRef.contains("://") ? null : Path.of(scriptRef).toAbsolutePath().normalize();
+        public Path script(Context context) {
+            Path file = scriptRef.contains("://") ? null : context.absoluteFolder().resolve(scriptRef).normalize();
             if (file == null || !file.toString().endsWith(".java") || !Files.isReadable(file)) {
                 throw new BuildException("--bin: the alias " + name + " stands for " + scriptRef
                         + ", which is no .java file on this machine: download it, and give its path");
@@ -82,8 +83,8 @@ public record JBang(Path command) {
     }
 
     /** The alias of this name, behind which a catalogue can stand: {@code my-node@catalogue}. */
-    public static Optional<Alias> alias(String typed) {
-        Path jbang = Path.of(System.getProperty("bench.home", "."), "lib/bin/jbang");
+    public static Optional<Alias> alias(String typed, Context context) {
+        Path jbang = context.home().resolve("lib/bin/jbang");
         if (!Files.exists(jbang)) {
             return Optional.empty();
         }
@@ -91,7 +92,7 @@ public record JBang(Path command) {
         String[] list = Stream.concat(Stream.of("alias", "list", "--format", "json"), Stream.of(parts).skip(1))
                 .toArray(String[]::new);
         try {
-            List<Alias> all = JSON.readerForListOf(Alias.class).readValue(new JBang(jbang).run(list));
+            List<Alias> all = JSON.readerForListOf(Alias.class).readValue(new JBang(context, jbang).run(list));
             return all.stream().filter(alias -> alias.name.equals(parts[0])).findFirst();
         } catch (BuildException | JacksonException e) {
             return Optional.empty(); // there is no such catalogue
@@ -118,7 +119,7 @@ public record JBang(Path command) {
         line.addAll(0, ExecDiagnostics.words(command));
         try (TemporaryFolder work = TemporaryFolder.create("jbang-")) {
             Path errors = work.path().resolve("errors");
-            Process process = Children.start(new ProcessBuilder(line).redirectError(errors.toFile()));
+            Process process = Children.start(context.process(line).redirectError(errors.toFile()));
             process.getOutputStream().close();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (Children.await(process) != 0) {

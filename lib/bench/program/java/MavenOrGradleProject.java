@@ -1,7 +1,7 @@
 package bench.program.java;
 
 import module java.base;
-import bench.base.term.ShownPath;
+import bench.base.Context;
 
 /**
  * A project of Maven or Gradle, which a source file can belong to. Neither JBang nor this bench knows what its build
@@ -26,8 +26,8 @@ public record MavenOrGradleProject(Path folder, String build, String program) {
     }
 
     /** What to type in place of the path of its source file. */
-    public String advice() {
-        String shown = ShownPath.of(folder).toString();
+    public String advice(Context context) {
+        String shown = context.shown(folder).toString();
         return "It belongs to the project in %s: build that (%s), and give --bin what comes out, such as --bin '%s'. "
                 .formatted(shown.isEmpty() ? "this folder" : shown, build,
                         program.formatted(shown.isEmpty() ? "" : shown + "/"))

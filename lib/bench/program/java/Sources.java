@@ -1,8 +1,8 @@
 package bench.program.java;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.io.LenientText;
-import bench.base.term.ShownPath;
 import bench.program.BuildException;
 import bench.program.Cache;
 
@@ -27,6 +27,7 @@ public final class Sources {
             Set.of("FILES", "GROOVY", "JAVAAGENT", "KOTLIN", "MANIFEST", "MODULE", "PREVIEW");
 
     public final Path script;
+    private final Context context;
     private final Map<Path, byte[]> contents = new LinkedHashMap<>();
     private final List<String> directives = new ArrayList<>();
     private final Set<Path> mentioned = new LinkedHashSet<>();
@@ -35,13 +36,14 @@ public final class Sources {
     private String mainClass;
     private BuildException trouble;
 
-    private Sources(Path script) {
+    private Sources(Path script, Context context) {
+        this.context = context;
         this.script = script;
     }
 
     /** @throws BuildException if a file does not exist, or is in an encoding that neither JBang nor Java reads */
-    public static Sources of(Path script) {
-        Sources sources = read(script);
+    public static Sources of(Path script, Context context) {
+        Sources sources = read(script, context);
         if (sources.trouble != null) {
             throw sources.trouble;
         }
@@ -49,13 +51,13 @@ public final class Sources {
     }
 
     /** The files of a script, also those that do not exist. */
-    public static List<Path> mentionedBy(Path script) {
-        return List.copyOf(read(script).mentioned);
+    public static List<Path> mentionedBy(Path script, Context context) {
+        return List.copyOf(read(script, context).mentioned);
     }
 
-    private static Sources read(Path script) {
-        Sources sources = new Sources(script);
-        sources.add(script, "cannot read " + ShownPath.of(script));
+    private static Sources read(Path script, Context context) {
+        Sources sources = new Sources(script, context);
+        sources.add(script, "cannot read " + context.shown(script));
         return sources;
     }
 
@@ -70,7 +72,7 @@ public final class Sources {
             trouble = Objects.requireNonNullElse(trouble, new BuildException(complaint));
             return;
         }
-        LenientText.foreign(ShownPath.of(file), contents.get(file)).ifPresent(foreign ->
+        LenientText.foreign(context.shown(file), contents.get(file)).ifPresent(foreign ->
                 trouble = Objects.requireNonNullElse(trouble, new BuildException(foreign)));
         List<String> lines = new String(contents.get(file), StandardCharsets.UTF_8).lines().toList();
         for (int i = 0; i < lines.size(); i++) {
@@ -99,15 +101,15 @@ public final class Sources {
 
     private void include(String source, Path file, int line) {
         Path included = real(file).resolveSibling(source).normalize();
-        add(included, ShownPath.of(file) + ":" + line + ": error: there is no file " + ShownPath.of(included));
+        add(included, context.shown(file) + ":" + line + ": error: there is no file " + context.shown(included));
     }
 
     /** Resolves links: a script may be a link, and JBang looks for included files next to the link's target. */
-    private static Path real(Path file) {
+    private Path real(Path file) {
         try {
             return file.toRealPath();
         } catch (IOException e) {
-            throw new BuildException("cannot read " + ShownPath.of(file));
+            throw new BuildException("cannot read " + context.shown(file));
         }
     }
 

@@ -1,10 +1,11 @@
 package bench.report.console;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.os.ShutdownHook;
 import bench.base.term.Printable;
 import bench.base.term.StatusLine;
-import bench.base.term.Style;
+import bench.base.term.TerminalStream;
 import bench.net.Cluster;
 import bench.node.NodeFailure;
 import bench.program.Program;
@@ -18,16 +19,17 @@ public final class Console implements TestRun.Observer {
     private static final long SECOND_NANOS = 1_000_000_000;
     private static final int QUIET_SECONDS_IN_A_PIPE = 10;
 
-    private final PrintStream out;
+    private final Context context;
+    private final TerminalStream out;
     private final TestRun.Observer watcher;
     private final StatusLine line;
-    private final boolean moving = Style.isTerminal();
     private long nextProgressNanos = System.nanoTime() + SECOND_NANOS; // a short test needs no progress
     private final Set<String> warned = new HashSet<>();
 
     /** @param watcher is told of the progress, too */
-    public Console(PrintStream out, TestRun.Observer watcher) {
-        this.out = out;
+    public Console(Context context, TestRun.Observer watcher) {
+        this.context = context;
+        this.out = context.out();
         this.watcher = watcher;
         this.line = new StatusLine(out);
     }
@@ -36,14 +38,19 @@ public final class Console implements TestRun.Observer {
     public void progress(String phase, long seconds, int operations) {
         watcher.progress(phase, seconds, operations);
         if (System.nanoTime() >= nextProgressNanos) {
-            nextProgressNanos = System.nanoTime() + (moving ? 1 : QUIET_SECONDS_IN_A_PIPE) * SECOND_NANOS;
+            nextProgressNanos = System.nanoTime() + (out.isTerminal() ? 1 : QUIET_SECONDS_IN_A_PIPE) * SECOND_NANOS;
             String text = "%4d s  %s".formatted(seconds, phase);
-            if (moving) {
+            if (out.isTerminal()) {
                 line.show(() -> text);
             } else {
                 out.println(text);
             }
         }
+    }
+
+    @Override
+    public boolean cancels() {
+        return watcher.cancels();
     }
 
     @Override
@@ -59,7 +66,7 @@ public final class Console implements TestRun.Observer {
             return;
         }
         out.printf("%n%s%n!!! Maelstrom never reads its output again; the test goes on without it.%n%n",
-                Style.doubtful("!!! Node %s is deaf from now on (%.3f s): ".formatted(warning.node(),
+                out.doubtful("!!! Node %s is deaf from now on (%.3f s): ".formatted(warning.node(),
                         warning.nanos() / 1e9)) + Printable.lines(warning.text()));
     }
 
@@ -75,15 +82,17 @@ public final class Console implements TestRun.Observer {
      */
     public void broken(TestRun.Outcome outcome, String log, List<String> faults, Path folder, Path program) {
         endLine();
+        Summary summary = new Summary(context);
         NodeFailure broken = outcome.broken();
-        out.printf("%n%s%s%n", Style.bad("The test broke: ") + "node %s %s".formatted(broken.node(),
-                Printable.lines(broken.reason())), Summary.log(folder, broken.node()));
+        out.printf("%n%s%s%n", out.bad("The test broke: ") + "node %s %s".formatted(broken.node(),
+                Printable.lines(broken.reason())), summary.log(folder, broken.node()));
         LastWords.of(log).forEach(line -> out.println("    | " + Printable.brief(line)));
-        Program.whyNotHere(program).or(() -> LoggedMistakes.cause(log)).ifPresent(cause -> out.println("    " + cause));
+        Program.whyNotHere(program, context).or(() -> LoggedMistakes.cause(log)).ifPresent(cause -> out.println("    "
+                + cause));
         outcome.misconduct().forEach(kind -> out.println("\n" + Printable.lines(kind.describe())));
         out.print(faults.isEmpty() ? "" : "\n");
         faults.forEach(fault -> out.println("Fault       " + fault));
-        out.printf("%n%s", Summary.where(folder));
+        out.printf("%n%s", summary.where(folder));
     }
 
     /**
@@ -91,26 +100,24 @@ public final class Console implements TestRun.Observer {
      * comes after it: the nodes are dying, too, and the test would blame them for it. Closing the stream leaves
      * {@code out} open.
      */
-    public static PrintStream untilInterrupted(PrintStream out) {
-        return new PrintStream(new Interruptible(out), true, StandardCharsets.UTF_8);
+    public static OutputStream untilInterrupted(TerminalStream out) {
+        return new Interruptible(out);
     }
 
     private static final class Interruptible extends FilterOutputStream {
 
-        private final ShutdownHook hook = ShutdownHook.of(this::interrupt);
+        private final ShutdownHook hook = ShutdownHook.onSignal(this::interrupt);
         private boolean interrupted;
 
-        private Interruptible(PrintStream out) {
+        private Interruptible(TerminalStream out) {
             super(out);
         }
 
         private synchronized void interrupt() {
-            if (ShutdownHook.endsBySignal()) {
-                interrupted = true;
-                PrintStream terminal = (PrintStream) out;
-                new StatusLine(terminal).clear();
-                terminal.println("Interrupted. The nodes have been killed; there is no verdict.");
-            }
+            interrupted = true;
+            TerminalStream terminal = (TerminalStream) out;
+            new StatusLine(terminal).clear();
+            terminal.println("Interrupted. The nodes have been killed; there is no verdict.");
         }
 
         @Override

@@ -1,10 +1,9 @@
 package bench.report.console;
 
 import module java.base;
-import bench.base.term.LineWrapper;
+import bench.base.Context;
 import bench.base.term.Printable;
-import bench.base.term.ShownPath;
-import bench.base.term.Style;
+import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.check.Status;
 import bench.check.Verdict;
@@ -19,10 +18,11 @@ import bench.run.client.Conduct;
 import bench.run.result.Figures;
 import bench.run.result.Judge;
 import bench.run.result.Reason;
+import bench.run.result.RunResult;
 import bench.run.storage.Store;
 
 /** Prints the result of a test for somebody who may have to fix a node: verdict, stories, figures, files. */
-public record Summary(PrintStream out) {
+public final class Summary {
 
     private static final int MOST_STORIES = 3;
     private static final int MOST_MISCONDUCT = 6;
@@ -34,13 +34,23 @@ public record Summary(PrintStream out) {
     private static final Set<Conduct.Offence> TOLD_BY_STORIES =
             EnumSet.of(Conduct.Offence.MALFORMED, Conduct.Offence.SILENCE);
 
+    private final Context context;
+    private final TerminalStream out;
+
+    public Summary(Context context) {
+        this.context = context;
+        this.out = context.out();
+    }
+
     /** What is known of the run in this folder. Advice has no effect on the verdict. */
     public record Findings(FinishedRun run, Stories stories, List<Story> advice, List<String> mistakes, Path folder) {
     }
 
     /** @param goesOn whether other runs follow a valid one */
-    public void print(TestRun.Outcome outcome, Map<String, Verdict> verdicts, Findings found, boolean goesOn) {
-        out.println("\n" + verdict(Reason.of(outcome, verdicts)));
+    public void print(RunResult result, Findings found, boolean goesOn) {
+        TestRun.Outcome outcome = result.outcome();
+        Map<String, Verdict> verdicts = result.verdicts();
+        out.println("\n" + verdict(result.reason()));
         findings(found);
         conduct(outcome, found);
         out.println();
@@ -79,10 +89,10 @@ public record Summary(PrintStream out) {
 
     /** Prints why the real Maelstrom has given up: it buries that under a stack trace. */
     public void broken(Optional<String> reason, List<String> mistakes, Path folder) {
-        reason.ifPresent(why -> out.println("\n" + Style.bad("The test broke: ") + Printable.brief(why)));
+        reason.ifPresent(why -> out.println("\n" + out.bad("The test broke: ") + Printable.brief(why)));
         mistakes(mistakes);
-        out.printf("%n%-11s %s%n%-11s %s%n", "Results", ShownPath.of(folder), "Logs",
-                ShownPath.of(folder.resolve("node-logs")));
+        out.printf("%n%-11s %s%n%-11s %s%n", "Results", context.shown(folder), "Logs",
+                context.shown(folder.resolve("node-logs")));
     }
 
     /** Prints what a valid run leaves open, where scripts find it, too. */
@@ -95,29 +105,29 @@ public record Summary(PrintStream out) {
         Set<List<String>> told = found.run().stories().stream().map(Story::hint).collect(Collectors.toSet());
         List<Story> advice = found.advice().stream().filter(story -> !told.contains(story.hint())).toList();
         if (!advice.isEmpty()) {
-            out.println("\n" + Style.doubtful("!!! Maelstrom does not look for this:"));
+            out.println("\n" + out.doubtful("!!! Maelstrom does not look for this:"));
             stories(advice);
         }
         mistakes(found.mistakes());
     }
 
     private void mistakes(List<String> logged) {
-        logged.forEach(line -> out.println("\n" + Style.bad(Printable.brief(line))));
+        logged.forEach(line -> out.println("\n" + out.bad(Printable.brief(line))));
     }
 
     /** Fly.io's limits and what was reached. */
     public void limits(Verdict limits) {
         limits.details().forEach((name, pair) -> figure("Limit", List.of("%s %s%s".formatted(name.name(),
                 Figures.digits(EdnMap.of(pair), "reached"), limit(limits, name.name(), "")))));
-        limits.complaints().forEach(complaint -> out.println(Style.bad("✗ " + complaint)));
+        limits.complaints().forEach(complaint -> out.println(out.bad("✗ " + complaint)));
     }
 
     /** Such as {@code ✗ Invalid: lost}, in the names of the anomalies. */
     private String verdict(Reason reason) {
         return switch (reason.ending()) {
-            case VALID -> Style.good("✓ Valid");
-            case UNKNOWN -> Style.doubtful("? No verdict");
-            default -> Style.bad("✗ " + reason.essential().toString().replaceFirst("^i", "I"));
+            case VALID -> out.good("✓ Valid");
+            case UNKNOWN -> out.doubtful("? No verdict");
+            default -> out.bad("✗ " + reason.essential().toString().replaceFirst("^i", "I"));
         };
     }
 
@@ -125,9 +135,9 @@ public record Summary(PrintStream out) {
         for (Story story : stories.subList(0, Math.min(stories.size(), MOST_STORIES))) {
             out.println();
             story.text().forEach(line -> out.println(
-                    LineWrapper.fitted(Printable.lines(line).indent(2).stripTrailing(), 4)));
+                    out.fitted(Printable.lines(line).indent(2).stripTrailing(), 4)));
             if (!story.hint().isEmpty()) {
-                out.println(LineWrapper.paragraph(String.join("\n", story.hint()).indent(2).stripTrailing(), 4));
+                out.println(out.paragraph(String.join("\n", story.hint()).indent(2).stripTrailing(), 4));
             }
         }
         if (stories.size() > MOST_STORIES) {
@@ -139,7 +149,7 @@ public record Summary(PrintStream out) {
     /** Prints what nodes did wrong, whether or not it harmed a client. */
     private void conduct(TestRun.Outcome outcome, Findings found) {
         outcome.warnings().stream().collect(Collectors.groupingBy(Cluster.Warning::kind, LinkedHashMap::new,
-                Collectors.toList())).values().forEach(same -> out.printf("%n%s%s%n", Style.doubtful(
+                Collectors.toList())).values().forEach(same -> out.printf("%n%s%s%n", out.doubtful(
                 "!!! Deaf from %.3f s on: %s (see above). The verdict is about what was heard.".formatted(
                         same.getFirst().nanos() / 1e9,
                         Nouns.list(same.stream().map(Cluster.Warning::node).distinct().toList(), 1))),
@@ -157,7 +167,7 @@ public record Summary(PrintStream out) {
     }
 
     private void figures(TestRun.Outcome outcome, Map<String, Verdict> verdicts, Findings found) {
-        figure("Operations", List.of(Figures.OperationCounts.of(verdicts.get("stats").fields()).describe()));
+        figure("Operations", List.of(Figures.OperationCounts.of(verdicts.get(Judge.STATS).fields()).describe()));
         long operations = outcome.history().invocations().count();
         Verdict limits = verdicts.get(Judge.LIMITS);
         if (operations > 0) {
@@ -187,7 +197,7 @@ public record Summary(PrintStream out) {
     /** Prints what there is to say of this, a line each; only the first has the name in front. */
     public void figure(String name, List<String> lines) {
         for (int i = 0; i < lines.size(); i++) {
-            out.println(LineWrapper.fitted("%-11s %s".formatted(i == 0 ? name : "", lines.get(i)), LABEL));
+            out.println(out.fitted("%-11s %s".formatted(i == 0 ? name : "", lines.get(i)), LABEL));
         }
     }
 
@@ -203,9 +213,9 @@ public record Summary(PrintStream out) {
     }
 
     /** Where to look; empty if no folder could be made. */
-    static String where(Path folder) {
+    String where(Path folder) {
         return Files.notExists(folder) ? "" : "%-11s %s%n%-11s %s%n".formatted(
-                "Report", ShownPath.of(folder.resolve("report.html")), "Results", ShownPath.of(folder));
+                "Report", context.shown(folder.resolve("report.html")), "Results", context.shown(folder));
     }
 
     /** In Maelstrom's words, as far as it has any. */
@@ -219,8 +229,8 @@ public record Summary(PrintStream out) {
     }
 
     /** Where a node's log is, as a line to append; empty if it has logged nothing. */
-    static String log(Path folder, String node) {
+    String log(Path folder, String node) {
         Path log = Store.nodeLog(folder, node);
-        return Files.exists(log) ? "\n    Its log: " + ShownPath.of(log) : "";
+        return Files.exists(log) ? "\n    Its log: " + context.shown(log) : "";
     }
 }

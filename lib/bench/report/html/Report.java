@@ -29,15 +29,19 @@ public final class Report {
     private Report() {
     }
 
-    /** Writes the report into a run's folder, which has {@code journal.jsonl}, and maybe {@code why.json}. */
-    public static Path write(Path folder, FinishedRun run) throws IOException {
-        return write(folder, run, Recording.MAX_TEXT_BYTES);
+    /**
+     * Writes the report into a run's folder, which has {@code journal.jsonl}, and maybe {@code why.json}.
+     *
+     * @param build the folder of the compiled bench, which keeps the page's template
+     */
+    public static Path write(Optional<Path> build, Path folder, FinishedRun run) throws IOException {
+        return write(build, folder, run, Recording.MAX_TEXT_BYTES);
     }
 
     /** @param maxBytes the most bytes of the journal in the page; the rest is left out */
-    public static Path write(Path folder, FinishedRun run, long maxBytes) throws IOException {
+    public static Path write(Optional<Path> build, Path folder, FinishedRun run, long maxBytes) throws IOException {
         Path file = folder.resolve("journal.jsonl");
-        return write(folder, run, new Run(new History(List.of()), journal -> JournalFile.read(file, journal)),
+        return write(build, folder, run, new Run(new History(List.of()), journal -> JournalFile.read(file, journal)),
                 Files.size(file) <= maxBytes ? Optional.of(Files.readAllBytes(file)) : Optional.empty(), maxBytes);
     }
 
@@ -46,13 +50,15 @@ public final class Report {
      *
      * @param known what has been found out already
      */
-    public static Path write(Path folder, FinishedRun run, Run known, Recording recording) throws IOException {
-        return recording.failure().isPresent() ? write(folder, run) // the page shows as much as the file has
-                : write(folder, run, known, recording.text(), Recording.MAX_TEXT_BYTES);
+    public static Path write(Optional<Path> build, Path folder, FinishedRun run, Run known, Recording recording)
+            throws IOException {
+        return recording.failure().isPresent() ? write(build, folder, run) // the page shows as much as the file has
+                : write(build, folder, run, known, recording.text(), Recording.MAX_TEXT_BYTES);
     }
 
     /** @param text that of the journal; empty if it is too long */
-    private static Path write(Path folder, FinishedRun run, Run known, Optional<byte[]> text, long maxBytes)
+    private static Path write(Optional<Path> build, Path folder, FinishedRun run, Run known, Optional<byte[]> text,
+                              long maxBytes)
             throws IOException {
         Excerpt.Omission omission = Excerpt.Omission.NONE;
         ByteArrayOutputStream journal = new ByteArrayOutputStream();
@@ -66,7 +72,7 @@ public final class Report {
             }
         }
         // The headline comes last, because no place for something else may be found in its texts.
-        return Files.writeString(folder.resolve("report.html"), template()
+        return Files.writeString(folder.resolve("report.html"), template(build)
                 .replace("{{journal}}", Base64.getEncoder().encodeToString(journal.toByteArray()))
                 .replace("{{head}}", head(run, omission, why(folder), SuggestedCommands.after(folder, run), known)));
     }
@@ -123,9 +129,8 @@ public final class Report {
      * The report page without a run. Assembling it takes a cold JVM 100 ms, too much for a run of 500 ms. So the
      * training run after a build stores it there, and a package has it: those who use a package may not write into it.
      */
-    private static String template() throws IOException {
-        String build = System.getProperty("bench.build");
-        Path kept = build == null ? null : Path.of(build, REPORT);
+    private static String template(Optional<Path> build) throws IOException {
+        Path kept = build.map(folder -> folder.resolve(REPORT)).orElse(null);
         boolean isKept = kept != null && Files.isReadable(kept);
         String html = isKept ? Files.readString(kept) : assemble(REPORT);
         if (!isKept && kept != null && Files.notExists(kept) && Files.isWritable(kept.getParent())) {
@@ -134,7 +139,7 @@ public final class Report {
         return html;
     }
 
-    /** Writes the report page without a run where {@code bench.build} will be. */
+    /** Writes the report page without a run into the folder of a compiled bench. */
     public static void writeTemplate(Path build) throws IOException {
         AtomicFile.write(build.resolve(REPORT), assemble(REPORT));
     }

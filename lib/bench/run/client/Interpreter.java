@@ -27,7 +27,6 @@ public final class Interpreter {
     private static final long AFTERWARDS_NANOS = 1_000;
 
     private final EventLoop loop;
-    private final boolean asksInBursts;
     private final Workload workload;
     private final History.Recorder recorder;
     private final RandomGenerator random;
@@ -52,12 +51,11 @@ public final class Interpreter {
     }
 
     /** @param connections makes a new client in the network */
-    public Interpreter(EventLoop loop, boolean asksInBursts, Workload workload, Workload.Settings settings,
+    public Interpreter(EventLoop loop, Workload workload, Workload.Settings settings,
                        History.Recorder recorder, RandomGenerator random, Supplier<RpcClient> connections,
                        Conduct conduct,
                        Journal journal) {
         this.loop = loop;
-        this.asksInBursts = asksInBursts;
         this.workload = workload;
         this.recorder = recorder;
         this.random = random;
@@ -69,10 +67,9 @@ public final class Interpreter {
         }
     }
 
-    /** Performs operations with this mean pause, none for 0, up to the limit; calls {@code done} at the end. */
-    public void run(Workload.Generator generator, long meanPauseNanos, long limitNanos, Runnable done) {
+    /** Performs operations at this pace, up to the limit; calls {@code done} at the end. */
+    public void run(Workload.Generator generator, Stagger pace, long limitNanos, Runnable done) {
         long endNanos = loop.now() + limitNanos;
-        Stagger pace = new Stagger(random, meanPauseNanos, asksInBursts);
         phase = new Phase() {
             private long alarmNanos = -1;
             private boolean over;
@@ -84,7 +81,7 @@ public final class Interpreter {
                     return;
                 }
                 long nextOpNanos = Math.max(pace.dueNanos(), loop.now());
-                if (asksInBursts && nextOpNanos >= endNanos && loop.now() < endNanos) {
+                if (pace.lastsUntilLimit() && nextOpNanos >= endNanos && loop.now() < endNanos) {
                     callAgainAt(endNanos);
                 } else if (nextOpNanos >= endNanos || generator.isDone()) {
                     if (workers.stream().allMatch(Worker::isFree)) { // otherwise the next completion calls again
@@ -138,7 +135,9 @@ public final class Interpreter {
 
     /** Lets the next burst of operations begin now, if the {@link Stagger} allows it. */
     public void hurry() {
-        phase.hurry();
+        if (phase != null) {
+            phase.hurry();
+        }
     }
 
     /** Performs each of these operations at its time, and calls {@code done} when all have ended. */

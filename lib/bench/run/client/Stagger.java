@@ -1,55 +1,46 @@
 package bench.run.client;
 
 import module java.base;
-import bench.run.stress.Stress;
 
-/**
- * Says when the next operation of clients is due. The pause before it is uniform between 0 and twice the mean, as in
- * Jepsen. Under {@link Stress}, operations come in bursts, with the same mean.
- */
-final class Stagger {
+/** Decides when the clients' next operation is due, like Jepsen's {@code gen/stagger}. */
+public interface Stagger {
 
-    /** How many operations there are in a burst, on average. */
-    private static final int BURST = 12;
+    long dueNanos();
 
-    private final RandomGenerator random;
-    private final long meanNanos;
-    private final boolean inBursts;
-    private long dueNanos;
-    /** How much too early this burst has begun. The pause after it is that much longer. */
-    private long aheadNanos;
-    private boolean mayHurry;
+    /** Called when an operation begins. */
+    void noteOperation(long nanos);
 
-    /** @param meanNanos 0 for no pauses */
-    Stagger(RandomGenerator random, long meanNanos, boolean inBursts) {
-        this.random = random;
-        this.meanNanos = meanNanos;
-        this.inBursts = inBursts;
+    /** Offers to begin the next operation at this earlier time. Returns whether it is due then. */
+    default boolean hurry(long nanos) {
+        return false;
     }
 
-    long dueNanos() {
-        return dueNanos;
+    /** Whether a phase goes on until its time limit, even if no further operation is due before that. */
+    default boolean lastsUntilLimit() {
+        return false;
     }
 
-    void noteOperation(long nanos) {
-        dueNanos = nanos;
-        if (meanNanos > 0 && !inBursts) {
-            dueNanos += random.nextLong(2 * meanNanos);
-        } else if (meanNanos > 0 && random.nextInt(BURST) == 0) {
-            dueNanos += random.nextLong(2 * meanNanos) * BURST + aheadNanos;
-            mayHurry = aheadNanos == 0;
-            aheadNanos = 0;
+    /** Jepsen's pauses: uniform between 0 and twice the mean. */
+    final class Uniform implements Stagger {
+
+        private final RandomGenerator random;
+        private final long meanNanos;
+        private long dueNanos;
+
+        /** @param meanNanos 0 for no pauses */
+        public Uniform(RandomGenerator random, long meanNanos) {
+            this.random = random;
+            this.meanNanos = meanNanos;
         }
-    }
 
-    /** Lets the next burst begin at this earlier time, unless the last one was early, too. Says whether it does. */
-    boolean hurry(long nanos) {
-        boolean hurries = mayHurry && nanos < dueNanos;
-        if (hurries) {
-            aheadNanos = dueNanos - nanos;
-            dueNanos = nanos;
-            mayHurry = false;
+        @Override
+        public long dueNanos() {
+            return dueNanos;
         }
-        return hurries;
+
+        @Override
+        public void noteOperation(long nanos) {
+            dueNanos = nanos + (meanNanos > 0 ? random.nextLong(2 * meanNanos) : 0);
+        }
     }
 }

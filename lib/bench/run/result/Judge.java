@@ -22,6 +22,9 @@ public final class Judge {
     /** The name of the verdict on fly.io's limits, and of its anomaly. */
     public static final String LIMITS = "limits";
 
+    /** The name of the verdict on how operations ended. */
+    public static final String STATS = "stats";
+
     /** The limit of the number of messages. */
     public static final String MSGS_PER_OP = "msgs-per-op";
 
@@ -59,7 +62,7 @@ public final class Judge {
     public static Map<String, Verdict> judge(TestOptions options, History history) {
         Workload workload = options.newWorkload();
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        verdicts.put("stats", check(new Stats(workload.mayAlwaysFail()), history));
+        verdicts.put(STATS, check(new Stats(workload.mayAlwaysFail()), history));
         verdicts.put("availability", check(Stats.availability(options.availability()), history));
         verdicts.put("workload", check(workload.checker(), history));
         return verdicts;

@@ -107,16 +107,16 @@ public final class RunLogs {
     public static final class LogLimit implements Journal {
 
         private static final long MEGA = 1_000_000;
-        /** A test sets less, and need not write as much. */
-        private static final long MAX_CHARACTERS = Integer.getInteger("bench.log.megabytes", 50) * MEGA;
 
         /** What a line costs in the files besides its text. Empty lines can fill a disk, too. */
         private static final int LINE_CHARACTERS = 80;
 
         private final Journal journal;
+        private final long maxCharacters;
         private final Map<String, Long> lengths = new ConcurrentHashMap<>();
 
-        public LogLimit(Journal journal) {
+        public LogLimit(Journal journal, int megabytes) {
+            this.maxCharacters = megabytes * MEGA;
             this.journal = journal;
         }
 
@@ -128,10 +128,10 @@ public final class RunLogs {
             }
             long length = LINE_CHARACTERS + line.length();
             long all = lengths.merge(node, length, Long::sum);
-            if (all <= MAX_CHARACTERS) {
+            if (all <= maxCharacters) {
                 journal.record(nanos, event);
-            } else if (all - length <= MAX_CHARACTERS) {
-                journal.record(nanos, new Event.Log(node, "(the node logged more than " + MAX_CHARACTERS / MEGA
+            } else if (all - length <= maxCharacters) {
+                journal.record(nanos, new Event.Log(node, "(the node logged more than " + maxCharacters / MEGA
                         + " MB; the rest is left out)"));
             }
         }

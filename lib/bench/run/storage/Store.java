@@ -4,7 +4,6 @@ import module java.base;
 import bench.base.Version;
 import bench.base.io.AtomicFile;
 import bench.base.io.LenientText;
-import bench.base.term.ShownPath;
 import bench.history.History;
 import bench.history.format.Edn;
 import bench.history.format.EdnMap;
@@ -184,7 +183,7 @@ public final class Store {
             }
             throw new IllegalArgumentException("it is no EDN map");
         } catch (IllegalArgumentException e) {
-            throw new LenientText.Unreadable(ShownPath.of(file), 0, e.getMessage());
+            throw new LenientText.Unreadable(file, 0, e.getMessage());
         }
     }
 
@@ -227,7 +226,7 @@ public final class Store {
             List<String> command = test.list("command", Object.class).stream().map(String::valueOf).toList();
             Optional<String> engine = test.get("engine", String.class);
             if (engine.isEmpty() || command.isEmpty()) {
-                throw new LenientText.Unreadable(ShownPath.of(file), 0, "it does not say what was run");
+                throw new LenientText.Unreadable(file, 0, "it does not say what was run");
             }
             return Optional.of(new StoredCommand(engine.get(), command));
         }

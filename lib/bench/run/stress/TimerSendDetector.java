@@ -9,12 +9,12 @@ import bench.net.Message;
  * Notices when a timer makes a node send to another server. Simulated work takes no time, so any other message leaves
  * in the nanosecond in which its cause has arrived.
  */
-public final class TimerSendDetector implements Journal {
+final class TimerSendDetector implements Journal {
 
     private final Runnable listener;
     private final Map<String, Long> lastArrivalNanos = new HashMap<>();
 
-    public TimerSendDetector(Runnable listener) {
+    TimerSendDetector(Runnable listener) {
         this.listener = listener;
     }
 

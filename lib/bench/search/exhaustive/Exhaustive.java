@@ -12,7 +12,9 @@ import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.result.Reason;
+import bench.run.result.RunResult;
 import bench.search.exhaustive.ExhaustiveResult.Level;
+import bench.search.pool.SimulationPool;
 
 /**
  * Plays every run of a scenario in which a few messages are lost or late: first the run without any, then all runs with
@@ -26,22 +28,29 @@ import bench.search.exhaustive.ExhaustiveResult.Level;
  * <p>Messages are lost or late only while Maelstrom would inject faults: up to the quiet period before the final
  * operations, or up to the end of the last operation.
  *
- * @param players    one for each thread
  * @param options    the scenario's, with its plan
  * @param isTimeOver says when to stop
  * @param progress   told after each run what has been played of its level, by one thread at a time
  */
-public record Exhaustive(List<Player> players, TestOptions options, BooleanSupplier isTimeOver,
+public record Exhaustive(SimulationPool pool, TestOptions options, BooleanSupplier isTimeOver,
                          Consumer<Level> progress) {
 
-    /** The same search, but all messages that are sent before the scenario's final operations can be lost or late. */
-    public Exhaustive withLaterEnd() {
+    /**
+     * Runs the search. If all messages are sent too shortly before the final operations to be lost or late, it searches
+     * again with these operations moved back.
+     *
+     * @param mostMessages how many messages may be lost or late in one run
+     */
+    public ExhaustiveResult explore(int mostMessages) throws InterruptedException {
+        ExhaustiveResult result = explore(mostMessages, false);
+        if (!result.isEmpty()) {
+            return result;
+        }
         Plan later = options.plan().withLaterEnd(TestRun.RECOVERY_NANOS);
-        return new Exhaustive(players, options.withPlan(later), isTimeOver, progress);
+        return new Exhaustive(pool, options.withPlan(later), isTimeOver, progress).explore(mostMessages, true);
     }
 
-    /** @param mostMessages how many messages may be lost or late in one run */
-    public ExhaustiveResult explore(int mostMessages) throws InterruptedException {
+    private ExhaustiveResult explore(int mostMessages, boolean hasLaterEnd) throws InterruptedException {
         Search first = new Search(0);
         Search last = first;
         List<Level> levels = new ArrayList<>(List.of(first.run()));
@@ -50,7 +59,7 @@ public record Exhaustive(List<Player> players, TestOptions options, BooleanSuppl
             levels.add(last.run());
         }
         return new ExhaustiveResult(first.choices, first.sent, List.copyOf(levels),
-                Optional.ofNullable(last.counterexample));
+                Optional.ofNullable(last.counterexample), hasLaterEnd);
     }
 
     /** Plays all runs with one number of messages lost or late. The threads share its numbered branches. */
@@ -73,14 +82,8 @@ public record Exhaustive(List<Player> players, TestOptions options, BooleanSuppl
 
         /** Plays the runs. It can be called only once. */
         private Level run() throws InterruptedException {
-            try (ExecutorService pool = Executors.newFixedThreadPool(players.size())) {
-                for (Future<?> done : IntStream.range(0, players.size())
-                        .mapToObj(share -> pool.submit(new Worker(this, share))).toList()) {
-                    done.get();
-                }
-            } catch (ExecutionException e) {
-                throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
-            }
+            pool.map(IntStream.range(0, pool.size()).boxed().toList(),
+                    (player, share) -> new Worker(this, player, share).run());
             return level();
         }
 
@@ -94,11 +97,10 @@ public record Exhaustive(List<Player> players, TestOptions options, BooleanSuppl
             return timeIsOver || branch >= failingBranch;
         }
 
-        private synchronized void take(long branch, Plan plan, Player.Judged run, int choicesLeft, int messagesSent) {
+        private synchronized void take(long branch, Plan plan, RunResult run, int choicesLeft, int messagesSent) {
             choices = choicesLeft;
             sent = messagesSent;
-            // If a message is missing, an operation may fail, which may be the only one of its kind.
-            Reason reason = (messages > 0 ? run.without("stats") : run).reason();
+            Reason reason = run.inSearchOf(options).reason();
             runs++;
             if (reason.ending() == Status.UNKNOWN) {
                 undecided++;
@@ -111,26 +113,28 @@ public record Exhaustive(List<Player> players, TestOptions options, BooleanSuppl
     }
 
     /** One thread. All of them play the short runs that lead to branches, and each takes its share of these. */
-    private final class Worker implements Runnable {
+    private final class Worker {
 
         private final Search search;
+        private final Player player;
         private final int share;
         private long branches;
 
-        private Worker(Search search, int share) {
+        private Worker(Search search, Player player, int share) {
             this.search = search;
+            this.player = player;
             this.share = share;
         }
 
-        @Override
-        public void run() {
+        private Void run() {
             if (search.messages > 0 || isMine()) {
                 explore(Choices.Branch.NONE, search.messages);
             }
+            return null;
         }
 
         private boolean isMine() {
-            return branches++ % players.size() == share;
+            return branches++ % pool.size() == share;
         }
 
         /** @param left how many more messages will be taken away */
@@ -140,7 +144,7 @@ public record Exhaustive(List<Player> players, TestOptions options, BooleanSuppl
             }
             Plan plan = plan(branch);
             Choices choices = new Choices();
-            Player.Judged run = players.get(share).play(options.withPlan(plan), choices);
+            RunResult run = player.play(options.withPlan(plan), choices);
             long endNanos = Math.min(options.plan().finalNanos() - TestRun.RECOVERY_NANOS, choices.endNanos);
             List<Choices.Arrival> sent = choices.arrivals(branch.id(), branch.nanos(), endNanos);
             if (left == 0) {

@@ -1,7 +1,9 @@
 package bench.search.pool;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.os.Children;
+import bench.run.TestOptions;
 import bench.search.pool.SeedWorker.Job;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Tally;
@@ -13,6 +15,7 @@ import bench.search.seeds.Variants;
  */
 public final class Crew implements AutoCloseable {
 
+    private final Context context;
     private final List<String> command;
     private final Variants variants;
     private final List<Worker> workers = new ArrayList<>();
@@ -24,7 +27,8 @@ public final class Crew implements AutoCloseable {
     }
 
     /** @param command starts a process that serves as a {@link SeedWorker} */
-    public Crew(List<String> command, Variants variants) {
+    public Crew(Context context, List<String> command, Variants variants) {
+        this.context = context;
         this.command = command;
         this.variants = variants;
     }
@@ -39,7 +43,7 @@ public final class Crew implements AutoCloseable {
             throws IOException, InterruptedException {
         Iterator<Seeds> waiting = pieces.iterator();
         List<Thread> threads = new ArrayList<>();
-        for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
+        for (int i = 0; i < context.processors(); i++) {
             threads.add(Thread.ofPlatform().name("worker " + i).start(() -> work(waiting, ofRuns, ofPieces)));
         }
         for (Thread thread : threads) {
@@ -125,9 +129,9 @@ public final class Crew implements AutoCloseable {
         }
 
         private void start() throws IOException {
-            ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+            ProcessBuilder builder = context.process(command).redirectError(ProcessBuilder.Redirect.INHERIT);
             String options = runs < FIRST_RUNS ? FULL_COMPILER : FULL_COMPILER + " " + LEARNING;
-            builder.environment().merge("MAELSTROM_JAVA_OPTIONS", options, (given, ours) -> ours + " " + given);
+            builder.environment().merge(Context.JAVA_OPTIONS, options, (given, ours) -> ours + " " + given);
             builder.environment().put(NUMBER, Integer.toString(number));
             process = Children.start(builder);
             answers = process.inputReader();
@@ -172,7 +176,9 @@ public final class Crew implements AutoCloseable {
 
         /** @return null if the process has ended */
         private String ask(long run, boolean isToBeStored) throws IOException {
-            String job = SeedWorker.JSON.writeValueAsString(Job.of(run, variants.test(run), isToBeStored));
+            TestOptions test = variants.test(run);
+            String job = SeedWorker.JSON.writeValueAsString(
+                    Job.of(run, test, !test.equals(variants.requested(run)), isToBeStored));
             try {
                 jobs.write(job + "\n");
                 jobs.flush();

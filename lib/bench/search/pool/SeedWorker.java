@@ -6,8 +6,8 @@ import bench.engine.Engine.Request;
 import bench.engine.Engines.SimEngine;
 import bench.engine.sim.Player;
 import bench.history.Journal;
-import bench.node.jvm.NodeConsole;
 import bench.run.TestOptions;
+import bench.run.result.RunResult;
 import bench.scenario.Scenario;
 import bench.search.seeds.Tally;
 import tools.jackson.databind.json.JsonMapper;
@@ -21,14 +21,15 @@ public record SeedWorker(SimEngine engine, Request program) {
     static final JsonMapper JSON = JsonMapper.shared();
 
     /**
-     * @param run      its number, which is not always its seed
-     * @param scenario the text of the test's plan, whose values would lose their types in JSON; null if it has none
+     * @param run       its number, which is not always its seed
+     * @param scenario  the text of the test's plan, whose values would lose their types in JSON; null if it has none
+     * @param isVariant see {@link RunResult#inSearchOf}
      */
-    record Job(long run, TestOptions test, String scenario, boolean isToBeStored) {
+    record Job(long run, TestOptions test, String scenario, boolean isVariant, boolean isToBeStored) {
 
-        static Job of(long run, TestOptions test, boolean isToBeStored) {
+        static Job of(long run, TestOptions test, boolean isVariant, boolean isToBeStored) {
             String scenario = test.plan() == null ? null : new Scenario("", test, List.of(), "").write();
-            return new Job(run, test.withPlan(null), scenario, isToBeStored);
+            return new Job(run, test.withPlan(null), scenario, isVariant, isToBeStored);
         }
 
         TestOptions options() {
@@ -36,10 +37,10 @@ public record SeedWorker(SimEngine engine, Request program) {
         }
     }
 
-    /** Answers the jobs on stdin until it ends. */
-    public void serve() throws IOException, InterruptedException {
-        BufferedReader in = new BufferedReader(new InputStreamReader(System.in));
-        PrintStream out = NodeConsole.benchOut();
+    /** Answers the jobs until their stream ends. */
+    public void serve(InputStream jobs, PrintStream out, Map<String, String> environment) throws IOException,
+                      InterruptedException {
+        BufferedReader in = new BufferedReader(new InputStreamReader(jobs));
         Player player = null;
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             Job job = JSON.readValue(line, Job.class);
@@ -48,15 +49,14 @@ public record SeedWorker(SimEngine engine, Request program) {
             if (player == null) {
                 player = engine.player(request);
                 if (!engine.sharesJvm(request)) {
-                    CpuAffinity.stay(Integer.parseInt(System.getenv().getOrDefault(Crew.Worker.NUMBER, "0")));
+                    CpuAffinity.stay(Integer.parseInt(environment.getOrDefault(Crew.Worker.NUMBER, "0")));
                 }
             }
             if (job.isToBeStored()) {
                 out.println(engine.silently(request).store().orElseThrow());
             } else {
-                Player.Judged run = player.play(test, Journal.NOBODY);
-                // If a scenario's message is lost, an operation may fail, which may be the only one of its kind.
-                out.println(Tally.of(job.run(), test.plan() == null ? run : run.without("stats")).toLine());
+                RunResult run = player.play(test, Journal.NOBODY);
+                out.println(Tally.of(job.run(), job.isVariant() ? run.asVariant() : run).toLine());
             }
             out.flush();
         }

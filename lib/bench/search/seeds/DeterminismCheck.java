@@ -6,38 +6,34 @@ import bench.program.BuildException;
 import bench.search.pool.Crew;
 
 /**
- * Plays one seed in two JVMs and compares the histories event by event. Two runs in one JVM are not enough, because the
+ * Runs one seed in two JVMs and compares the histories event by event. Two runs in one JVM are not enough, because the
  * order of {@code Set.of} and {@code Map.of}, and identity hashes, differ only between JVMs.
+ *
+ * @param first  the lines of one run's {@code history.edn}
+ * @param second those of the other run
  */
-public final class DeterminismCheck {
-
-    private DeterminismCheck() {
-    }
+public record DeterminismCheck(long seed, List<String> first, List<String> second) {
 
     /** @param crews makes a crew, whose processes are new */
-    public static Status check(Supplier<Crew> crews, long seed) throws IOException {
-        List<List<String>> histories = new ArrayList<>();
-        while (histories.size() < 2) {
-            try (Crew crew = crews.get()) {
-                Path run = crew.store(seed).filter(folder -> Files.exists(folder.resolve("results.edn")))
-                        .orElseThrow(() -> new BuildException("--check-determinism: the test broke, so there is "
-                                + "nothing to compare. Run it without this option to see why"));
-                histories.add(Files.readAllLines(run.resolve("history.edn")));
-            }
+    public static DeterminismCheck run(Supplier<Crew> crews, long seed) throws IOException {
+        return new DeterminismCheck(seed, history(crews, seed), history(crews, seed));
+    }
+
+    private static List<String> history(Supplier<Crew> crews, long seed) throws IOException {
+        try (Crew crew = crews.get()) {
+            Path run = crew.store(seed).filter(folder -> Files.exists(folder.resolve("results.edn")))
+                    .orElseThrow(() -> new BuildException("--check-determinism: the test broke, so there is nothing to "
+                            + "compare. Run it without this option to see why"));
+            return Files.readAllLines(run.resolve("history.edn"));
         }
-        List<String> first = histories.getFirst();
-        List<String> second = histories.getLast();
-        int parting = Arrays.mismatch(first.toArray(), second.toArray());
-        if (parting < 0) {
-            System.out.println("Deterministic: two runs of seed " + seed + " agree in all " + first.size()
-                    + " events.");
-            return Status.VALID;
-        }
-        System.out.println("Not deterministic: two runs of seed " + seed + " part at event " + parting + ":\n  "
-                + (parting < first.size() ? first.get(parting) : "(the end)") + "\n  "
-                + (parting < second.size() ? second.get(parting) : "(the end)")
-                + "\nDoes the script iterate over a Set.of, a Map.of, or a HashMap of objects without hashCode? Their "
-                + "order differs from JVM to JVM.\nDoes a program in another language read a file that changes?");
-        return Status.INVALID;
+    }
+
+    /** The index of the first event that differs; empty if the histories are equal. */
+    public OptionalInt firstDifference() {
+        return IntStream.of(Arrays.mismatch(first.toArray(), second.toArray())).filter(index -> index >= 0).findFirst();
+    }
+
+    public Status status() {
+        return firstDifference().isEmpty() ? Status.VALID : Status.INVALID;
     }
 }

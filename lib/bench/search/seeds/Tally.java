@@ -7,10 +7,10 @@ import bench.base.term.Printable;
 import bench.base.text.Nouns;
 import bench.check.Anomaly;
 import bench.check.Status;
-import bench.engine.sim.Player;
 import bench.node.NodeFailure;
 import bench.run.TestRun;
 import bench.run.result.Reason;
+import bench.run.result.RunResult;
 import bench.search.pool.Crew;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonReadFeature;
@@ -90,7 +90,7 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
     }
 
     /** What one run has shown. */
-    public static Tally of(long seed, Player.Judged run) {
+    public static Tally of(long seed, RunResult run) {
         Reason reason = run.reason();
         NodeFailure broken = run.outcome().broken();
         String warning = reason.isValid() ? run.outcome().warning() : "";

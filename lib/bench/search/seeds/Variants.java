@@ -129,6 +129,11 @@ public record Variants(List<TestOptions> all) {
                 null);
     }
 
+    /** The run that the user asked for: each seed of a sweep or a soak, but a scenario for all its mutations. */
+    public TestOptions requested(long run) {
+        return all.getFirst().plan() == null ? test(run) : all.getFirst();
+    }
+
     public TestOptions test(long run) {
         return all.get((int) ((run - 1) % all.size())).withSeed((run - 1) / all.size() + 1);
     }

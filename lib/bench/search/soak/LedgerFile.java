@@ -22,7 +22,7 @@ public final class LedgerFile implements AutoCloseable {
     }
 
     /** Opens a file, which need not exist, and hands over what it has. Refuses one that another process writes. */
-    public static LedgerFile open(Path path, Consumer<Tally> known) throws IOException {
+    public static LedgerFile open(Path path, Consumer<Tally> known, Consumer<String> notes) throws IOException {
         FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ,
                 StandardOpenOption.WRITE);
         try {
@@ -40,7 +40,7 @@ public final class LedgerFile implements AutoCloseable {
             }
             int whole = damage.isPresent() ? last : bytes.length;
             if (whole < bytes.length) {
-                setAside(path, Arrays.copyOfRange(bytes, whole, bytes.length));
+                notes.accept(setAside(path, Arrays.copyOfRange(bytes, whole, bytes.length)));
                 channel.truncate(whole);
             }
             channel.position(whole);
@@ -56,16 +56,16 @@ public final class LedgerFile implements AutoCloseable {
 
     /**
      * Reads what commands printed: pieces of soaks, results of seeds, and between them any other output. A last line
-     * that is cut off does not count, which is said on stderr; any other damage is refused.
+     * that is cut off does not count, which is told to {@code notes}; any other damage is refused.
      */
-    public static void read(Object source, byte[] text, Consumer<Tally> sink) {
+    public static void read(Object source, byte[] text, Consumer<Tally> sink, Consumer<String> notes) {
         String plain = Printable.colourless(LenientText.decode(source, text));
         String printed = LISTED.matcher(plain).replaceAll("}\n");
         List<String> lines = printed.stripTrailing().lines().map(Tally::json)
                 .map(line -> line.startsWith("{") || line.contains("\"seeds\"") || Tally.isOfSoak(line) ? line : "")
                 .toList();
         if (read(source, lines, sink).isPresent()) {
-            System.err.println("The last line of " + source + " is damaged, and does not count.");
+            notes.accept("The last line of " + source + " is damaged, and does not count.");
         }
     }
 
@@ -94,12 +94,11 @@ public final class LedgerFile implements AutoCloseable {
         return Math.max(text.lastIndexOf('\n'), text.lastIndexOf('\r')) + 1;
     }
 
-    /** Keeps what cannot be read; its runs are done again. */
-    private static void setAside(Path path, byte[] damaged) throws IOException {
+    /** Keeps what cannot be read; its runs are done again. Returns a note that says so. */
+    private static String setAside(Path path, byte[] damaged) throws IOException {
         Path aside = path.resolveSibling(path.getFileName() + ".damaged");
         Files.write(aside, damaged, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        System.err.println("The last line of " + path + " is damaged. It is now in " + aside
-                + ", and its runs are done again.");
+        return "The last line of " + path + " is damaged. It is now in " + aside + ", and its runs are done again.";
     }
 
     /** Appends a piece, in one write. */

@@ -62,7 +62,7 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
     }
 
     /** What the verdict says of them. */
-    String describe() {
+    public String describe() {
         return areProven ? odds : odds + ", unless the node checks for that";
     }
 

@@ -1,5 +1,5 @@
 /**
- * The randomized runs that follow an official one. Begin with {@link SwarmSearch}; {@link SwarmOptions} chooses the
+ * The randomized runs that follow an official one. Begin with {@link SwarmSearch}; {@link RunsPerWorkload} chooses the
  * tests for each workload.
  */
 package bench.search.swarm;

@@ -10,13 +10,9 @@ public final class RaceDiagnosis {
     private RaceDiagnosis() {
     }
 
-    /** Prints a hint if it does. */
-    public static void tell(SimEngine engine, Request failing) {
-        if (failing.options().stress() && engine.canStall(failing) && engine.player(failing).withoutStalls()
-                .play(failing.options(), Journal.NOBODY).without("stats").reason().isValid()) {
-            System.out.println("""
-                    A race?     This run fails only because a goroutine stalls, as it may on a real machine. Look for
-                                data without a lock, or that one critical section reads and the next relies on.""");
-        }
+    /** Whether the failing test is valid as soon as no goroutine stalls. */
+    public static boolean isRace(SimEngine engine, Request failing) {
+        return failing.options().stress() && engine.canStall(failing) && engine.player(failing).withoutStalls()
+                .play(failing.options(), Journal.NOBODY).asVariant().reason().isValid();
     }
 }

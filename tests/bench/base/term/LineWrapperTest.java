@@ -12,11 +12,11 @@ class LineWrapperTest {
     @Test
     void aLineIsBrokenBetweenWordsAndItsRestIsIndented() {
         assertEquals("  n0 has\n    seen 7.\n  n1 has\n    not.",
-                LineWrapper.fitted("  n0 has seen 7.\n  n1 has not.", 4, 11));
-        assertEquals("short", LineWrapper.fitted("short", 4, 11));
+                LineWrapper.wrap("  n0 has seen 7.\n  n1 has not.", 4, 11));
+        assertEquals("short", LineWrapper.wrap("short", 4, 11));
         assertEquals("Report\n  store/echo/20260101/report.html\n  is there",
-                LineWrapper.fitted("Report store/echo/20260101/report.html is there", 2, 11), "a path stays whole");
-        assertEquals("    averylongword", LineWrapper.fitted("    averylongword", 4, 11));
+                LineWrapper.wrap("Report store/echo/20260101/report.html is there", 2, 11), "a path stays whole");
+        assertEquals("    averylongword", LineWrapper.wrap("    averylongword", 4, 11));
     }
 
     @Test

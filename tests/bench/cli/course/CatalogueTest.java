@@ -3,7 +3,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.base.io.LenientText;
 import bench.cli.course.Catalogue;
 import bench.cli.course.OwnTest;
 import bench.program.BuildException;
@@ -31,23 +30,37 @@ class CatalogueTest {
         assertTrue(devbox.contains(FIRST), devbox);
     }
 
-    private List<Catalogue.Challenge> challenges(String text) throws IOException {
+    private List<Catalogue.Challenge> tests(String text) throws IOException {
         Files.writeString(home.resolve("devbox.json"), text);
-        return Catalogue.challenges(home);
+        return Catalogue.tests(home);
     }
 
     // ---- devbox.json ----
 
     @Test
+    void devboxJsonOffersTheOfficialTestOfEachLevel() {
+        Map<String, String> commands = Catalogue.commands(Shell.home());
+        Catalogue.levels().forEach(level -> assertEquals(level.command(), commands.get(level.name()), level.level()));
+    }
+
+    @Test
+    void aChangedEntryIsTheUsersOwnTestAndChangesNoLevel() throws IOException {
+        List<Catalogue.Challenge> tests = tests(devbox.replace("'jbang echo.java' --node-count 1", "mine.py --rate 7"));
+        assertEquals(Catalogue.levels(), tests.subList(0, tests.size() - 1));
+        assertEquals(List.of("-w", "echo", "--rate", "7", "--time-limit", "10"),
+                OwnTest.of(home, List.of(Files.createFile(home.resolve("mine.py")))).orElseThrow().options());
+    }
+
+    @Test
     void theLevelsAreThoseOfFlyIo() throws IOException {
-        assertEquals("1 2 3a 3b 3c 3d 3e 4 5a 5b 5c 6a 6b 6c", challenges(devbox).stream()
+        assertEquals("1 2 3a 3b 3c 3d 3e 4 5a 5b 5c 6a 6b 6c", Catalogue.challenges().stream()
                 .map(Catalogue.Challenge::level).collect(Collectors.joining(" ")));
-        assertEquals("7a 7b 7c 7d 8 9", Catalogue.levels(home).stream().skip(14).map(Catalogue.Challenge::level)
+        assertEquals("7a 7b 7c 7d 8 9", Catalogue.levels().stream().skip(14).map(Catalogue.Challenge::level)
                 .collect(Collectors.joining(" ")), "the levels beyond");
         for (String level : List.of("3C", "#3c", "3-c", "Challenge #3c:", "broadcast-fault-tolerant")) {
-            assertEquals("broadcast-fault-tolerant", Catalogue.named(home, level).orElseThrow().name());
+            assertEquals("broadcast-fault-tolerant", Catalogue.named(level).orElseThrow().name());
         }
-        assertTrue(Catalogue.named(home, "6c").orElseThrow().command().contains("--consistency-models read-committed "
+        assertTrue(Catalogue.named("6c").orElseThrow().command().contains("--consistency-models read-committed "
                 + "--availability total"), "no stronger model than fly.io's");
     }
 
@@ -62,43 +75,41 @@ class CatalogueTest {
         "'mine': [],",
         "// mine\n /* a 'quoted' remark */"})
     void whatSomebodyAddsChangesNoLevel(String added) throws IOException {
-        List<Catalogue.Challenge> before = challenges(devbox);
-        assertEquals(before, challenges(devbox.replace(FIRST,
-                added.replace("\"", "\\\"").replace('\'', '"') + "\n" + FIRST)));
+        List<Catalogue.Challenge> tests = tests(devbox.replace(FIRST,
+                added.replace("\"", "\\\"").replace('\'', '"') + "\n" + FIRST));
+        assertEquals(Catalogue.levels(), tests.stream().filter(test -> !test.level().isEmpty()).toList());
     }
 
     @Test
     void levelsAreTheSameInAnotherOrderAndInLists() throws IOException {
-        List<Catalogue.Challenge> before = challenges(devbox);
+        List<Catalogue.Challenge> before = tests(devbox);
         List<String> lines = devbox.lines().toList();
         List<String> tests = lines.stream().filter(line -> line.contains("\"maelstrom test ")).toList();
         String turned = tests.reversed().stream().map(line -> line.replaceFirst(": (\".*\"),?$", ": [\n$1,\n],"))
                 .collect(Collectors.joining("\n"));
         String rest = lines.stream().filter(line -> !tests.contains(line)).collect(Collectors.joining("\n"));
-        assertEquals(before, challenges("\uFEFF" + rest.replaceFirst("\"scripts\": \\{",
+        assertEquals(before, tests("\uFEFF" + rest.replaceFirst("\"scripts\": \\{",
                 Matcher.quoteReplacement("\"scripts\": {\n" + turned))));
     }
 
     @Test
     void whatAShellDoesBeforeAndAfterATestIsNoPartOfIt() throws IOException {
-        List<Catalogue.Challenge> before = challenges(devbox);
+        List<Catalogue.Challenge> before = tests(devbox);
         String more = devbox.replace("\"maelstrom test -w echo", "\"echo one && DEBUG=1 maelstrom test -w echo")
                 .replace("--node-count 1 --time-limit 10", "--node-count 1 --time-limit 10 && echo done");
         assertTrue(more.contains("one") && more.contains("done"));
-        assertEquals(before, challenges(more));
+        assertEquals(before, tests(more));
     }
 
-    /** Otherwise no level would be left to pass. */
     @ParameterizedTest
     @ValueSource(strings = {"", "{}", "{'shell': {'scripts': {'mine': 'maelstrom test -w echo --bin mine.py'}}}"})
-    void aFileWithoutLevelsIsNamed(String text) {
-        var mistake = assertThrows(LenientText.Unreadable.class, () -> challenges(text.replace('\'', '"')));
-        assertTrue(mistake.getMessage().contains("devbox.json: it has no test of a level"), mistake.getMessage());
+    void aFileWithoutLevelsLeavesThemAll(String text) throws IOException {
+        assertEquals(Catalogue.levels(), tests(text.replace('\'', '"')).subList(0, Catalogue.levels().size()));
     }
 
     @Test
     void whatIsWrongIsNamedWithItsLine() {
-        var mistake = assertThrows(IllegalArgumentException.class, () -> challenges("{\n  \"shell\": {\n  oops\n}}"));
+        var mistake = assertThrows(IllegalArgumentException.class, () -> tests("{\n  \"shell\": {\n  oops\n}}"));
         assertTrue(mistake.getMessage().endsWith("devbox.json, line 3: here stands oops where a name in double quotes "
                 + "belongs"), mistake.getMessage());
     }

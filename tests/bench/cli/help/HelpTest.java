@@ -79,7 +79,7 @@ class HelpTest {
     @ParameterizedTest
     @MethodSource("levels")
     void aLevelHasALessonWithThreeToFiveHints(String level) throws IOException {
-        assertEquals(Catalogue.levels(Shell.home()).size(), levels().size());
+        assertEquals(Catalogue.levels().size(), levels().size());
         Lesson lesson = Lesson.of(level);
         assertTrue(lesson.hints().size() >= 3 && lesson.hints().size() <= 5, lesson.toString());
         assertTrue("✓ 3d  %-30s %s".formatted(lesson.title(), lesson.asks()).length() <= 100, lesson.asks());

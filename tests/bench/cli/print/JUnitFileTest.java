@@ -23,7 +23,7 @@ class JUnitFileTest {
 
     private Element write(TestResult... results) throws Exception {
         Path file = folder.resolve("junit.xml");
-        new JUnitFile(file).write(List.of(results));
+        new JUnitFile(file).write(List.of(results), System.err);
         assertEquals("<testsuites>", Files.readAllLines(file).get(1), "scripts join files by their lines");
         return DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file.toFile()).getDocumentElement();
     }

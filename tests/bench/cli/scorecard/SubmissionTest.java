@@ -54,7 +54,7 @@ class SubmissionTest {
         for (String name : files.split(" ")) {
             write(name);
         }
-        List<String> found = Submission.in(Shell.home(), folder, true).stream().map(Submission::shown).toList();
+        List<String> found = Submission.in(Contexts.in(folder), folder, true).stream().map(Submission::shown).toList();
         assertEquals(programs == null ? "" : programs, String.join(", ", found));
     }
 
@@ -66,7 +66,7 @@ class SubmissionTest {
         assertEquals(List.of(List.of("/bin/sh", folder.resolve("echo").toString()),
                         List.of("sh", "-e", folder.resolve("kafka.py").toString()),
                         List.of("python3", folder.resolve("txn.py").toString())),
-                Submission.in(Shell.home(), folder, false).stream().map(Submission::words).toList());
+                Submission.in(Contexts.in(folder), folder, false).stream().map(Submission::words).toList());
     }
 
     @Test
@@ -75,6 +75,6 @@ class SubmissionTest {
         write("!target/release/echo");
         Files.setLastModifiedTime(folder.resolve("target/debug/echo"), FileTime.fromMillis(1));
         assertEquals(List.of("target/release/echo"),
-                Submission.in(Shell.home(), folder, true).stream().map(Submission::shown).toList());
+                Submission.in(Contexts.in(folder), folder, true).stream().map(Submission::shown).toList());
     }
 }

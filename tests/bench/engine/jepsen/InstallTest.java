@@ -27,7 +27,7 @@ class InstallTest {
     @BeforeEach
     void aServerWithARelease() throws IOException {
         folder = folder.toRealPath();
-        cache = Cache.at(folder.resolve("cache"));
+        cache = Contexts.cache(folder.resolve("cache"));
         archive = archive("maelstrom/maelstrom");
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/whole", exchange -> {
@@ -75,11 +75,11 @@ class InstallTest {
 
     @Test
     void aReleaseIsInstalledOnceAndThenFound() throws Exception {
-        assertEquals(Optional.empty(), RealMaelstrom.find(Map.of(), cache));
+        assertEquals(Optional.empty(), RealMaelstrom.find(Contexts.withEnvironment(Map.of()), cache));
         Path installed = maelstrom("/moved").install();
         assertEquals(installed, maelstrom("/whole").install());
         assertEquals(1, requests);
-        Path command = RealMaelstrom.find(Map.of(), cache).orElseThrow();
+        Path command = RealMaelstrom.find(Contexts.withEnvironment(Map.of()), cache).orElseThrow();
         assertEquals(installed.resolve("maelstrom"), command);
         assertEquals("real\n", Shell.in(folder).run("", command).out());
     }
@@ -116,12 +116,13 @@ class InstallTest {
         Path script = Files.writeString(home.resolve("hello.java"), "void main() { IO.println(\"hello\"); }");
         Files.copy(script, home.resolve("tests/AllTests.java"));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Builder online = new Builder(cache, Shell.home().resolve("lib/bin/jbang"));
-        assertEquals(List.of(broken), new Prefetch(online, maelstrom("/nothing"), new PrintStream(out)).run(home));
+        Builder online = new Builder(Contexts.withHome(home).printingTo(out), cache, Shell.home()
+                .resolve("lib/bin/jbang"));
+        assertEquals(List.of(broken), new Prefetch(online, maelstrom("/nothing")).run());
         assertTrue(out.toString().matches("(?s).*nowhere.java.* 404 .*do not need it.*\\RNot built: a_broken.java "
                 + "\\(the reason is above\\). All other scripts are ready.\\R"), out.toString());
 
-        Builder offline = new Builder(cache, Path.of("/nowhere/jbang"));
+        Builder offline = new Builder(Contexts.in(home), cache, Path.of("/nowhere/jbang"));
         assertEquals("hello\n", Shell.in(folder).run("", offline.launcher(offline.build(script))).out());
     }
 
@@ -143,11 +144,13 @@ class InstallTest {
         Path links = Files.createDirectory(folder.resolve("links"));
         Files.createSymbolicLink(links.resolve("maelstrom"), ours.resolve("maelstrom"));
         Path byJBang = Shell.program(folder.resolve("jbang/maelstrom"), "exec jbang run maelstrom@x").getParent();
-        assertEquals(Optional.empty(), RealMaelstrom.find(Map.of("PATH", ours + ":" + links + ":" + byJBang), cache));
+        assertEquals(Optional.empty(), RealMaelstrom.find(Contexts.withEnvironment(Map.of("PATH", ours + ":" + links
+                + ":" + byJBang)), cache));
         assertEquals(Optional.of(onPath.resolve("maelstrom")),
-                RealMaelstrom.find(Map.of("PATH", ours + ":" + links + ":" + onPath), cache));
+                RealMaelstrom.find(Contexts.withEnvironment(Map.of("PATH", ours + ":" + links + ":" + onPath)), cache));
         assertEquals(Optional.of(home.resolve("maelstrom")),
-                RealMaelstrom.find(Map.of("PATH", onPath.toString(), "MAELSTROM_HOME", home.toString()), cache));
+                RealMaelstrom.find(Contexts.withEnvironment(Map.of("PATH", onPath.toString(), "MAELSTROM_HOME",
+                home.toString())), cache));
         Files.delete(links.resolve("maelstrom"));
     }
 }

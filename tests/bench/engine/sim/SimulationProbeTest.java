@@ -104,7 +104,7 @@ class SimulationProbeTest {
         List<String> words = new ArrayList<>(List.of("test", "--once", "--bin", bin));
         words.addAll(options);
         words.addAll(List.of(more));
-        return MaelstromCommand.run(folder, words.toArray(String[]::new));
+        return MaelstromCommand.runImpatiently(Shell.in(folder), words.toArray(String[]::new));
     }
 
     private Shell.Result valid(String bin, List<String> options, String... more) {

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import module java.base;
 import bench.node.go.GoOverlay;
 import bench.node.go.PatchedGoBuild;
-import bench.program.Cache;
 import bench.program.Program;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +46,8 @@ class PatchedGoBuildTest {
     private PatchedGoBuild clock(Path go, Map<String, String> variables) {
         Map<String, String> environment = new HashMap<>(variables);
         environment.putAll(Map.of("GOROOT", go.toString(), "GOTOOLCHAIN", "local"));
-        return new PatchedGoBuild(Cache.at(folder.resolve("cache")), go.resolve("bin/go"), environment);
+        return new PatchedGoBuild(Contexts.in(folder), Contexts.cache(folder.resolve("cache")), go.resolve("bin/go"),
+                environment);
     }
 
     private byte[] build(PatchedGoBuild clock) throws IOException {

@@ -21,14 +21,16 @@ class WatchedFilesTest {
 
     /** The names of the files in the folder, in their order. */
     private List<String> files(String bin) {
-        return WatchedFiles.of(Program.parse(bin, folder), folder).stream().filter(file -> file.startsWith(folder))
+        return WatchedFiles.of(Program.parse(bin, Contexts.in(folder)), Contexts.in(folder)).stream()
+                .filter(file -> file.startsWith(folder))
                 .map(file -> folder.relativize(file).toString()).sorted().toList();
     }
 
     @Test
     void aFileThatIsNamedIsEnough() throws IOException {
         write("node.sh", "other.sh");
-        assertEquals(List.of(folder.resolve("node.sh")), WatchedFiles.of(Program.parse("sh ./node.sh", folder), folder),
+        assertEquals(List.of(folder.resolve("node.sh")), WatchedFiles.of(Program.parse("sh ./node.sh",
+                Contexts.in(folder)), Contexts.in(folder)),
                 "nobody edits the shell");
     }
 

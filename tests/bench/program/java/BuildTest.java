@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.program.BuildException;
 import bench.program.Builder;
-import bench.program.Cache;
 import bench.program.Program;
 import bench.program.discover.WatchedFiles;
 import bench.program.java.Build;
@@ -57,7 +56,7 @@ class BuildTest {
     }
 
     private Builder newBuilder() {
-        return new Builder(Cache.at(folder.resolve("cache")), jbang);
+        return Contexts.builder(folder.resolve("cache"), jbang);
     }
 
     /** Writes a script that prints a word and its arguments, and reads its input. */
@@ -87,7 +86,8 @@ class BuildTest {
         Path real = Files.writeString(folder.resolve("real.java"),
                 "//JAVA 25+\n//SOURCES \"Anna's files/Word.java\"\nvoid main() { IO.println(Word.word); }");
         assertEquals("one\n", output(builder.build(real)));
-        assertEquals(List.of(real, word), WatchedFiles.of(Program.parse(real.toString(), folder), folder));
+        assertEquals(List.of(real, word), WatchedFiles.of(Program.parse(real.toString(), Contexts.in(folder)),
+                Contexts.in(folder)));
         Path link = Files.createSymbolicLink(Files.createDirectory(folder.resolve("links")).resolve("real.java"), real);
         Files.writeString(word, Files.readString(word).replace("one", "two"));
         assertEquals("two\n", output(builder.build(link)));
@@ -181,7 +181,7 @@ class BuildTest {
     /** What the command does with --bin, in a process of its own. */
     static final class Command {
         public static void main(String... args) {
-            Builder builder = new Builder(Cache.at(Path.of(args[0])), Path.of(args[1]));
+            Builder builder = Contexts.builder(Path.of(args[0]), Path.of(args[1]));
             try {
                 System.out.println(builder.launcher(builder.build(Path.of(args[2]))));
             } catch (BuildException e) {
@@ -309,7 +309,7 @@ class BuildTest {
 
     @Test
     void aCacheFolderThatCannotBeWrittenToIsDoneWithout() {
-        Build build = new Builder(Cache.at(script.resolve("cache")), jbang).build(script);
+        Build build = Contexts.builder(script.resolve("cache"), jbang).build(script);
         assertEquals("hello\n", output(build));
         assertFalse(build.jar().startsWith(folder));
     }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.program.BuildException;
 import bench.program.Builder;
-import bench.program.Cache;
 import bench.program.java.Build;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,7 +23,7 @@ class DirectivesTest {
 
     @BeforeEach
     void aBuilder() {
-        builder = new Builder(Cache.at(folder.resolve("cache")), Shell.home().resolve("lib/bin/jbang"));
+        builder = Contexts.builder(folder.resolve("cache"), Shell.home().resolve("lib/bin/jbang"));
     }
 
     private Path write(String name, String text) throws IOException {

@@ -70,7 +70,7 @@ class ReportBrowserTest {
 
     private void open(String text, FinishedRun run) throws IOException {
         ReportSample.write(folder, text);
-        Path page = Report.write(folder, run);
+        Path page = Report.write(Optional.empty(), folder, run);
         logs(LogType.BROWSER);
         logs(LogType.PERFORMANCE);
         open(page);
@@ -165,7 +165,7 @@ class ReportBrowserTest {
         for (String file : List.of("results.edn", "stories.edn", "journal.jsonl", "test.edn")) {
             Files.copy(released.resolve(file), run.resolve(file));
         }
-        open(new StoredRun(run).report());
+        open(new StoredRun(run).report(Contexts.installation()));
         assertEquals("news from n1 to n0 is lost (cut)", text("#now-text"));
         assertEquals("6", element("#filter-value").getDomProperty("value"));
     }

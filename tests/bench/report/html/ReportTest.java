@@ -31,24 +31,24 @@ class ReportTest {
     @Test
     void theSameRunGivesTheSamePageByteForByte() throws IOException {
         ReportSample.write(folder, "7");
-        byte[] first = Files.readAllBytes(Report.write(folder, ReportSample.run("0 is lost")));
-        byte[] second = Files.readAllBytes(Report.write(folder, ReportSample.run("0 is lost")));
+        byte[] first = Files.readAllBytes(Report.write(Optional.empty(), folder, ReportSample.run("0 is lost")));
+        byte[] second = Files.readAllBytes(Report.write(Optional.empty(), folder, ReportSample.run("0 is lost")));
         assertEquals(new String(first, StandardCharsets.UTF_8), new String(second, StandardCharsets.UTF_8));
     }
 
     @Test
     void theJournalIsInThePageAsItIs() throws IOException {
         ReportSample.write(folder, HOSTILE);
-        String page = page(Report.write(folder, ReportSample.run("0 is lost")));
+        String page = page(Report.write(Optional.empty(), folder, ReportSample.run("0 is lost")));
         assertEquals(Files.readString(folder.resolve("journal.jsonl")), journalOf(page));
     }
 
     @Test
     void noTextOfARunAddsAnElement() throws IOException {
         ReportSample.write(folder, "7");
-        String harmless = page(Report.write(folder, ReportSample.run("0 is lost")));
+        String harmless = page(Report.write(Optional.empty(), folder, ReportSample.run("0 is lost")));
         ReportSample.write(folder, HOSTILE);
-        String hostile = page(Report.write(folder, ReportSample.run(HOSTILE)));
+        String hostile = page(Report.write(Optional.empty(), folder, ReportSample.run(HOSTILE)));
         assertEquals(count("<", harmless), count("<", hostile));
         assertEquals(HOSTILE, headOf(hostile).path("stories").path(0).path("title").asString());
     }
@@ -59,7 +59,7 @@ class ReportTest {
         ReportSample.write(run, "7");
         StoredCommand test =
                 new StoredCommand("sim", List.of("test", "--seed", "1", "--bin", folder + "/my_node.java"));
-        String page = page(Report.write(run,
+        String page = page(Report.write(Optional.empty(), run,
                 new FinishedRun("broadcast", Optional.of(test), ReportSample.results(), List.of())));
         String outside = "\\b(src|href)=\"(?!data:)|@import|url\\((?!data:)";
         assertFalse(Pattern.compile(outside).matcher(page).find());
@@ -91,7 +91,7 @@ class ReportTest {
             journal.record(1000, new Event.Send(1000, "n0", "c0",
                     "{\"type\":\"read_ok\",\"messages\":[" + "1,".repeat(500) + "1]}"));
         }
-        String page = page(Report.write(folder, ReportSample.run("7 is lost"), 20_000));
+        String page = page(Report.write(Optional.empty(), folder, ReportSample.run("7 is lost"), 20_000));
         JsonNode head = headOf(page);
         assertEquals("the content of 1 long message to clients", head.path("leftOut").path(0).asString());
         assertTrue(head.path("leftOut").path(1).asString().contains("messages between servers"), head.toString());
@@ -117,7 +117,7 @@ class ReportTest {
                 journal.record(1000 + i, new Event.Operation(poll, "n0", "c0"));
             }
         }
-        String page = page(Report.write(folder, ReportSample.run("0 is lost"), 50_000));
+        String page = page(Report.write(Optional.empty(), folder, ReportSample.run("0 is lost"), 50_000));
         String journal = journalOf(page);
         assertTrue(journal.length() < 50_000, journal.length() + " characters");
         long lines = count("\"event\":\"log\"", journal);
@@ -150,7 +150,7 @@ class ReportTest {
                 }
             }
         }
-        JsonNode head = headOf(page(Report.write(folder, ReportSample.run("0 is lost"))));
+        JsonNode head = headOf(page(Report.write(Optional.empty(), folder, ReportSample.run("0 is lost"))));
         assertEquals("[\"message\",\"value\"]", head.path("valueFields").toString());
         assertEquals(List.of("cut: n0 | n1 n2 [\"n0\"]", "cut: ring (each node hears only some others) []",
                 "clock of n2 leaps 300 ms ahead and runs at 107 % [\"n2\"]", "kill n1 [\"n1\"]"),

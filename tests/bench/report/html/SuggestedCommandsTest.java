@@ -28,7 +28,7 @@ class SuggestedCommandsTest {
     }
 
     private List<String> commands(String engine, List<String> words, FinishedRun run) throws IOException {
-        String page = Files.readString(Report.write(folder, new FinishedRun(run.workload(),
+        String page = Files.readString(Report.write(Optional.empty(), folder, new FinishedRun(run.workload(),
                 Optional.of(new StoredCommand(engine, words)), run.results(), run.stories())));
         int from = page.indexOf("id=\"head\">") + "id=\"head\">".length();
         JsonNode head = JsonMapper.shared().readTree(page.substring(from, page.indexOf("</script>", from)));

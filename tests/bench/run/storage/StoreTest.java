@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.base.Context;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.history.Event;
@@ -94,7 +95,8 @@ class StoreTest {
     @CsvSource({"60, 1000000, 50", "1000000, 0, 625001"})
     void aLogIsBounded(int lines, int length, int kept) {
         List<String> log = new ArrayList<>();
-        Journal limited = new LogLimit((_, event) -> log.add(((Event.Log) event).line()));
+        Journal limited = new LogLimit((_, event) -> log.add(((Event.Log) event).line()),
+                Context.NodeLimits.DEFAULT.logMegabytes());
         Collections.nCopies(lines, "x".repeat(length)).forEach(line -> limited.record(0, new Event.Log("n0", line)));
         assertEquals(kept, log.size());
         assertEquals("(the node logged more than 50 MB; the rest is left out)", log.getLast());

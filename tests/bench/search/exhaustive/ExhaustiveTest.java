@@ -3,11 +3,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.engine.sim.Player;
 import bench.run.Plan;
 import bench.scenario.Scenario;
 import bench.search.exhaustive.Exhaustive;
 import bench.search.exhaustive.ExhaustiveResult;
+import bench.search.pool.SimulationPool;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -95,10 +95,8 @@ class ExhaustiveTest {
 
     private static ExhaustiveResult explore(Scripts scripts, String name, Scenario scenario, int bound, int threads,
                                             BooleanSupplier isTimeOver) {
-        List<Player> players = Stream.generate(() -> scripts.player(name)).limit(threads).toList();
-        try {
-            return new Exhaustive(players, Scripts.parse(scenario), isTimeOver, _ -> { })
-                    .explore(bound);
+        try (SimulationPool pool = new SimulationPool(threads, () -> scripts.player(name))) {
+            return new Exhaustive(pool, Scripts.parse(scenario), isTimeOver, _ -> { }).explore(bound);
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }

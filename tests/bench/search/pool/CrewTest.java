@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.base.Context;
 import bench.run.result.Reason;
 import bench.search.pool.Crew;
 import bench.search.seeds.Seeds;
@@ -22,7 +23,8 @@ class CrewTest {
     private Path folder;
 
     private Crew crew(String worker) throws IOException {
-        return new Crew(List.of(Shell.program(folder.resolve("worker"), worker).toString()),
+        return new Crew(Contexts.of(Shell.in(folder), System.out, System.err, 2, Context.NodeLimits.DEFAULT),
+                List.of(Shell.program(folder.resolve("worker"), worker).toString()),
                 Variants.only(Scripts.parse("echo", List.of("-w", "echo"), 1)));
     }
 

@@ -28,7 +28,7 @@ class SingleFaultMutationsTest {
                 throw new UncheckedIOException(new IOException("too many processes"));
             }
             return nodes.create(around);
-        })));
+        }), Scripts.PATIENCE));
     }
 
     /** Otherwise each seed would play the scenario as it is, and a wrong node would pass them all. */

@@ -2,9 +2,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import module java.base;
+import bench.cli.print.SweepPrinter;
 import bench.run.result.Reason;
 import bench.search.seeds.Seeds;
-import bench.search.seeds.Sweep;
 import bench.search.seeds.Tally;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,7 +62,7 @@ class TallyTest {
                 new Tally.Failure(2, Reason.parse("invalid: diverged-replicas"), null)), null, new TreeMap<>());
         assertEquals(tally, Tally.parse(tally.toLine()));
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        Sweep.print(new PrintStream(printed), tally, 0);
+        new SweepPrinter(Contexts.in(Shell.home()).printingTo(printed), false).print(tally, 0);
         assertEquals(List.of("Reason      n0 did not answer init within 10 s (seed 1)",
                 "Note        Maelstrom does not compare what the nodes have at the end, and would find 1 of the 2 "
                         + "failing runs valid"), printed.toString().lines().skip(1).limit(2).toList());

@@ -21,7 +21,7 @@ class VariantsTest {
     private static final Variants VARIANTS = Variants.of(CHALLENGE);
 
     static Stream<Catalogue.Challenge> challenges() throws IOException {
-        return Catalogue.challenges(Shell.home()).stream();
+        return Catalogue.challenges().stream();
     }
 
     /** The first is the challenge as it is. */

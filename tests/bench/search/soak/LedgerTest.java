@@ -93,13 +93,14 @@ class LedgerTest {
     void linesAreReadHoweverTheyWereSaved(String saved, String bySeeds, String bySoaks) throws IOException {
         String text = saved.translateEscapes().formatted(piece(Seeds.only(1)).toLine(),
                 piece(Seeds.only(2)).toLine().replace(":", ": "));
-        assertReads(bySeeds, pieces -> LedgerFile.read("soak.txt", text.getBytes(StandardCharsets.UTF_8), pieces::add));
+        assertReads(bySeeds, pieces -> LedgerFile.read("soak.txt", text.getBytes(StandardCharsets.UTF_8), pieces::add,
+                _ -> { }));
         Path file = Files.writeString(folder.resolve("soak.jsonl"), text);
         assertReads(bySoaks, pieces -> append(file, pieces));
         if (bySoaks.startsWith("line")) {
             assertEquals(text, Files.readString(file), "nothing is lost");
         } else {
-            assertReads((bySoaks + " 3").strip(), pieces -> LedgerFile.open(file, pieces::add).close());
+            assertReads((bySoaks + " 3").strip(), pieces -> LedgerFile.open(file, pieces::add, _ -> { }).close());
             Path aside = folder.resolve("soak.jsonl.damaged");
             assertTrue((Files.readString(file) + (Files.exists(aside) ? Files.readString(aside) : ""))
                     .replace(piece(Seeds.only(3)).toLine(), "").strip().length() >= text.strip().length());
@@ -123,7 +124,7 @@ class LedgerTest {
     }
 
     private static void append(Path file, List<Tally> pieces) throws IOException {
-        try (LedgerFile ledger = LedgerFile.open(file, pieces::add)) {
+        try (LedgerFile ledger = LedgerFile.open(file, pieces::add, _ -> { })) {
             ledger.append(piece(Seeds.only(3)));
         }
     }
@@ -132,9 +133,9 @@ class LedgerTest {
     @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
     void anotherEncodingIsReadButNothingIsAppendedToIt(String charset) throws IOException {
         byte[] text = ("\uFEFF" + piece(Seeds.only(1)).toLine() + "\r\n").getBytes(Charset.forName(charset));
-        assertReads("1", pieces -> LedgerFile.read("soak.txt", text, pieces::add));
+        assertReads("1", pieces -> LedgerFile.read("soak.txt", text, pieces::add, _ -> { }));
         Path file = Files.write(folder.resolve("soak.jsonl"), text);
-        var mistake = assertThrows(IllegalArgumentException.class, () -> LedgerFile.open(file, _ -> { }));
+        var mistake = assertThrows(IllegalArgumentException.class, () -> LedgerFile.open(file, _ -> { }, _ -> { }));
         assertEquals(file + ": it is saved as " + charset + ": save it as UTF-8", mistake.getMessage());
         assertArrayEquals(text, Files.readAllBytes(file));
     }
@@ -146,8 +147,9 @@ class LedgerTest {
                 + "\"test\":\"maelstrom test\",}],\"operations\":100,\"messages\":200,\"faults\":3,"
                 + "\"command\":[\"soak\",\"echo\"]}\nother output";
         assertReads("1", pieces -> LedgerFile.read("soak.txt", line.formatted("Invalid:\u00a0lost, stale").getBytes(),
-                pieces::add));
+                pieces::add, _ -> { }));
         assertReads("line 1: it is not a line that a soak or --shard printed (a verdict is valid, invalid, unknown or "
-                + "broken", pieces -> LedgerFile.read("soak.txt", line.formatted("wrong").getBytes(), pieces::add));
+                + "broken", pieces -> LedgerFile.read("soak.txt", line.formatted("wrong").getBytes(), pieces::add,
+                _ -> { }));
     }
 }

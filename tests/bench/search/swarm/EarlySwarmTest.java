@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
+import bench.base.Context;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +29,8 @@ class EarlySwarmTest {
     /** The official run would take hours, and nobody gets the same id as long as clients ask one after the other. */
     @Test
     void aFailureEndsTheOfficialRun() throws IOException {
-        Shell.Result result = MaelstromCommand.run(folder, "test", "-w", "unique-ids", "--node-count", "3", "--bin",
+        Shell.Result result = MaelstromCommand.run(Shell.in(folder), 2, Context.NodeLimits.DEFAULT, "test", "-w",
+                "unique-ids", "--node-count", "3", "--bin",
                 Shell.home().resolve("tests/broken/ids_by_the_microsecond.py").toString(), "--time-limit", "100000",
                 "--rate", "100");
         assertEquals(1, result.status(), result.out() + result.err());
@@ -44,7 +46,8 @@ class EarlySwarmTest {
     @Test
     void runsThatDisturbEachOtherConvictNobody() throws IOException {
         Files.writeString(folder.resolve("locking.py"), LOCKING.formatted(folder.resolve("lock")));
-        Shell.Result result = MaelstromCommand.run(folder, "test", "-w", "echo", "--node-count", "1", "--time-limit",
+        Shell.Result result = MaelstromCommand.run(Shell.in(folder), 2, Context.NodeLimits.DEFAULT, "test", "-w",
+                "echo", "--node-count", "1", "--time-limit",
                 "1", "--bin", "python3 locking.py", "--other-runs", "20");
         assertEquals(0, result.status(), result.out() + result.err());
         assertTrue(result.out().contains("A run has failed only beside another one"), result.out());

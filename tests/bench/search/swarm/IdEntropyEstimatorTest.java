@@ -4,7 +4,7 @@ import module java.base;
 import bench.cli.course.Catalogue;
 import bench.run.TestOptions;
 import bench.search.swarm.IdEntropyEstimator;
-import bench.search.swarm.SwarmOptions;
+import bench.search.swarm.RunsPerWorkload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,8 +51,8 @@ class IdEntropyEstimatorTest {
     void theyAreProvenOnlyIfNothingButChanceKeepsThemApart(String folder, String name, Boolean areProven,
                                                            @TempDir Path classes) throws IOException {
         Path script = Shell.home().resolve("tests").resolve(folder).resolve(name + ".java");
-        TestOptions official = Scripts.parse(name, Catalogue.named(Shell.home(), "2").orElseThrow().options(), 1);
-        assertEquals(Optional.ofNullable(areProven), SwarmOptions.of(official,
+        TestOptions official = Scripts.parse(name, Catalogue.named("2").orElseThrow().options(), 1);
+        assertEquals(Optional.ofNullable(areProven), RunsPerWorkload.of(official,
                 Scripts.compile(List.of(script), classes).player(name)).shortIds().map(IdEntropyEstimator::areProven));
     }
 

@@ -8,6 +8,7 @@ import bench.history.Journal;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.scenario.Steps;
+import bench.search.pool.SimulationPool;
 import bench.search.why.NoReturn;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,8 +162,12 @@ class WhyTest {
     private NoReturn.Answer ask(String script, TestOptions scenario, Steps steps) {
         Reason reason = play(script, scenario, steps);
         assertFalse(reason.isValid(), "the planted bug shows");
-        return new NoReturn(scenario, steps, future -> reason.isSharedBy(play(script, future, Journal.NOBODY)),
-                new NoReturn.Effort(MOMENTS, FUTURES, FUTURES, false)).find();
+        try (SimulationPool pool = new SimulationPool(1, () -> scripts.player(script))) {
+            return new NoReturn(scenario, steps, pool, future -> reason.isSharedBy(future.reason()),
+                    new NoReturn.Effort(MOMENTS, FUTURES, FUTURES)).find();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private Reason play(String script, TestOptions scenario, Journal journal) {

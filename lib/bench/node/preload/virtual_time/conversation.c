@@ -1,4 +1,4 @@
-/* What we tell the simulator, and what it answers. The other side is ProgramNode.java. */
+/* What we tell the simulator, and what it answers. The other side is ExternalSimNode.java. */
 
 /* Sent once, before anything else. */
 typedef struct {
@@ -7,7 +7,7 @@ typedef struct {
     int32_t isReader; /* not the program itself, but one that it has started and that now reads its stdin */
 } Greeting;
 
-/* Why a program does not live in our time alone. VirtualProcess.java says it in words. */
+/* Why a program does not live in our time alone. PreloadProcess.java says it in words. */
 enum { IS_CONNECTED = 1 /* over TCP, with another program */, HAS_OTHER_THREADS, IS_ERLANG };
 
 /* Sent when all threads wait, or to have data moved through the pipes: see pipes.c. */

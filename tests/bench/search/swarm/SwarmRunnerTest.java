@@ -3,11 +3,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.cli.course.Catalogue;
-import bench.run.Simulator;
 import bench.run.TestOptions;
-import bench.search.swarm.SwarmOptions;
-import bench.search.swarm.SwarmRuns;
-import org.junit.jupiter.api.AfterAll;
+import bench.search.pool.SimulationPool;
+import bench.search.swarm.RunsPerWorkload;
+import bench.search.swarm.SwarmResult;
+import bench.search.swarm.SwarmRunner;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The runs after an official one convict wrong nodes. {@code Convictions.java} tries those of fly.io's levels. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class SwarmRunsTest {
+class SwarmRunnerTest {
 
     private static final List<String> WRONG = List.of("registers_without_comparison", "registers_read_from_copies",
             "registers_silence_means_no", "registers_in_memory", "broadcast_saved_for_clients_only",
@@ -33,10 +33,8 @@ class SwarmRunsTest {
         scripts = Scripts.compile(WRONG.stream().map(name -> folder.resolve(name + ".java")).toList(), classes);
     }
 
-    /** Runs that end leave one carrier of virtual threads, and other test classes go on in this JVM. */
-    @AfterAll
-    void giveBackTheCores() {
-        Simulator.allowAtOnce(Runtime.getRuntime().availableProcessors());
+    private SimulationPool pool(int cores, String script) {
+        return new SimulationPool(cores, () -> scripts.player(script));
     }
 
     /** The mix alone has no operation that shows the mistake. */
@@ -44,11 +42,11 @@ class SwarmRunsTest {
     @ValueSource(ints = {1, 2})
     void aPreferredTestIsPlayedBesideTheMixOrAfterIt(int cores) throws InterruptedException {
         String wrong = WRONG.getFirst();
-        TestOptions official = Scripts.parse(wrong, Catalogue.named(Shell.home(), "7a").orElseThrow().options(), 1);
+        TestOptions official = Scripts.parse(wrong, Catalogue.named("7a").orElseThrow().options(), 1);
         TestOptions harmless = Scripts.parse(wrong, List.of("-w", "lin-kv", "--node-count", "1", "--time-limit", "1",
                 "--concurrency", "2n", "--without", "cas"), 1);
-        try (SwarmRuns runs = new SwarmRuns(cores, () -> scripts.player(wrong),
-                _ -> new SwarmOptions(List.of(harmless), 1))) {
+        try (SwarmRunner runs = new SwarmRunner(pool(cores, wrong), official,
+                _ -> new RunsPerWorkload(List.of(harmless), 1))) {
             runs.prefer(List.of(official));
             assertEquals(official, runs.playUntil(_ -> runs.hasPlayedPreferred()).smallest().orElseThrow().test());
         }
@@ -61,11 +59,11 @@ class SwarmRunsTest {
         TestOptions endless = Scripts.parse(wrong, List.of("-w", "lin-kv", "--node-count", "1", "--time-limit",
                 "1000000", "--rate", "100", "--concurrency", "2n"), 1);
         CountDownLatch begun = new CountDownLatch(1);
-        try (SwarmRuns runs = new SwarmRuns(1, () -> scripts.player(wrong), _ -> {
+        try (SwarmRunner runs = new SwarmRunner(pool(1, wrong), endless, _ -> {
             begun.countDown();
-            return new SwarmOptions(List.of(endless), 1);
+            return new RunsPerWorkload(List.of(endless), 1);
         })) {
-            SwarmRuns.Result result = runs.playUntil(_ -> begun.getCount() == 0);
+            SwarmResult result = runs.playUntil(_ -> begun.getCount() == 0);
             assertEquals(0, result.ran() + result.unjudged());
         }
     }
@@ -74,9 +72,9 @@ class SwarmRunsTest {
     @CsvSource({"0, 7a", "1, 7b", "2, 7c", "3, 7d", "4, 8", "5, 9"})
     void aWrongNodeOfEachLevelBeyondIsConvicted(int index, String level) throws InterruptedException {
         String wrong = WRONG.get(index);
-        TestOptions official = Scripts.parse(wrong, Catalogue.named(Shell.home(), level).orElseThrow().options(), 1);
-        try (SwarmRuns runs = new SwarmRuns(1, () -> scripts.player(wrong), own -> SwarmOptions.of(official, own))) {
-            assertTrue(runs.playUntil(soFar -> soFar.convicts() || soFar.ran() >= ENOUGH_RUNS).convicts(), wrong);
+        TestOptions official = Scripts.parse(wrong, Catalogue.named(level).orElseThrow().options(), 1);
+        try (SwarmRunner runs = new SwarmRunner(pool(1, wrong), official, own -> RunsPerWorkload.of(official, own))) {
+            assertTrue(runs.playUntil(soFar -> soFar.showsBug() || soFar.ran() >= ENOUGH_RUNS).showsBug(), wrong);
         }
     }
 }

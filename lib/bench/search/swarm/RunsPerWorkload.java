@@ -14,7 +14,7 @@ import bench.run.TestOptions;
  * @param fewestFailures how many runs must fail before the node is to blame
  * @param shortIds       what speaks against the node even if no run fails
  */
-public record SwarmOptions(List<TestOptions> tests, int fewestFailures, Optional<IdEntropyEstimator> shortIds) {
+public record RunsPerWorkload(List<TestOptions> tests, int fewestFailures, Optional<IdEntropyEstimator> shortIds) {
 
     /** The most operations a second in a short test. */
     private static final int BRIEF_RATE = 100;
@@ -22,12 +22,12 @@ public record SwarmOptions(List<TestOptions> tests, int fewestFailures, Optional
     /** With this interval between faults, a cut lasts as long as clients work. */
     private static final int UNBROKEN = 3_000;
 
-    public SwarmOptions(List<TestOptions> tests, int fewestFailures) {
+    public RunsPerWorkload(List<TestOptions> tests, int fewestFailures) {
         this(tests, fewestFailures, Optional.empty());
     }
 
     /** Those that ask no more of a node than this one. */
-    public static SwarmOptions of(TestOptions test, Player player) {
+    public static RunsPerWorkload of(TestOptions test, Player player) {
         return switch (test.workload()) {
             case "unique-ids" -> ofIds(test, player);
             case "g-counter", "pn-counter" -> { // each is eight runs in one
@@ -44,7 +44,7 @@ public record SwarmOptions(List<TestOptions> tests, int fewestFailures, Optional
                         test.stressed(1, 10, 10), test.stressed(10, 100, 20)); // fills queues of a hundred values
             }
             // What a time-out leaves open shows later: clients wait for a second, and then read.
-            case "lin-kv" -> new SwarmOptions(test.nemesis().contains("kill")
+            case "lin-kv" -> new RunsPerWorkload(test.nemesis().contains("kill")
                     ? List.of(test.stressed(5, 100, 0.3), test.stressed(5, 50, 0.5))
                     : List.of(test.stressed(2, 100, 1), test.stressed(5, 50, 1), test.stressed(10, 50, 2)), 1);
             default -> withLongCuts(test, test.stressed(2, 100, 1), test.stressed(1, 20, 10));
@@ -52,9 +52,9 @@ public record SwarmOptions(List<TestOptions> tests, int fewestFailures, Optional
     }
 
     /** A node may give up after some tries, or after a minute, or wait longer and longer before the next try. */
-    private static SwarmOptions withLongCuts(TestOptions test, TestOptions... brief) {
+    private static RunsPerWorkload withLongCuts(TestOptions test, TestOptions... brief) {
         if (test.nemesis().contains("kill")) { // after a long absence, clients ask for other keys
-            return new SwarmOptions(List.of(test.stressed(5, 100, 0.3), test.stressed(30, 3, 2)), 1);
+            return new RunsPerWorkload(List.of(test.stressed(5, 100, 0.3), test.stressed(30, 3, 2)), 1);
         }
         List<TestOptions> mix = new ArrayList<>(List.of(brief));
         if (test.nemesis().contains("partition")) {
@@ -66,7 +66,7 @@ public record SwarmOptions(List<TestOptions> tests, int fewestFailures, Optional
             Collections.nCopies(2, narrow).forEach(mix::addAll); // first, because the rest takes a slow node seconds
             mix.addAll(busy(test));
         }
-        return new SwarmOptions(mix, 1);
+        return new RunsPerWorkload(mix, 1);
     }
 
     /**
@@ -82,10 +82,10 @@ public record SwarmOptions(List<TestOptions> tests, int fewestFailures, Optional
      * Ids that depend on the clock need many requests at once; random ones that are too short need many ids. Two nodes
      * may draw the same number once although they are right: a UUID with the time has 14 random bits besides.
      */
-    private static SwarmOptions ofIds(TestOptions test, Player player) {
+    private static RunsPerWorkload ofIds(TestOptions test, Player player) {
         Optional<IdEntropyEstimator> shortIds = IdEntropyEstimator.of(test, player);
         TestOptions brief = test.stressed(2, 100, 1);
         TestOptions dense = test.stressed(shortIds.isPresent() ? 10 : 1, 100_000, 1);
-        return new SwarmOptions(List.of(brief, dense, dense), shortIds.isPresent() ? 1 : 2, shortIds);
+        return new RunsPerWorkload(List.of(brief, dense, dense), shortIds.isPresent() ? 1 : 2, shortIds);
     }
 }

@@ -1,4 +1,4 @@
-package bench.search;
+package bench.search.swarm;
 
 import module java.base;
 

@@ -1,4 +1,4 @@
-package bench.search;
+package bench.cli.print;
 
 import module java.base;
 import bench.base.Version;
@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Says why a run failed, on the console and in a file for the report: draws the chance of failure over time, and names
  * the step after which the run is bound to fail.
  */
-final class WhyText {
+public final class WhyText {
 
     private static final int ROWS = 5;
     private static final int COLUMN = 2;
@@ -26,7 +26,7 @@ final class WhyText {
     private WhyText() {
     }
 
-    static void print(PrintStream out, NoReturn.Answer answer, Steps steps) {
+    public static void print(PrintStream out, NoReturn.Answer answer, Steps steps) {
         if (!answer.isCertainFromTheStart()) {
             chart(out, answer.chances());
             out.println();
@@ -68,7 +68,7 @@ final class WhyText {
      * Writes {@code why.json} for the report: the sentence that the console shows, and the chance of failure over time.
      * A chance is a moment in nanoseconds, like in the history, and how many of the futures from there fail.
      */
-    static void write(Path folder, NoReturn.Answer answer, Steps steps) throws IOException {
+    public static void write(Path folder, NoReturn.Answer answer, Steps steps) throws IOException {
         ObjectNode json = JsonMapper.shared().createObjectNode().put(Version.FIELD, Version.FILES);
         json.put("futures", answer.after().futures());
         var chances = json.putArray("chances");

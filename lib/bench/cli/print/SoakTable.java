@@ -1,9 +1,10 @@
-package bench.search.soak;
+package bench.cli.print;
 
 import module java.base;
 import bench.base.text.Nouns;
 import bench.run.result.Reason;
 import bench.search.seeds.Tally;
+import bench.search.soak.Soak;
 
 /** What a soak has found: a table in Markdown that is also readable as it stands, and each violation below it. */
 public final class SoakTable {

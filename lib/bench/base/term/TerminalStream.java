@@ -1,0 +1,69 @@
+package bench.base.term;
+
+import module java.base;
+
+/** An output stream that knows whether it leads to a terminal, and only then colours text and wraps lines. */
+public final class TerminalStream extends PrintStream {
+
+    /** The widest line that is comfortable to read; also the width of a terminal that does not tell its own. */
+    private static final int WIDEST = 100;
+
+    /** With less, there would be one word a line. */
+    private static final int NARROWEST = 40;
+
+    private final boolean isTerminal;
+    private final boolean hasColours;
+
+    private TerminalStream(OutputStream out, boolean isTerminal, boolean hasColours) {
+        super(out, true, StandardCharsets.UTF_8);
+        this.isTerminal = isTerminal;
+        this.hasColours = hasColours;
+    }
+
+    /** A dumb terminal, such as Emacs's shell, counts as a pipe. {@code NO_COLOR} turns colours off (no-color.org). */
+    public static TerminalStream of(OutputStream out, boolean isTerminal, Map<String, String> environment) {
+        boolean isSmart = isTerminal && !"dumb".equals(environment.get("TERM"));
+        return new TerminalStream(out, isSmart, isSmart && environment.getOrDefault("NO_COLOR", "").isEmpty());
+    }
+
+    /** A stream with the same formatting, for output that is filtered, held back or discarded. */
+    public TerminalStream redirectedTo(OutputStream other) {
+        return new TerminalStream(other, isTerminal, hasColours);
+    }
+
+    /** Whether it shows colours and can overwrite a line. */
+    public boolean isTerminal() {
+        return isTerminal;
+    }
+
+    public String good(String text) {
+        return paint("1;32", text);
+    }
+
+    public String bad(String text) {
+        return paint("1;31", text);
+    }
+
+    public String doubtful(String text) {
+        return paint("1;33", text);
+    }
+
+    public String dim(String text) {
+        return paint("2", text);
+    }
+
+    private String paint(String code, String text) {
+        return hasColours ? "\033[" + code + "m" + text + "\033[0m" : text;
+    }
+
+    /** The text wrapped to the terminal's width, with continuation lines indented. A pipe gets whole lines. */
+    public String fitted(String text, int indent) {
+        return isTerminal && text.length() > NARROWEST
+                ? LineWrapper.wrap(text, indent, Math.clamp(Stty.columns().orElse(WIDEST), NARROWEST, WIDEST)) : text;
+    }
+
+    /** The same for a text that already has line breaks within its sentences. */
+    public String paragraph(String text, int indent) {
+        return isTerminal ? fitted(text.replaceAll("(?<![.!?:])\n\\s*", " "), indent) : text;
+    }
+}

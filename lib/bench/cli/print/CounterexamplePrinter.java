@@ -1,0 +1,107 @@
+package bench.cli.print;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.term.StatusLine;
+import bench.base.term.TerminalStream;
+import bench.base.text.Nouns;
+import bench.program.ShellWords;
+import bench.run.Plan;
+import bench.run.TestOptions;
+import bench.run.result.Reason;
+import bench.scenario.Scenario;
+import bench.search.shrink.CounterexampleSearch;
+import bench.search.shrink.ShrinkResult;
+
+/** Prints how a failing run was shrunk, its scenario, and the commands that repeat it. */
+public final class CounterexamplePrinter implements CounterexampleSearch.Listener {
+
+    /** Where to look if a run is only too slow, or sends too much: no single step is to blame for that. */
+    public static final String LIMITS = "The report shows which messages were sent, and which way the slowest values "
+            + "took:  maelstrom report";
+
+    private final Context context;
+    private final TerminalStream out;
+    private final StatusLine line;
+
+    public CounterexamplePrinter(Context context) {
+        this.context = context;
+        this.out = context.out();
+        this.line = new StatusLine(out);
+    }
+
+    @Override
+    public void trying(long operations, int run) {
+        line.show(() -> "Shrinking: %s, %s".formatted(Nouns.count(operations, "operation"), Nouns.count(run, "run")));
+    }
+
+    public void endProgress() {
+        line.clear();
+    }
+
+    public void shrunk(ShrinkResult result) {
+        endProgress();
+        TestOptions before = result.before();
+        TestOptions after = result.after();
+        out.printf("%nShrunk      operations %d to %d, nodes %d to %d, faults %d to %d, in %s%n",
+                before.plan().calls().size(), after.plan().calls().size(), before.settings().nodes().size(),
+                after.settings().nodes().size(), faults(before.plan()), faults(after.plan()),
+                Nouns.count(result.runs(), "run"));
+    }
+
+    /** The number of faults that begin, plus the number of messages lost, late or duplicated. */
+    private static long faults(Plan plan) {
+        return plan.faults().stream().filter(Plan.FaultChange::begins).count() + plan.mishaps().size();
+    }
+
+    /** Prints a scenario, and a warning if its replay did not fail for the expected reason. */
+    public void scenario(Scenario scenario, Reason expected, Reason actual) {
+        out.println();
+        scenario.write().lines().forEach(text -> out.println("    " + text));
+        if (!expected.isSharedBy(actual)) {
+            notRepeated(expected, actual);
+        }
+        out.println();
+    }
+
+    /** No replay can show what no seed decides. */
+    public void notRepeated(Object before, Object now) {
+        out.printf("%nThis run does not repeat itself: it was %s, and is %s now. The node follows something that "
+                + "changes, such as a file. --check-determinism shows where two runs part.%n", before, now);
+    }
+
+    public void race() {
+        out.println("""
+                A race?     This run fails only because a goroutine stalls, as it may on a real machine. Look for
+                            data without a lock, or that one critical section reads and the next relies on.""");
+    }
+
+    /** Prints the command that repeats a randomized run as it was. */
+    public void repeat(String command, boolean wasShrunk, boolean mayBeSmaller) {
+        out.println((wasShrunk ? "Before it was shrunk:  " : "Repeat      ") + command);
+        if (mayBeSmaller) {
+            out.println("With --shrink, that command takes more time to make it smaller.");
+        }
+    }
+
+    public void stored(Path scenario, String bin) {
+        String shown = context.shown(scenario).toString();
+        out.println("Scenario    " + shown);
+        out.println("Replay      maelstrom test --scenario " + ShellWords.join(List.of(shown, "--bin", bin)));
+    }
+
+    public void report(Path report) {
+        out.println("Report      " + context.shown(report));
+    }
+
+    /** Says whether a run ended as its scenario expects. */
+    public void expectation(String expected, Reason actual) {
+        if (Reason.parse(expected).isMetBy(actual)) {
+            out.println("Expected    " + expected + ", as the scenario says");
+        } else if (actual.isValid()) {
+            out.println("\nThe scenario shows a failure (" + expected + "), and this script no longer has it.");
+        } else {
+            out.println("\n!!! The scenario expects this run to be " + expected + ", but it is " + actual + ".");
+        }
+    }
+}

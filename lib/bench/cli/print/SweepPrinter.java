@@ -1,0 +1,77 @@
+package bench.cli.print;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.shell.Words;
+import bench.base.term.Printable;
+import bench.base.text.Nouns;
+import bench.program.ShellWords;
+import bench.report.StoredRun;
+import bench.report.console.Summary;
+import bench.search.seeds.Sweep;
+import bench.search.seeds.Tally;
+
+/**
+ * Prints the result of {@code --seeds}.
+ *
+ * @param isShard whether other machines run the other seeds: then the result is one line of JSON, to be added up
+ */
+public record SweepPrinter(Context context, boolean isShard) {
+
+    public void print(Sweep.Result result) {
+        PrintStream out = context.out();
+        Tally tally = result.tally();
+        if (isShard) {
+            out.println(tally.toLine());
+            return;
+        }
+        print(tally, tally.unseen(), result.stored());
+        out.printf("Speed       %s in %.1f s, %.1f a second%n", Nouns.count(tally.ran(), "run"), result.seconds(),
+                tally.ran() / result.seconds());
+        result.stored().forEach((seed, folder) ->
+                out.println("Results     " + context.shown(folder) + " (seed " + seed + ")"));
+        if (tally.failures().size() > result.stored().size()) {
+            out.println("Note        of " + tally.failures().size() + " failing runs, " + result.stored().size()
+                    + " are stored");
+        }
+        out.println("\n" + Summary.lastWord(tally.worst().ending()));
+    }
+
+    public void printInterrupted(Tally tally) {
+        if (isShard) {
+            context.out().println(tally.toLine());
+        } else {
+            print(tally, 0);
+            context.out().println("\nInterrupted after " + tally.ran() + " of "
+                    + Nouns.count(tally.seeds().count(), "seed") + ".");
+        }
+    }
+
+    /** The counts, how many seeds did not run after a failure, why the first one broke, and how to repeat it. */
+    public void print(Tally tally, long unseen) {
+        print(tally, unseen, Map.of());
+    }
+
+    private void print(Tally tally, long unseen, Map<Long, Path> stored) {
+        PrintStream out = context.out();
+        out.println("Seeds       " + tally.seeds().range() + ": " + tally.describe()
+                + (unseen > 0 ? ". Not run: " + unseen + " (--keep-going runs all)" : ""));
+        tally.failures().stream().filter(failure -> !failure.cause().isEmpty()).findFirst().ifPresent(failure -> {
+            out.println("Reason      " + Printable.brief(failure.cause()) + " (seed " + failure.seed() + ")");
+            Stream.ofNullable(stored.get(failure.seed())).flatMap(SweepPrinter::lastWords)
+                    .forEach(line -> out.println("    | " + Printable.brief(line)));
+        });
+        tally.leniency().ifPresent(note -> out.println("Note        " + note));
+        boolean isScenario = tally.command().stream().anyMatch(word -> word.startsWith("--scenario"));
+        tally.failures().stream().map(Tally.Failure::seed).findFirst().ifPresent(seed -> out.println("Repeat      "
+                + ShellWords.join(new Words(tally.command()).startingWith("maelstrom").with(isScenario
+                        ? List.of("--seeds", seed + ".." + seed)
+                        : List.of("--engine", "sim", "--seed", Long.toString(seed))).all())));
+    }
+
+    /** What the node that broke a stored run has logged at its end. */
+    private static Stream<String> lastWords(Path folder) {
+        return new StoredRun(folder).asFarAsItIsReadable().stories().stream()
+                .flatMap(story -> story.clues().log().stream());
+    }
+}

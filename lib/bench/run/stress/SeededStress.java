@@ -1,0 +1,112 @@
+package bench.run.stress;
+
+import module java.base;
+import bench.history.Journal;
+import bench.net.EventLoop;
+import bench.net.nemesis.Fates.Delays;
+import bench.net.nemesis.Fates.Dice;
+import bench.run.TestOptions;
+import bench.run.TestRun;
+import bench.run.client.Stagger;
+import bench.workload.Workload;
+
+/**
+ * What {@code --stress} changes in a run. It asks nothing of a node that Maelstrom does not ask, but makes rare
+ * interleavings common. Every choice follows from the test's seed.
+ */
+final class SeededStress implements Stress {
+
+    /** The work of all rounds together. */
+    private static final long WORK_SECONDS = 8;
+
+    /** No official test lasts longer. */
+    private static final long LONG_SECONDS = 30;
+
+    private static final List<Delays> DELAYS =
+            List.of(Delays.NONE, new Delays(0.1, 0), new Delays(0, 0.25), new Delays(0.1, 0.25));
+
+    private static final long SETUP_STEP_NANOS = 100_000_000;
+    private static final int MOST_SETUP_STEPS = 3;
+
+    private final TestOptions test;
+
+    SeededStress(TestOptions test) {
+        this.test = test;
+    }
+
+    /** In half of the runs: stalls cost time, and separate events that would otherwise happen at the same moment. */
+    @Override
+    public boolean stallsGoroutines() {
+        return Dice.of(test.seed(), "stalls").nextBoolean();
+    }
+
+    /** Maelstrom's seq-kv may do the same, but rarely. */
+    @Override
+    public boolean lagsSeqKv() {
+        return true;
+    }
+
+    /**
+     * Up to 300 ms after {@code init}, as when Maelstrom waits for a slow node. The first operation follows at once, so
+     * a plan's first step gives the delay. That repeats a run exactly, and lets the shrinker remove the delay.
+     */
+    @Override
+    public void scheduleSetup(EventLoop loop, Runnable setup) {
+        long steps = test.plan() == null ? new SplittableRandom(test.seed()).nextInt(MOST_SETUP_STEPS + 1)
+                : test.plan().beginNanos() / SETUP_STEP_NANOS;
+        loop.at(Math.min(steps, MOST_SETUP_STEPS) * SETUP_STEP_NANOS, setup);
+    }
+
+    @Override
+    public Workload.Generator generator(Workload workload, RandomGenerator random) {
+        return workload.briefGenerator(random);
+    }
+
+    @Override
+    public Stagger stagger(RandomGenerator random, long meanPauseNanos) {
+        return new Bursts(random, meanPauseNanos);
+    }
+
+    /** A burst begins early when a timer makes a node send, so requests arrive while the node waits for the reply. */
+    @Override
+    public Journal watchNetwork(Journal journal, Runnable hurry) {
+        return Journal.all(List.of(journal, new TimerSendDetector(hurry)));
+    }
+
+    /** On two nodes, half of Maelstrom's partitions separate nothing. */
+    @Override
+    public boolean redrawsEmptyPartitions() {
+        return true;
+    }
+
+    /** Messages of other links overtake a late one. A bug may need an order that only one of these mixes produces. */
+    @Override
+    public Delays messageDelays(RandomGenerator random) {
+        return DELAYS.get(random.nextInt(DELAYS.size()));
+    }
+
+    /** Where final reads decide: starting the nodes takes longer than simulating a second of their work. */
+    @Override
+    public int extraRounds(Workload workload) {
+        return workload.hasRounds() ? (int) Math.max(0, WORK_SECONDS / test.timeLimitSeconds() - 1) : 0;
+    }
+
+    /** Their lengths vary, so that a node with a timer of one second is not always done in time. */
+    @Override
+    public long extraRoundNanos(RandomGenerator random, long limitNanos) {
+        return limitNanos / 2 + random.nextLong(limitNanos);
+    }
+
+    /** After a very long partition, a node with exponential backoff needs as long again. A replay keeps its times. */
+    @Override
+    public long recoveryNanos() {
+        return test.plan() == null && test.timeLimitSeconds() > LONG_SECONDS
+                ? TimeUnit.SECONDS.toNanos(test.timeLimitSeconds()) : TestRun.RECOVERY_NANOS;
+    }
+
+    /** The node that lacks the most values of a set is read last, because only the last read counts. */
+    @Override
+    public Workload.Generator finalGenerator(Workload workload) {
+        return workload.strictFinalGenerator();
+    }
+}

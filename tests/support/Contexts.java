@@ -1,0 +1,70 @@
+import module java.base;
+import bench.base.Context;
+import bench.base.term.TerminalStream;
+import bench.program.Builder;
+import bench.program.Cache;
+
+/** What the bench's classes get in place of the process around them, when a test calls them. */
+final class Contexts {
+
+    private static final Path CACHE = Context.ofProcess().installation().cache();
+
+    /** The folder of the bench's jar, which has its libraries. Empty if JBang has built the bench into a tool. */
+    static final Optional<Path> BUILD = Optional
+            .of(Path.of(URI.create(Context.class.getProtectionDomain().getCodeSource().getLocation().toString())))
+            .filter(jar -> jar.endsWith("bench.jar")).map(Path::getParent);
+
+    private Contexts() {
+    }
+
+    /** A context in this folder that discards all output, and has no compiled bench to take libraries from. */
+    static Context in(Path folder) {
+        return with(folder, System.getenv(), Shell.home());
+    }
+
+    static Context withEnvironment(Map<String, String> environment) {
+        return with(Shell.home(), environment, Shell.home());
+    }
+
+    /** The same for a project in another folder. */
+    static Context withHome(Path home) {
+        return with(home, System.getenv(), home);
+    }
+
+    private static Context with(Path folder, Map<String, String> environment, Path home) {
+        TerminalStream nowhere = pipe(OutputStream.nullOutputStream());
+        return new Context(folder, environment, InputStream.nullInputStream(), nowhere, nowhere,
+                installation(home), 1, Context.NodeLimits.DEFAULT);
+    }
+
+    /** The context of a command that is typed in this shell. */
+    static Context of(Shell shell, OutputStream out, OutputStream err, int processors, Context.NodeLimits limits) {
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        environment.putAll(shell.environment());
+        Path cache = Optional.ofNullable(shell.environment().get("XDG_CACHE_HOME"))
+                .map(caches -> Path.of(caches, "gossip-glomers")).orElse(CACHE);
+        return new Context(shell.folder(), environment, InputStream.nullInputStream(), pipe(out), pipe(err),
+                new Context.Installation(Shell.home(), BUILD, cache, List.of(), List.of()), processors, limits);
+    }
+
+    static Context.Installation installation() {
+        return installation(Shell.home());
+    }
+
+    private static Context.Installation installation(Path home) {
+        return new Context.Installation(home, Optional.empty(), CACHE, List.of(), List.of());
+    }
+
+    static TerminalStream pipe(OutputStream out) {
+        return TerminalStream.of(out, false, Map.of());
+    }
+
+    static Cache cache(Path folder) {
+        return Cache.at(folder, System.err);
+    }
+
+    /** A builder with a cache of its own. */
+    static Builder builder(Path cache, Path jbang) {
+        return new Builder(in(Path.of("")), cache(cache), jbang);
+    }
+}
