@@ -155,7 +155,7 @@ public final class SimulationProbe {
 
     /** What a node did, without the advice that follows in a {@link #silence}. */
     public static String firstClause(String silence) {
-        return silence.split("[:.] ")[0];
+        return silence.split("[:;.] ")[0];
     }
 
     private Fit remember(LaunchSpec launch, Function<LaunchSpec, Fit> fitting) {
