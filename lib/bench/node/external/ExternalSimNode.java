@@ -172,6 +172,10 @@ public final class ExternalSimNode extends SimulatedNode {
                     + "lives in real time", null);
         }
         boolean isStarting = input.isUntouched(question.unread());
+        if (!isStarting && process.isInPipeline()) {
+            throw new SimulationAbortedException(around.id(),
+                    "passes its messages through a pipeline, and that lives in real time", null);
+        }
         if (offspring.await(question.childrenRun(), isStarting, process::program)) {
             return true;
         }

@@ -28,6 +28,11 @@ public interface SteppedProcess {
     default void findOutsider() throws IOException {
     }
 
+    /** Whether the program that asks prints into another program, as in {@code ./node | tee log}. */
+    default boolean isInPipeline() {
+        return false;
+    }
+
     int exitValue();
 
     /** The process that asks, which may be a child of the one that was started. */

@@ -42,6 +42,8 @@ public final class PreloadProcess implements SteppedProcess {
     private final String library;
     private final long number;
     private final BlockingQueue<Connection> connections = new LinkedBlockingQueue<>();
+    /** The programs whose stdout led to another program when they started. */
+    private final Set<Connection> piped = ConcurrentHashMap.newKeySet();
     private final ByteBuffer question = ByteBuffer.allocateDirect(QUESTION_BYTES).order(ByteOrder.nativeOrder());
     private final ByteBuffer answer = ByteBuffer.allocateDirect(ANSWER_BYTES).order(ByteOrder.nativeOrder());
     private volatile Connection connection;
@@ -108,15 +110,25 @@ public final class PreloadProcess implements SteppedProcess {
         return stderr;
     }
 
-    /** Called by the time server's thread. */
+    /**
+     * Called by the time server's thread. Every program that a shell script starts connects, also {@code grep} in
+     * {@code echo $x | grep y}. In virtual time, its wait for the shell would look like the node's wait for a message.
+     */
     private void connect(Connection program) {
+        if (!program.isReader() && ProcessPipes.readsFromElsewhere(program.pid())) {
+            program.dismiss();
+            return;
+        }
         synchronized (connections) {
-            if (program.isReader() && !input(program.pid()).equals(input(process.pid()))) {
+            if (program.isReader() && !ProcessPipes.stdin(program.pid()).equals(ProcessPipes.stdin(process.pid()))) {
                 program.close(); // its stdin is another one, and it goes on
                 return;
             }
         }
         if (!program.isReader()) {
+            if (ProcessPipes.writesToAnotherProgram(program.pid())) {
+                piped.add(program);
+            }
             program.begin(startNanos);
         }
         connections.add(program);
@@ -125,13 +137,9 @@ public final class PreloadProcess implements SteppedProcess {
         }
     }
 
-    /** What a process reads on stdin; empty if it has ended. */
-    private static String input(long pid) {
-        try {
-            return Files.readSymbolicLink(Path.of("/proc/" + pid + "/fd/0")).toString();
-        } catch (IOException e) {
-            return "";
-        }
+    @Override
+    public boolean isInPipeline() {
+        return connection != null && piped.contains(connection);
     }
 
     @Override
@@ -196,10 +204,10 @@ public final class PreloadProcess implements SteppedProcess {
      */
     @Override
     public void findOutsider() throws IOException {
-        String input = input(process.pid());
+        String input = ProcessPipes.stdin(process.pid());
         List<ProcessHandle> programs = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
         for (ProcessHandle program : programs) {
-            if (isOutside(program.pid()) && input(program.pid()).equals(input)) {
+            if (isOutside(program.pid()) && ProcessPipes.stdin(program.pid()).equals(input)) {
                 refuse(program.pid(), "reads its messages outside of virtual time");
             }
         }
@@ -222,11 +230,15 @@ public final class PreloadProcess implements SteppedProcess {
     private boolean isOutside(long pid) {
         try {
             Path process = Path.of("/proc/" + pid);
-            return CpuActivityProbe.hasState(process, 'S') // it is not about to load the library
-                    && !Files.readString(process.resolve("maps")).contains(library);
+            // One that sleeps is not about to load the library. But it may wake and exec between two looks.
+            return lacksLibrary(process) && CpuActivityProbe.hasState(process, 'S') && lacksLibrary(process);
         } catch (IOException e) {
             return false; // it has ended
         }
+    }
+
+    private boolean lacksLibrary(Path process) throws IOException {
+        return !Files.readString(process.resolve("maps")).contains(library);
     }
 
     /** Reads a question; returns false if the program has gone. */

@@ -9,6 +9,8 @@ import module java.base;
 final class ShimSocket {
 
     private static final int GREETING_BYTES = 16;
+    /** Sent instead of a start time: see {@code virtual_time/conversation.c}. */
+    private static final long NOT_THE_NODE = Long.MIN_VALUE;
     private static final Set<PosixFilePermission> ONLY_OURS = PosixFilePermissions.fromString("rwx------");
     private static final ShimSocket INSTANCE = new ShimSocket();
 
@@ -31,6 +33,12 @@ final class ShimSocket {
             } catch (IOException e) {
                 // It has ended, as the next read will show.
             }
+        }
+
+        /** Tells it that it is not the node. It then runs in real time. */
+        void dismiss() {
+            begin(NOT_THE_NODE);
+            close();
         }
 
         void close() {

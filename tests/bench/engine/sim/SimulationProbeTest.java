@@ -190,6 +190,28 @@ class SimulationProbeTest {
         assertTrue(Files.readString(folder.resolve("store/echo/latest/node-logs/n0.log")).contains("prepared"));
     }
 
+    /** Launchers such as pyenv's do this. The shell is slow here, so that sed surely has to wait for it. */
+    @Test
+    void aProgramThatWaitsInAPipelineOfTheStartScriptIsNotTheNode() throws IOException {
+        Files.writeString(folder.resolve("node.py"), Python.ECHO);
+        Files.writeString(folder.resolve("run.sh"), """
+                name() { i=0; while [ $i -lt 20000 ]; do i=$((i + 1)); done; echo NODE.py; }
+                exec python3 "$(name | sed s/NODE/node/ | sort)"
+                """);
+        Shell.Result result = valid("sh run.sh", ECHO);
+        assertTrue(result.out().startsWith("Engine: sim "), result::out);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"python3 node.py | cat", "cat | python3 node.py"})
+    void messagesThatPassThroughAPipelineNeedRealTime(String pipeline) throws IOException {
+        Files.writeString(folder.resolve("node.py"), Python.ECHO);
+        Files.writeString(folder.resolve("run.sh"), pipeline + "\n");
+        Shell.Result refused = test("sh run.sh", ECHO, "--engine", "sim");
+        assertEquals(254, refused.status(), refused::out);
+        assertTrue(refused.err().contains("passes its messages through a pipeline"), refused::err);
+    }
+
     @Test
     void aStaticProgramRunsInRealTimeAndIsToldWhy() throws IOException {
         compile(List.of("cc", "-static", "-o", "static", "gossip.c", "-lpthread"));

@@ -7,6 +7,9 @@ typedef struct {
     int32_t isReader; /* not the program itself, but one that it has started and that now reads its stdin */
 } Greeting;
 
+/* The answer to a greeting is the time at which the program starts, or this if its stdin is not the node's. */
+#define NOT_THE_NODE INT64_MIN
+
 /* Why a program does not live in our time alone. PreloadProcess.java says it in words. */
 enum { IS_CONNECTED = 1 /* over TCP, with another program */, HAS_OTHER_THREADS, IS_ERLANG };
 
@@ -51,7 +54,7 @@ static void hear(int socket, void *message, size_t size) {
     }
 }
 
-/* Connects to the simulator, and sets the clock. Returns a socket, or a negative number. */
+/* Connects to the simulator, and sets the clock. Returns a socket, or a negative number to stay in real time. */
 static int greet(int isReader) {
     const char *path = getenv("VIRTUAL_TIME_SOCKET"), *node = getenv("VIRTUAL_TIME_NODE");
     struct sockaddr_un address = {.sun_family = AF_UNIX};
@@ -63,8 +66,13 @@ static int greet(int isReader) {
     Greeting greeting = {numberIn(node), pid, isReader};
     raw(SYS_sendto, socket, (long) &greeting, sizeof greeting, MSG_NOSIGNAL, 0, 0);
     if (!isReader) {
-        hear(socket, &now, sizeof now);
-        bornAt = lastAnswer = now;
+        int64_t start;
+        hear(socket, &start, sizeof start);
+        if (start == NOT_THE_NODE) {
+            raw(SYS_close, socket, 0, 0, 0, 0, 0);
+            return -1;
+        }
+        bornAt = lastAnswer = now = start;
     }
     return socket;
 }
