@@ -137,8 +137,9 @@ public final class Simulator {
 
     /**
      * Notices a stuck node: one that loops, or waits for something that no other thread will do. Computation is
-     * measured in processor time, not in real time, because it takes longer on a busy machine, and a node stopped by a
-     * debugger uses none.
+     * measured in the node's own processor time, not in real time, because it takes longer on a busy machine, and a
+     * node stopped by a debugger uses none. Waiting is measured in the watchdog's ticks, so a pause of the whole JVM
+     * counts as one tick.
      */
     private static final class Watchdog {
 
@@ -152,7 +153,7 @@ public final class Simulator {
          * A node in its turn.
          *
          * @param events how many the loop had handled by then
-         * @param time   since some moment: real time if the node waits, and processor time if it computes
+         * @param time   since some moment: the sum of the ticks if the node waits, and processor time if it computes
          */
         private record Sight(String node, SimulatedNode.Activity activity, long events, Duration time) {
 
@@ -171,8 +172,8 @@ public final class Simulator {
         Optional<NodeFailure> await(Thread simulator) throws InterruptedException {
             Duration tick = patience.compareTo(LONGEST_TICK) < 0 ? patience : LONGEST_TICK;
             Sight first = null;
-            while (!simulator.join(tick)) {
-                Sight now = look();
+            for (Duration watched = tick; !simulator.join(tick); watched = watched.plus(tick)) {
+                Sight now = look(watched);
                 if (now == null || !now.continues(first)) {
                     first = now;
                 } else if (now.time.minus(first.time).compareTo(patience) >= 0) {
@@ -183,13 +184,13 @@ public final class Simulator {
             return Optional.empty();
         }
 
-        private Sight look() {
+        private Sight look(Duration watched) {
             long events = loop.handled();
             for (Map.Entry<String, SimulatedNode> node : nodes.entrySet()) {
                 SimulatedNode.Activity activity = node.getValue().activity();
                 if (activity != null) {
                     return new Sight(node.getKey(), activity, events,
-                            activity.waits() ? Duration.ofNanos(System.nanoTime()) : activity.processor());
+                            activity.waits() ? watched : activity.processor());
                 }
             }
             return null;

@@ -18,6 +18,7 @@ import bench.node.jvm.Purity;
 import bench.node.jvm.Script;
 import bench.run.Simulator;
 import bench.run.TestRun;
+import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -398,6 +399,31 @@ class SimulatorTest {
         } finally {
             System.setProperty("end", "true"); // frees the one carrier that all virtual threads share
         }
+    }
+
+    /** The script reads a named pipe, which uses no processor time, while another thread of the JVM computes. */
+    @Test
+    void aScriptIsNotChargedForTheWorkOfOtherThreads() throws Exception {
+        Duration patience = Duration.ofMillis(300);
+        Path pipe = folder.resolve("pipe");
+        assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
+        Scripts scripts = Scripts.compile("script", MESSAGES + onEcho("""
+                if (++echoes == 3) {
+                    try (InputStream in = new FileInputStream("%s")) { in.read(); } catch (IOException e) { }
+                }
+                return new EchoOk(request.echo());""".formatted(pipe)) + "int echoes;", folder);
+        FutureTask<Void> neighbour = new FutureTask<>(() -> {
+            try (OutputStream _ = Files.newOutputStream(pipe)) { // opens when the script does; closing wakes it
+                while (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() < 4 * patience.toNanos()) {
+                    Thread.onSpinWait();
+                }
+            }
+            return null;
+        });
+        Thread.ofPlatform().daemon().start(neighbour);
+        assertEquals(List.of(), scripts.runImpatiently("script", List.of("-w", "echo", "--node-count", "1",
+                "--time-limit", "3"), patience).complaints());
+        neighbour.get();
     }
 
     /** Only a process of its own can be ended. */

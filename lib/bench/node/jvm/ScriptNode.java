@@ -23,6 +23,8 @@ final class ScriptNode extends SimulatedNode {
     private final Semaphore simulatorsTurn = new Semaphore(0);
     /** All threads that have run the node's loop. One of them is awake when it is the script's turn. */
     private final Set<Thread> threads = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    /** Used only by the watchdog's thread. */
+    private final ThreadCpuMeter processorTime = new ThreadCpuMeter();
     private Thread lastThread;
     private volatile boolean isScriptsTurn;
     private volatile String handling; // a line of input; null in timers and before the first line
@@ -43,9 +45,8 @@ final class ScriptNode extends SimulatedNode {
 
     @Override
     public void start() {
-        Thread.ofVirtual().name(around.id()).start(() -> {
+        Thread first = Thread.ofVirtual().name(around.id()).start(() -> {
             scriptsTurn.acquireUninterruptibly();
-            noteThread();
             console = NodeConsole.connect(this::print, around.log());
             try {
                 host().call(script::run);
@@ -54,6 +55,7 @@ final class ScriptNode extends SimulatedNode {
                 fail(e);
             }
         });
+        threads.add(first);
         takeTurn();
     }
 
@@ -79,18 +81,12 @@ final class ScriptNode extends SimulatedNode {
         if (!isScriptsTurn) {
             return null;
         }
-        for (Thread thread : List.copyOf(threads)) {
-            StackTraceElement[] trace = thread.getStackTrace();
-            if (isInScript(trace)) {
-                return activity(script.place(trace), thread.getState() != Thread.State.RUNNABLE);
-            }
-        }
-        return activity(Optional.empty(), true);
-    }
-
-    private Activity activity(Optional<String> place, boolean waits) {
-        return new Activity(describe(place), waits, ProcessHandle.current().info().totalCpuDuration()
-                .orElse(Duration.ofNanos(System.nanoTime())));
+        List<Thread> all = List.copyOf(threads);
+        Optional<String> place = all.stream().map(Thread::getStackTrace).filter(ScriptNode::isInScript).findFirst()
+                .flatMap(script::place);
+        // A thread that is runnable does not wait, even if it is in the helper or has no carrier yet.
+        Optional<Thread> running = all.stream().filter(thread -> thread.getState() == Thread.State.RUNNABLE).findAny();
+        return new Activity(describe(place), running.isEmpty(), processorTime.sample(running));
     }
 
     @Override
