@@ -17,6 +17,10 @@ public interface Service {
      */
     ObjectNode handle(String client, ObjectNode request);
 
+    /** From now on, a store that may answer from old states answers from its newest one. */
+    default void stopLagging() {
+    }
+
     List<String> NAMES = List.of("lin-kv", "seq-kv", "lww-kv", "lin-tso");
 
     /**
@@ -26,13 +30,15 @@ public interface Service {
      */
     static Map<String, Service> all(RandomGenerator random, boolean lags) {
         Map<String, Service> services = new LinkedHashMap<>();
-        services.put("lin-kv", store(Step.Dialect.PERSISTENT));
+        services.put("lin-kv", ignoringUnknown(store(Step.Dialect.PERSISTENT)));
         services.put("seq-kv", new SeqKv(random, lags));
-        services.put("lww-kv", lastWriteWins(random));
-        services.replaceAll((_, store) -> (client, request) ->
-                Step.knows(request) ? store.handle(client, request) : null);
+        services.put("lww-kv", ignoringUnknown(lastWriteWins(random)));
         services.put("lin-tso", oracle());
         return services;
+    }
+
+    private static Service ignoringUnknown(Service store) {
+        return (client, request) -> Step.knows(request) ? store.handle(client, request) : null;
     }
 
     /** A timestamp oracle. It counts up from 0 and never returns the same number twice. */
@@ -84,6 +90,7 @@ public interface Service {
         private final Map<JsonNode, NavigableMap<Long, JsonNode>> versions = new HashMap<>();
         private final Map<String, Long> lastSeen = new HashMap<>();
         private long newest = 0;
+        private boolean isCurrent;
 
         SeqKv(RandomGenerator random, boolean lags) {
             this.random = random;
@@ -91,9 +98,17 @@ public interface Service {
         }
 
         @Override
+        public void stopLagging() {
+            isCurrent = true;
+        }
+
+        @Override
         public ObjectNode handle(String client, ObjectNode request) {
+            if (!Step.knows(request)) {
+                return null;
+            }
             JsonNode key = Step.field(request, "key");
-            long seen = lastSeen.getOrDefault(client, 0L);
+            long seen = isCurrent ? newest : lastSeen.getOrDefault(client, 0L);
             long state = lags && random.nextBoolean() ? seen : seen + random.nextLong(newest - seen + 1);
             JsonNode old = valueAt(key, remembered(state));
             Step step = Step.of(request, old, Step.Dialect.PERSISTENT);

@@ -60,6 +60,7 @@ public final class TestRun {
     private final Cluster cluster;
     private final RandomGenerator random;
     private final Fates.Dice serviceDice;
+    private final Map<String, Service> services;
     private final History.Recorder recorder = new History.Recorder();
     private final List<Cluster.Warning> warnings = new ArrayList<>();
     private final Conduct conduct = new Conduct();
@@ -153,7 +154,8 @@ public final class TestRun {
             observer.warning(warning);
         }, this::abort);
         this.serviceDice = new Fates.Dice(seeds.nextLong());
-        Service.all(serviceDice, stress.lagsSeqKv()).forEach(this::addService);
+        this.services = Service.all(serviceDice, stress.lagsSeqKv());
+        services.forEach(this::addService);
         this.introduction = new Introduction(nodes(), workload, cluster, this::newClient, conduct, this::abort);
         this.interpreter = new Interpreter(loop, workload, options.settings(), recorder, random, this::newClient,
                 conduct, this.journal);
@@ -327,6 +329,7 @@ public final class TestRun {
         }
         over = true;
         phase = "auditing";
+        services.values().forEach(Service::stopLagging); // or a stale read would look like a diverged replica
         loop.after(stress.recoveryNanos(), () ->
                 new ClosingAudit(loop, this::newClient, workload, audit, notes::add).ask(nodes(), verdicts -> {
                     auditVerdicts = verdicts;
@@ -349,6 +352,7 @@ public final class TestRun {
         Caveats.lateness(loop.lateness()).ifPresent(notes::add);
         Caveats.failures(history, workload.mayAlwaysFail()).ifPresent(notes::add);
         Caveats.finalReads(history).ifPresent(notes::add);
+        Caveats.alwaysEmptyKey(history, options).ifPresent(notes::add);
         StuckKeys.note(history).ifPresent(notes::add);
         notes.addAll(Caveats.errorReplies(history, options));
         return new Outcome(history, stats, warnings, conduct.kinds(), isSimulated ? auditVerdicts : Map.of(),

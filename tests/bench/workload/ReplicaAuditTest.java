@@ -67,6 +67,36 @@ class ReplicaAuditTest {
         };
     }
 
+    /** Under stress, seq-kv often answers with the oldest state that it may. */
+    @Test
+    void aStaleReadOfSeqKvIsNoDivergedReplica() {
+        for (int seed = 1; seed <= 10; seed++) {
+            Scripts.Run run = FakeNode.run("-w txn-rw-register --node-count 3 --rate 50 --time-limit 1 --stress "
+                    + "--max-txn-length 1 --consistency-models read-uncommitted --seed " + seed,
+                    ReplicaAuditTest::registersInSeqKv);
+            assertEquals(List.of(), run.verdicts().get("replicas").complaints(), "seed " + seed);
+        }
+    }
+
+    /** A node without any state. It passes the only step of each transaction on to seq-kv. */
+    private static FakeNode.Behaviour registersInSeqKv() {
+        List<ObjectNode> requests = new ArrayList<>();
+        return (node, message) -> {
+            if (FakeNode.type(message).equals("txn")) {
+                JsonNode step = message.at("/body/txn/0");
+                node.send("seq-kv", "{'type': '%s', 'key': %s, 'value': %s, 'msg_id': %d}".formatted(
+                        step.get(0).asString().equals("r") ? "read" : "write", step.get(1), step.get(2),
+                        requests.size()));
+                requests.add(message);
+            } else if (message.get("src").asString().equals("seq-kv")) {
+                ObjectNode request = requests.get(message.at("/body/in_reply_to").asInt());
+                JsonNode step = request.at("/body/txn/0");
+                node.reply(request, "{'type': 'txn_ok', 'txn': [[%s, %s, %s]]}".formatted(step.get(0), step.get(1),
+                        FakeNode.type(message).equals("read_ok") ? message.at("/body/value") : step.get(2)));
+            }
+        };
+    }
+
     @Test
     void replicasThatReadTheSameAreEqual() {
         assertEquals(Status.VALID, replicas("n0", reply(1, null), "n1", reply(1, null)).valid());

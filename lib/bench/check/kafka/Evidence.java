@@ -13,7 +13,7 @@ final class Evidence {
     /** How operations ended, in the order of the history: completions, and invocations that never completed. */
     final List<OpRecords> ends;
     final Map<String, KeyLog> logs = new LinkedHashMap<>();
-    /** The keys that successful polls named, even without a message. */
+    /** The keys of which a successful poll returned a message. An empty list says the same as a missing key. */
     final Set<String> polledKeys = new LinkedHashSet<>();
 
     Evidence(History history) {
@@ -33,6 +33,7 @@ final class Evidence {
             }
         });
         ends.stream().filter(end -> !end.isSend()).forEach(end -> polledKeys.addAll(end.messages().keySet()));
+        polledKeys.removeIf(key -> log(key).pollers.isEmpty());
     }
 
     /** Takes a message with its key and with the operation that sent or polled it. */

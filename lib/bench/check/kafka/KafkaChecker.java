@@ -87,9 +87,7 @@ public final class KafkaChecker implements Checker {
                 .filter(key -> evidence.log(key).pollers.keySet().stream()
                         .noneMatch(value -> evidence.log(key).firstIndex(value) >= 0))
                 .findFirst()
-                .map(key -> ("Polls named key %s but never returned any message of it. A poll_ok should have the "
-                        + "message at the offset that was asked for, too, and leave out keys that it has no messages "
-                        + "for.").formatted(Json.write(key)));
+                .map(key -> "Polls returned messages of key %s only at offsets below 0.".formatted(Json.write(key)));
     }
 
     private static String unsent(Evidence evidence, String key, Message message) {

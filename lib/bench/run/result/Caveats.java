@@ -4,10 +4,12 @@ import module java.base;
 import bench.base.text.Nouns;
 import bench.check.Phrases;
 import bench.check.elle.Mop;
+import bench.check.kafka.OpRecords;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.history.Partition;
+import bench.history.format.Json;
 import bench.net.EventLoop.Lateness;
 import bench.run.TestOptions;
 
@@ -75,6 +77,22 @@ public final class Caveats {
         return succeeded && !last.isEmpty() && last.stream().noneMatch(Op::isOk)
                 ? Optional.of("no final read succeeded, so the verdict says nothing about what nodes had at the end")
                 : Optional.empty();
+    }
+
+    /**
+     * Says that Kafka polls named a key, but only ever with an empty list. That is correct for a key without messages,
+     * but upstream Maelstrom's checker throws an exception when it looks for the key's last polled message.
+     */
+    public static Optional<String> alwaysEmptyKey(History history, TestOptions options) {
+        if (!options.workload().equals("kafka")) {
+            return Optional.empty();
+        }
+        Map<String, Boolean> isAlwaysEmpty = new LinkedHashMap<>();
+        history.clientOps().filter(op -> op.isOk() && op.f().equals("poll")).forEach(poll -> OpRecords.of(poll)
+                .messages().forEach((key, polled) -> isAlwaysEmpty.merge(key, polled.isEmpty(), Boolean::logicalAnd)));
+        return isAlwaysEmpty.keySet().stream().filter(isAlwaysEmpty::get).findFirst().map(key ->
+                ("polls named key %s, but never with a message. Upstream Maelstrom gives no verdict on such a run, so "
+                        + "leave keys without messages out of poll_ok").formatted(Json.write(key)));
     }
 
     /** The kinds of operations, and those of the steps of transactions. */

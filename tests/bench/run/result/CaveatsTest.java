@@ -23,6 +23,38 @@ class CaveatsTest {
     }
 
     @Test
+    void aKafkaKeyThatIsAlwaysEmptyIsValidWithANoteOnUpstream() {
+        Map<String, List<List<Integer>>> logs = new HashMap<>(Map.of("unused", List.of()));
+        Scripts.Run run = FakeNode.run("-w kafka --node-count 1 --rate 50 --time-limit 2 --stress",
+                () -> (node, message) -> kafka(node, message, logs));
+        assertEquals(List.of(), run.complaints());
+        assertTrue(run.outcome().notes().stream().anyMatch(note -> note.matches(
+                "polls named key .*, but never with a message. Upstream Maelstrom gives no verdict .*")),
+                run.outcome().notes()::toString);
+    }
+
+    /** Names every key in every poll, with an empty list if it has nothing new or was not asked for. */
+    private static void kafka(FakeNode node, ObjectNode message, Map<String, List<List<Integer>>> logs) {
+        switch (FakeNode.type(message)) {
+            case "send" -> {
+                var log = logs.computeIfAbsent(message.at("/body/key").asString(), _ -> new ArrayList<>());
+                log.add(List.of(log.size(), message.at("/body/msg").asInt()));
+                node.reply(message, "{'type': 'send_ok', 'offset': " + (log.size() - 1) + "}");
+            }
+            case "poll" -> {
+                ObjectNode polled = FakeNode.JSON.createObjectNode();
+                logs.forEach((key, log) -> polled.putPOJO(key,
+                        log.subList(message.at("/body/offsets").path(key).asInt(log.size()), log.size())));
+                node.reply(message, "{'type': 'poll_ok', 'msgs': " + polled + "}");
+            }
+            case "commit_offsets" -> node.reply(message, "{'type': 'commit_offsets_ok'}");
+            case "list_committed_offsets" ->
+                    node.reply(message, "{'type': 'list_committed_offsets_ok', 'offsets': {}}");
+            default -> { }
+        }
+    }
+
+    @Test
     void aPartitionOfOneNodeCutsNothing() {
         String note = notes(TXN + "--node-count 1" + CUTS, CaveatsTest::echo).getFirst();
         assertTrue(note.startsWith("no partition cut any link, so the verdict says nothing about partitions; "), note);
