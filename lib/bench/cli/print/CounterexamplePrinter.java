@@ -6,9 +6,11 @@ import bench.base.term.StatusLine;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.program.ShellWords;
+import bench.report.console.Summary;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
+import bench.run.result.StricterCheck;
 import bench.scenario.Scenario;
 import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.ShrinkResult;
@@ -62,6 +64,7 @@ public final class CounterexamplePrinter implements CounterexampleSearch.Listene
             notRepeated(expected, actual);
         }
         out.println();
+        StricterCheck.notes(actual).forEach(new Summary(context)::note);
     }
 
     /** No replay can show what no seed decides. */

@@ -10,13 +10,22 @@ import bench.search.soak.Soak;
 public final class SoakTable {
 
     private static final int MOST_NAMED = 20;
-    /** The last one is left out if there is no warning. */
-    private static final List<String> COLUMNS =
-            List.of("challenge", "runs", "operations", "messages", "faults injected", "violations", "warnings");
+    private static final List<Column> COLUMNS = List.of(
+            new Column("runs", Tally::ran, true),
+            new Column("operations", total -> total.counts().operations(), true),
+            new Column("messages", total -> total.counts().messages(), true),
+            new Column("faults injected", total -> total.counts().faults(), true),
+            new Column("violations", total -> failures(total, false).size(), true),
+            new Column("no verdict", total -> failures(total, true).size(), false),
+            new Column("warnings", total -> total.warnings().size(), false));
 
     /** By title, which begins with the level. */
     private final Map<String, Tally> totals = new TreeMap<>();
     private final Function<List<String>, Optional<Soak.Task>> tasks;
+
+    /** @param isAlwaysShown if not, the column is left out where all its counts are 0 */
+    private record Column(String name, ToLongFunction<Tally> count, boolean isAlwaysShown) {
+    }
 
     public SoakTable(Function<List<String>, Optional<Soak.Task>> tasks, List<Tally> totals) {
         this.tasks = tasks;
@@ -25,13 +34,12 @@ public final class SoakTable {
     }
 
     public void print(PrintStream out) {
-        List<List<String>> rows = new ArrayList<>(List.of(COLUMNS));
-        totals.forEach((title, total) -> rows.add(List.of(title, number(total.ran()),
-                number(total.counts().operations()), number(total.counts().messages()),
-                number(total.counts().faults()), number(total.failures().size()),
-                number(total.warnings().size()))));
-        boolean hasWarnings = totals.values().stream().anyMatch(total -> !total.warnings().isEmpty());
-        List<Integer> widths = IntStream.range(0, COLUMNS.size() - (hasWarnings ? 0 : 1)).mapToObj(column ->
+        List<Column> columns = COLUMNS.stream().filter(column -> column.isAlwaysShown
+                || totals.values().stream().mapToLong(column.count).sum() > 0).toList();
+        List<List<String>> rows = new ArrayList<>(List.of(row("challenge", columns.stream().map(Column::name))));
+        totals.forEach((title, total) ->
+                rows.add(row(title, columns.stream().map(column -> "%,d".formatted(column.count.applyAsLong(total))))));
+        List<Integer> widths = IntStream.rangeClosed(0, columns.size()).mapToObj(column ->
                 rows.stream().map(row -> row.get(column).length()).max(Integer::compare).orElseThrow()).toList();
         List<String> rule = new ArrayList<>(widths.stream().map(width -> "-".repeat(width - 1) + ":").toList());
         rule.set(0, "-".repeat(widths.getFirst()));
@@ -40,27 +48,33 @@ public final class SoakTable {
                 + widths.stream().skip(1).map(width -> " %" + width + "s |").collect(Collectors.joining());
         rows.forEach(row -> out.println(format.formatted(row.toArray())));
         totals.forEach((title, total) -> {
-            printFailures(out, title, total);
+            printFailures(out, "✗ " + title, total, failures(total, false));
+            total.stricterChecks().forEach(note -> out.println("\n  Note: " + note));
+            printFailures(out, "? " + title, total, failures(total, true));
             printWarnings(out, title, total);
         });
     }
 
-    private static String number(long number) {
-        return "%,d".formatted(number);
+    private static List<String> row(String first, Stream<String> others) {
+        return Stream.concat(Stream.of(first), others).toList();
     }
 
-    /** Each run that was not valid, with the command that repeats it. */
-    private void printFailures(PrintStream out, String title, Tally total) {
-        for (Tally.Failure failure : total.failures().stream().limit(MOST_NAMED).toList()) {
-            out.println("\n✗ " + title + ", run " + failure.seed() + ": " + failure.describe());
+    /** The runs that were not valid: either those without a verdict, or all others. */
+    private static List<Tally.Failure> failures(Tally total, boolean withoutVerdict) {
+        return total.failures().stream().filter(failure -> failure.hasNoVerdict() == withoutVerdict).toList();
+    }
+
+    /** Each of these runs, with the command that repeats it. */
+    private void printFailures(PrintStream out, String heading, Tally total, List<Tally.Failure> failures) {
+        for (Tally.Failure failure : failures.stream().limit(MOST_NAMED).toList()) {
+            out.println("\n" + heading + ", run " + failure.seed() + ": " + failure.describe());
             Optional.ofNullable(failure.test()) // earlier versions have not written it down
                     .or(() -> repeat(total, failure.seed()))
                     .ifPresent(command -> out.println("  " + command));
         }
-        if (total.failures().size() > MOST_NAMED) {
-            out.println("\n  and " + (total.failures().size() - MOST_NAMED) + " more");
+        if (failures.size() > MOST_NAMED) {
+            out.println("\n  and " + (failures.size() - MOST_NAMED) + " more");
         }
-        total.leniency().ifPresent(note -> out.println("\n  " + note));
     }
 
     /** Each warning, with the command that repeats the first run that has it. */

@@ -61,7 +61,7 @@ public record SweepPrinter(Context context, boolean isShard) {
             Stream.ofNullable(stored.get(failure.seed())).flatMap(SweepPrinter::lastWords)
                     .forEach(line -> out.println("    | " + Printable.brief(line)));
         });
-        tally.leniency().ifPresent(note -> out.println("Note        " + note));
+        tally.stricterChecks().forEach(note -> out.println("Note        " + note));
         boolean isScenario = tally.command().stream().anyMatch(word -> word.startsWith("--scenario"));
         tally.failures().stream().map(Tally.Failure::seed).findFirst().ifPresent(seed -> out.println("Repeat      "
                 + ShellWords.join(new Words(tally.command()).startingWith("maelstrom").with(isScenario

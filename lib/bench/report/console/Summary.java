@@ -19,6 +19,7 @@ import bench.run.result.Figures;
 import bench.run.result.Judge;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
+import bench.run.result.StricterCheck;
 import bench.run.storage.Store;
 
 /** Prints the result of a test for somebody who may have to fix a node: verdict, stories, figures, files. */
@@ -57,21 +58,12 @@ public final class Summary {
         figure("Faults", found.stories().faults());
         figures(outcome, verdicts, found);
         outcome.notes().forEach(this::note);
-        if (isValidForMaelstrom(outcome, verdicts)) {
-            note("Maelstrom does not compare what the nodes have at the end, and would find this run valid");
-        }
+        StricterCheck.notes(result.reason()).forEach(this::note);
         warning(found.run().warning());
         out.println(where(found.folder()));
         if (!goesOn || Judge.overall(verdicts) != Status.VALID) {
             out.println(lastWord(Judge.overall(verdicts)));
         }
-    }
-
-    /** Whether only the audit has found something, which Maelstrom does not have. */
-    private static boolean isValidForMaelstrom(TestRun.Outcome outcome, Map<String, Verdict> verdicts) {
-        Map<String, Verdict> others = new HashMap<>(verdicts);
-        others.keySet().removeAll(outcome.audit().keySet());
-        return Judge.overall(verdicts) == Status.INVALID && Judge.overall(others) == Status.VALID;
     }
 
     /** Prints what the bench adds to the real Maelstrom's output: what went wrong, faults, messages, where to look. */

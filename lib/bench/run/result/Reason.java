@@ -6,7 +6,6 @@ import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.run.TestRun;
-import bench.workload.ReplicaAudit;
 
 /**
  * How a run ended and why, in a few words: {@code valid}, {@code invalid: lost} or {@code broken}. Two runs fail for
@@ -70,11 +69,6 @@ public record Reason(Status ending, List<String> anomalies) {
     /** Whether a limit of fly.io is exceeded, and no checker found anything. */
     public boolean isOnlyLimits() {
         return anomalies.equals(List.of(Judge.LIMITS));
-    }
-
-    /** Whether only the audit has found something, which Maelstrom does not have. */
-    public boolean isBeyondMaelstrom() {
-        return ending == Status.INVALID && anomalies.equals(List.of(ReplicaAudit.DIVERGED));
     }
 
     /** Whether a run with the other reason failed for the same reason. */

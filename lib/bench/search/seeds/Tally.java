@@ -11,6 +11,7 @@ import bench.node.NodeFailure;
 import bench.run.TestRun;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
+import bench.run.result.StricterCheck;
 import bench.search.pool.Crew;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonReadFeature;
@@ -46,7 +47,7 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
      * A seed whose run is not valid.
      *
      * @param test  the command that repeats it; null if the seed says enough
-     * @param cause why the run broke, in a few words; otherwise empty
+     * @param cause why the run broke or has no verdict, in a few words; otherwise empty
      */
     public record Failure(long seed, Reason reason, String test, String cause) {
 
@@ -63,9 +64,14 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
             return cause.equals(Crew.Worker.PROCESS_ENDED);
         }
 
+        /** Whether the checkers came to no conclusion. Such a run is not valid, but shows no violation either. */
+        public boolean hasNoVerdict() {
+            return reason.ending() == Status.UNKNOWN;
+        }
+
         /** Such as {@code broken: n0 did not answer init within 10 s}. */
         public String describe() {
-            return reason + (cause.isEmpty() ? "" : ": " + cause);
+            return (hasNoVerdict() ? "no verdict" : reason) + (cause.isEmpty() ? "" : ": " + cause);
         }
     }
 
@@ -92,11 +98,20 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
     /** What one run has shown. */
     public static Tally of(long seed, RunResult run) {
         Reason reason = run.reason();
-        NodeFailure broken = run.outcome().broken();
         String warning = reason.isValid() ? run.outcome().warning() : "";
         return new Tally(List.of(), Seeds.only(seed), 1, reason.isValid() ? List.of() : List.of(new Failure(seed,
-                reason, null, broken == null ? "" : broken.node() + " " + broken.reason())), Counts.of(run.outcome()),
+                reason, null, cause(run))), Counts.of(run.outcome()),
                 new TreeMap<>(warning.isEmpty() ? Map.of() : Map.of(seed, warning)));
+    }
+
+    private static String cause(RunResult run) {
+        NodeFailure broken = run.outcome().broken();
+        if (broken != null) {
+            return broken.node() + " " + broken.reason();
+        }
+        return run.reason().ending() != Status.UNKNOWN ? "" : run.verdicts().values().stream()
+                .filter(verdict -> verdict.valid() == Status.UNKNOWN).flatMap(verdict -> verdict.complaints().stream())
+                .flatMap(String::lines).findFirst().orElse("");
     }
 
     /** A run that could not be finished. */
@@ -135,12 +150,9 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
         return String.join(", ", parts);
     }
 
-    /** Says that Maelstrom would find some of the failing runs valid, or all of them; empty if there are none. */
-    public Optional<String> leniency() {
-        long ours = failures.stream().filter(failure -> failure.reason().isBeyondMaelstrom()).count();
-        return ours == 0 ? Optional.empty() : Optional.of("Maelstrom does not compare what the nodes have at the end, "
-                + "and would find " + (ours < failures.size() ? ours + " of the " + failures.size() + " failing runs"
-                : ours == 1 ? "this run" : "these runs") + " valid");
+    /** A note for each check that has failed a run, and that is stricter than upstream Maelstrom. */
+    public List<String> stricterChecks() {
+        return StricterCheck.notes(failures.stream().map(Failure::reason).toList());
     }
 
     /** What happened in runs, each time with the seeds. */

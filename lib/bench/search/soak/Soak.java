@@ -84,7 +84,7 @@ public final class Soak {
         if (!isOver) {
             unfinished.put(run.seeds().first(), named(task, run));
             ran++;
-            failed += run.failures().size();
+            failed += (int) run.failures().stream().filter(failure -> !failure.hasNoVerdict()).count();
             progress.update(ran, failed);
         }
     }

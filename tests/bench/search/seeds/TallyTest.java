@@ -64,8 +64,9 @@ class TallyTest {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         new SweepPrinter(Contexts.in(Shell.home()).printingTo(printed), false).print(tally, 0);
         assertEquals(List.of("Reason      n0 did not answer init within 10 s (seed 1)",
-                "Note        Maelstrom does not compare what the nodes have at the end, and would find 1 of the 2 "
-                        + "failing runs valid"), printed.toString().lines().skip(1).limit(2).toList());
+                "Note        upstream Maelstrom does not compare what the nodes have at the end, so it would not "
+                        + "report diverged-replicas (1 of the 2 runs that are not valid)"),
+                printed.toString().lines().skip(1).limit(2).toList());
     }
 
     @ParameterizedTest
