@@ -35,7 +35,12 @@ void main() {
         this.node = node;
         node.on(Logs.Send.class, this::send);
         node.on(Logs.Poll.class, this::poll);
-        node.on(Logs.CommitOffsets.class, _ -> new Logs.CommitOffsetsOk());
-        node.on(Logs.ListCommittedOffsets.class, _ -> new Logs.ListCommittedOffsetsOk(Map.of())); // begin at 0
+        var committed = new TreeMap<String, Long>(); // known to this node only
+        node.on(Logs.CommitOffsets.class, request -> {
+            committed.putAll(request.offsets());
+            return new Logs.CommitOffsetsOk();
+        });
+        node.on(Logs.ListCommittedOffsets.class, request -> new Logs.ListCommittedOffsetsOk(request.keys().stream()
+                .filter(committed::containsKey).collect(Collectors.toMap(key -> key, committed::get))));
     });
 }

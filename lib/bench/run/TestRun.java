@@ -2,6 +2,7 @@ package bench.run;
 
 import module java.base;
 import bench.check.Verdict;
+import bench.check.kafka.CommittedOffsetsChecker;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
@@ -9,6 +10,7 @@ import bench.history.Op;
 import bench.net.Cluster;
 import bench.net.DeliveryCost;
 import bench.net.EventLoop;
+import bench.net.Message;
 import bench.net.Network;
 import bench.net.Node;
 import bench.net.Service;
@@ -64,6 +66,7 @@ public final class TestRun {
     private final History.Recorder recorder = new History.Recorder();
     private final List<Cluster.Warning> warnings = new ArrayList<>();
     private final Conduct conduct = new Conduct();
+    private final CommittedOffsetsChecker commits = new CommittedOffsetsChecker(Message::isClient);
     private final List<String> notes = new ArrayList<>();
     private final Set<String> crashed = new HashSet<>();
     private final Introduction introduction;
@@ -147,6 +150,7 @@ public final class TestRun {
         this.journal = (nanos, event) -> {
             journal.record(nanos, event);
             deliveryCost.record(nanos, event);
+            commits.record(nanos, event);
         };
         this.network = new Network(loop, fates, deliveryCost, stress.watchNetwork(this.journal, this::hurryClients));
         this.cluster = new Cluster(loop, network, conduct.overhear(launcher, loop), journal, warning -> {
@@ -356,7 +360,7 @@ public final class TestRun {
         StuckKeys.note(history).ifPresent(notes::add);
         notes.addAll(Caveats.errorReplies(history, options));
         return new Outcome(history, stats, warnings, conduct.kinds(), isSimulated ? auditVerdicts : Map.of(),
-                Judge.advice(history, options.settings(), isSimulated ? Map.of() : auditVerdicts),
+                Judge.advice(history, options, commits, isSimulated ? Map.of() : auditVerdicts),
                 List.copyOf(notes), broken, false);
     }
 

@@ -5,10 +5,14 @@ import bench.check.Anomaly;
 import bench.check.Checker;
 import bench.check.DurabilityChecker;
 import bench.check.LivenessChecker;
+import bench.check.ReadChecker;
+import bench.check.RequestExpectation;
 import bench.check.Stats;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
+import bench.check.kafka.CommittedOffsetsChecker;
+import bench.check.kafka.FirstPollChecker;
 import bench.history.History;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
@@ -68,11 +72,15 @@ public final class Judge {
         return verdicts;
     }
 
-    /** Adds to the others what Maelstrom accepts, although the author of the node would want to know it. */
-    public static Map<String, Verdict> advice(History history, Workload.Settings settings,
+    /**
+     * Adds to the others what Maelstrom accepts, although the author of the node would want to know it.
+     *
+     * @param commits has read the run's journal
+     */
+    public static Map<String, Verdict> advice(History history, TestOptions options, CommittedOffsetsChecker commits,
                                               Map<String, Verdict> others) {
         Map<String, Verdict> advice = new LinkedHashMap<>();
-        LivenessChecker.in(history, op -> settings.nodeOf(op.process())).ifPresent(found ->
+        LivenessChecker.in(history, op -> options.settings().nodeOf(op.process())).ifPresent(found ->
                 advice.put("answers", Verdict.of(Map.of(), List.of(found))));
         DurabilityChecker.nothingRead(history).ifPresent(found ->
                 advice.put("reads", Verdict.of(Map.of(), List.of(found))));
@@ -81,8 +89,26 @@ public final class Judge {
         if (!kept.isEmpty()) {
             advice.put("memory", Verdict.of(Map.of(), kept));
         }
+        List<Violation> replies = wrongReplies(history, options.workload(), commits);
+        if (!replies.isEmpty() && kept.isEmpty()) { // values from an earlier run explain them
+            advice.put("replies", Verdict.of(Map.of(), replies));
+        }
         advice.putAll(others);
         return advice;
+    }
+
+    /** What is wrong in the replies that the workload's checker does not look at. */
+    private static List<Violation> wrongReplies(History history, String workload, CommittedOffsetsChecker commits) {
+        if (history.invocations().anyMatch(op -> op.f().equals(RequestExpectation.REQUEST))) {
+            return List.of(); // a scenario's own requests may change anything
+        }
+        return switch (workload) {
+            case "broadcast", "g-set" -> ReadChecker.repeatedElement(history).stream().toList();
+            case "g-counter", "pn-counter" -> ReadChecker.impossibleTotal(history).stream().toList();
+            case "kafka" -> Stream.concat(commits.violations().stream(),
+                    FirstPollChecker.skippedStart(history).stream()).toList();
+            default -> List.of();
+        };
     }
 
     /** What somebody must know who sees only that a run is valid, in a few words; empty if there is nothing. */

@@ -1,0 +1,81 @@
+package bench.check;
+
+import module java.base;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.format.Json;
+
+/**
+ * Finds reads of a set or a counter that no delay can explain. Upstream Maelstrom checks only the final reads of a
+ * counter, and only which elements a set has, not how often.
+ */
+public final class ReadChecker {
+
+    private ReadChecker() {
+    }
+
+    /**
+     * Finds a read of a counter that is outside the range of all sums of the additions that had begun. There is none to
+     * report if a final read is outside, too, because then the verdict says it.
+     */
+    public static Optional<Violation> impossibleTotal(History history) {
+        long lowest = 0;
+        long highest = 0;
+        List<Violation> found = new ArrayList<>();
+        for (Op op : history.clientOps().toList()) {
+            if (op.isInvoke() && op.f().equals("add") && op.value() instanceof Long delta) {
+                lowest += Math.min(delta, 0);
+                highest += Math.max(delta, 0);
+            } else if (isRead(op) && op.value() instanceof Long total && (total < lowest || total > highest)) {
+                if (op.isFinal()) {
+                    return Optional.empty();
+                }
+                String bound = total < lowest ? "at least " + lowest : "at most " + highest;
+                found.add(new Violation("impossible-total", List.of(), List.of(op), clients -> List.of(
+                        "%s read %d, but any of the additions so far add up to %s.".formatted(clients.at(op), total,
+                                bound))));
+            }
+        }
+        return found.stream().findFirst().map(first -> new Violation(first.anomaly(), first.values(),
+                first.operations(), first.proof(), new Violation.Others(found.size() - 1, "read", List.of())));
+    }
+
+    /**
+     * Finds an element that a read of a set has more often than clients added it. Sets only grow, so the last read of
+     * each process is enough.
+     */
+    public static Optional<Violation> repeatedElement(History history) {
+        Map<Object, Integer> added = new HashMap<>();
+        Map<Integer, Op> lastReads = new TreeMap<>();
+        history.clientOps().forEach(op -> {
+            if (op.isInvoke() && (op.f().equals("add") || op.f().equals("broadcast"))) {
+                added.merge(op.value(), 1, Integer::sum);
+            } else if (isRead(op)) {
+                lastReads.put(op.process(), op);
+            }
+        });
+        for (Op read : lastReads.values()) {
+            Map<Object, Integer> seen = new HashMap<>();
+            for (Object element : read.elements()) {
+                if (added.containsKey(element) && seen.merge(element, 1, Integer::sum) > added.get(element)) {
+                    return Optional.of(repeated(read, element, added.get(element)));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Violation repeated(Op read, Object element, int added) {
+        return new Violation("repeated-element", List.of(element), List.of(read), clients -> List.of(
+                "%s read the value %s %s, but clients sent it %s.".formatted(clients.at(read), Json.write(element),
+                        times(Collections.frequency(read.elements(), element)), times(added))));
+    }
+
+    private static String times(int count) {
+        return count == 1 ? "once" : count == 2 ? "twice" : count + " times";
+    }
+
+    private static boolean isRead(Op op) {
+        return op.isOk() && op.f().equals("read");
+    }
+}

@@ -1,0 +1,170 @@
+package bench.check.kafka;
+
+import module java.base;
+import bench.base.text.Nouns;
+import bench.base.text.Times;
+import bench.check.Violation;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.history.format.Json;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Compares the replies to {@code list_committed_offsets} with what clients have committed. Upstream Maelstrom ignores
+ * these replies and keeps them out of the history, so this checker reads the messages in the journal.
+ *
+ * <p>The challenge promises little, so much is allowed: a node may know only of the commits that it has acknowledged
+ * itself, may show them late, may keep either the highest offset or the last one, and may answer 0 or less for a key
+ * that has none.
+ */
+public final class CommittedOffsetsChecker implements Journal {
+
+    private static final String COMMIT = "commit_offsets";
+    private static final String LIST = "list_committed_offsets";
+
+    /** How long a node may take to show a commit that it has acknowledged: as long as a client waits for a reply. */
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A single reply may come from a replica that happens to be far behind. */
+    private static final int FEWEST_STALE_REPLIES = 3;
+
+    private final Predicate<String> isClient;
+    /** The request that each client waits for, if it is one of the two kinds. */
+    private final Map<String, Request> pending = new HashMap<>();
+    /** By key, in the order of the requests. */
+    private final Map<String, List<Commit>> commits = new HashMap<>();
+    /** A sentence for each wrong reply. */
+    private final List<String> invented = new ArrayList<>();
+    private final List<String> stale = new ArrayList<>();
+    private int acknowledged;
+    private boolean hasListedAnOffset;
+    /** After a fault, a replica may be behind for any length of time, or may have lost its memory. */
+    private boolean hadFault;
+
+    private static final class Request {
+
+        private final String node;
+        private final JsonNode body;
+        private final long sentNanos;
+        private long acknowledgedNanos = Long.MAX_VALUE;
+
+        Request(String node, JsonNode body, long sentNanos) {
+            this.node = node;
+            this.body = body;
+            this.sentNanos = sentNanos;
+        }
+
+        String type() {
+            return body.path("type").asString("");
+        }
+    }
+
+    /** The part of a {@code commit_offsets} that concerns one key. */
+    private record Commit(Request request, long offset) {
+    }
+
+    /** @param isClient whether a name in the network is that of a client; nodes may forward the same requests */
+    public CommittedOffsetsChecker(Predicate<String> isClient) {
+        this.isClient = isClient;
+    }
+
+    @Override
+    public void record(long nanos, Event event) {
+        switch (event) {
+            case Event.Send send when isClient.test(send.src()) -> noteRequest(nanos, send);
+            case Event.Send send when pending.containsKey(send.dest()) -> noteReply(nanos, send);
+            case Event.Fault _, Event.Late _ -> hadFault = true;
+            case Event.Lost lost -> hadFault |= lost.why() == Event.Cause.LOSS;
+            default -> { }
+        }
+    }
+
+    private void noteRequest(long nanos, Event.Send send) {
+        pending.remove(send.src());
+        if (send.body().contains(COMMIT) || send.body().contains(LIST)) { // which saves parsing all other requests
+            Request request = new Request(send.dest(), JsonMapper.shared().readTree(send.body()), nanos);
+            pending.put(send.src(), request);
+            if (request.type().equals(COMMIT)) {
+                request.body.path("offsets").forEachEntry((key, offset) ->
+                        commits.computeIfAbsent(key, _ -> new ArrayList<>())
+                                .add(new Commit(request, offset.asLong(0))));
+            }
+        }
+    }
+
+    private void noteReply(long nanos, Event.Send send) {
+        Request request = pending.get(send.dest());
+        JsonNode reply = JsonMapper.shared().readTree(send.body());
+        if (!reply.path("in_reply_to").equals(request.body.path("msg_id"))) {
+            return;
+        }
+        pending.remove(send.dest());
+        String type = reply.path("type").asString("");
+        if (request.type().equals(COMMIT) && type.equals(COMMIT + "_ok")) {
+            request.acknowledgedNanos = nanos;
+            acknowledged++;
+        } else if (request.type().equals(LIST) && type.equals(LIST + "_ok")) {
+            checkListing(request, reply.path("offsets"), nanos);
+        }
+    }
+
+    private void checkListing(Request request, JsonNode offsets, long nanos) {
+        String firstInvented = null;
+        String firstStale = null;
+        for (JsonNode asked : request.body.path("keys")) {
+            String key = asked.asString("");
+            long offset = offsets.path(key).asLong(0);
+            List<Commit> ofKey = commits.getOrDefault(key, List.of());
+            hasListedAnOffset |= offset > 0;
+            if (offset > 0 && ofKey.stream().noneMatch(commit -> commit.offset == offset)) {
+                firstInvented = firstInvented != null ? firstInvented : listing(request, key, offsets, nanos)
+                        + ", but no client had committed that offset.";
+            } else if (!hadFault && firstStale == null) {
+                firstStale = missedCommit(request, offset, ofKey).map(missed -> listing(request, key, offsets, nanos)
+                        + ", but it had acknowledged a commit of offset %d at %s.".formatted(missed.offset,
+                                Times.seconds(missed.request.acknowledgedNanos))).orElse(null);
+            }
+        }
+        Optional.ofNullable(firstInvented).ifPresent(invented::add);
+        Optional.ofNullable(firstStale).ifPresent(stale::add);
+    }
+
+    /**
+     * Finds a commit that has replaced the listed offset, whether the node keeps the highest offset or the last one: it
+     * is higher, and every commit of the listed offset had ended before it began.
+     */
+    private static Optional<Commit> missedCommit(Request listing, long listed, List<Commit> ofKey) {
+        long listedUntil = ofKey.stream().filter(commit -> commit.offset == listed)
+                .mapToLong(commit -> commit.request.acknowledgedNanos).max().orElse(Long.MIN_VALUE);
+        return ofKey.stream().filter(commit -> commit.offset > listed && commit.request.sentNanos > listedUntil
+                && commit.request.node.equals(listing.node)
+                && commit.request.acknowledgedNanos < listing.sentNanos - GRACE_NANOS).findFirst();
+    }
+
+    private static String listing(Request request, String key, JsonNode offsets, long nanos) {
+        return "At %s, %s listed %s for key %s".formatted(Times.seconds(nanos), request.node,
+                offsets.has(key) ? "the committed offset " + offsets.get(key) : "no committed offset", Json.write(key));
+    }
+
+    /** What is wrong with the replies so far. */
+    public List<Violation> violations() {
+        List<Violation> violations = new ArrayList<>();
+        if (!invented.isEmpty()) {
+            violations.add(violation("uncommitted-offset", invented));
+        }
+        if (stale.size() >= FEWEST_STALE_REPLIES) {
+            violations.add(hasListedAnOffset ? violation("lost-commit", stale)
+                    : new Violation("no-commit-listed", List.of(), List.of(), _ -> List.of(
+                            "%s acknowledged, but %s never returned the offset of one.".formatted(
+                                    Nouns.count(acknowledged, "commit") + (acknowledged == 1 ? " was" : " were"), LIST),
+                            stale.getFirst())));
+        }
+        return violations;
+    }
+
+    private static Violation violation(String anomaly, List<String> sentences) {
+        return new Violation(anomaly, List.of(), List.of(), _ -> List.of(sentences.getFirst()),
+                new Violation.Others(sentences.size() - 1, "listing", List.of()));
+    }
+}
