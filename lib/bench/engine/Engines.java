@@ -11,6 +11,7 @@ import bench.engine.sim.Player;
 import bench.engine.sim.ProcessParityCheck;
 import bench.engine.sim.SimulationProbe;
 import bench.history.Journal;
+import bench.net.nemesis.Faults;
 import bench.node.LaunchSpec;
 import bench.node.jvm.InJvmEligibility;
 import bench.node.jvm.JavaOptions;
@@ -119,7 +120,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
 
         @Override
         public Optional<String> refusal(Request request) {
-            return request.options().nemesis().stream().filter("clock"::equals).findFirst()
+            return request.options().nemesis().stream().filter(Faults.OF_CLOCKS::contains).findFirst()
                     .map(fault -> Words.invalid("--nemesis", fault,
                             "All processes share the clock of this machine; --engine sim gives each node its own"));
         }

@@ -3,7 +3,7 @@ package bench.history;
 import module java.base;
 
 /** What a fault hits: the value with which it begins in a history. */
-public sealed interface FaultTarget permits Partition, Skew, FaultTarget.Nodes {
+public sealed interface FaultTarget permits Partition, Skew, ClockStep, FaultTarget.Nodes {
 
     /** Of a fault that hits everything, or that ends. */
     FaultTarget ALL = new Nodes(List.of());
@@ -27,6 +27,7 @@ public sealed interface FaultTarget permits Partition, Skew, FaultTarget.Nodes {
             case null -> ALL;
             case List<?> parts when !parts.isEmpty() && parts.getLast() instanceof Map -> Partition.of(parts);
             case Collection<?> nodes -> new Nodes(nodes.stream().map(String::valueOf).toList());
+            case Map<?, ?> map when map.values().stream().allMatch(Number.class::isInstance) -> ClockStep.of(value);
             case Map<?, ?> _ -> Skew.of(value);
             default -> of(String.valueOf(value));
         };

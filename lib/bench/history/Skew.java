@@ -4,7 +4,7 @@ import module java.base;
 
 /**
  * What happens to the clock of a node: it leaps ahead, as on a laptop that was suspended, and then runs fast or slow.
- * The leap remains, because a node's clock never goes back.
+ * The leap remains, because a monotonic clock never goes back. {@link ClockStep} sets the wall clock back.
  *
  * @param percent how fast the clock runs; 100 is right
  */

@@ -10,21 +10,22 @@ import bench.net.nemesis.Fates.Dice;
  *
  * @param log      takes what the node logs or prints, one line at a time
  * @param disk     makes the node's folder, unless it is there since an earlier start of the node
+ * @param wallLag  how far the node's wall clock is behind at the moment, in nanoseconds
  * @param stalls   whether goroutines may stall, as under {@code --stress}
  * @param patience how long the node may compute without a break
  */
 public record NodeContext(EventLoop loop, String id, Node.Output output, Consumer<String> log, Dice random,
-                          Supplier<Path> disk, boolean stalls, Duration patience) {
+                          Supplier<Path> disk, LongSupplier wallLag, boolean stalls, Duration patience) {
 
     public NodeContext with(Node.Output other) {
-        return new NodeContext(loop, id, other, log, random, disk, stalls, patience);
+        return new NodeContext(loop, id, other, log, random, disk, wallLag, stalls, patience);
     }
 
     public NodeContext with(Dice other) {
-        return new NodeContext(loop, id, output, log, other, disk, stalls, patience);
+        return new NodeContext(loop, id, output, log, other, disk, wallLag, stalls, patience);
     }
 
     public NodeContext withoutStalls() {
-        return new NodeContext(loop, id, output, log, random, disk, false, patience);
+        return new NodeContext(loop, id, output, log, random, disk, wallLag, false, patience);
     }
 }

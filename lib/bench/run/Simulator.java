@@ -7,6 +7,7 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.net.EventLoop;
 import bench.net.nemesis.Fates.Dice;
+import bench.net.nemesis.WallClocks;
 import bench.node.NodeContext;
 import bench.node.NodeFactory;
 import bench.node.NodeFailure;
@@ -70,6 +71,7 @@ public final class Simulator {
         Watchdog dog = new Watchdog(loop, patience);
         Map<String, Integer> starts = new HashMap<>();
         List<Dice> dice = new ArrayList<>();
+        WallClocks wallClocks = new WallClocks();
         if (options.plan() != null && options.plan().fork() != null) {
             long newSeed = options.plan().fork().seed();
             loop.at(options.plan().fork().nanos(), () ->
@@ -82,11 +84,12 @@ public final class Simulator {
             dice.add(own);
             SimulatedNode node = nodes.create(new NodeContext(loop, id, output,
                     line -> journal.record(loop.now(), new Event.Log(id, line)), own,
-                    () -> disks.apply(id), Stress.of(options).stallsGoroutines(), patience));
+                    () -> disks.apply(id), () -> wallClocks.lagNanos(id), Stress.of(options).stallsGoroutines(),
+                    patience));
             dog.nodes.put(id, node); // instead of an earlier one of the same name
             node.start();
             return node;
-        }, true, journal, observer);
+        }, wallClocks, true, journal, observer);
         FutureTask<TestRun.Outcome> run = new FutureTask<>(test::run);
         Thread simulator = nodes.thread().name("simulator").start(run);
         try {

@@ -16,6 +16,7 @@ import bench.net.Node;
 import bench.net.Service;
 import bench.net.nemesis.Fates;
 import bench.net.nemesis.Faults;
+import bench.net.nemesis.WallClocks;
 import bench.node.LaunchSpec;
 import bench.node.NodeFailure;
 import bench.node.live.ProcessNode;
@@ -137,6 +138,12 @@ public final class TestRun {
     /** @param isSimulated whether time is virtual; then the audit counts, too, which Maelstrom does not have */
     public TestRun(TestOptions options, EventLoop loop, Node.Launcher launcher, boolean isSimulated, Journal journal,
                    Observer observer) {
+        this(options, loop, launcher, new WallClocks(), isSimulated, journal, observer);
+    }
+
+    /** @param wallClocks those that the launcher's nodes read */
+    TestRun(TestOptions options, EventLoop loop, Node.Launcher launcher, WallClocks wallClocks, boolean isSimulated,
+            Journal journal, Observer observer) {
         SplittableRandom seeds = new SplittableRandom(options.seed());
         this.options = options;
         this.workload = options.newWorkload();
@@ -163,7 +170,7 @@ public final class TestRun {
         this.introduction = new Introduction(nodes(), workload, cluster, this::newClient, conduct, this::abort);
         this.interpreter = new Interpreter(loop, workload, options.settings(), recorder, random, this::newClient,
                 conduct, this.journal);
-        this.faults = new Faults(loop, nodes(), network, fates, cluster, this::restart, random,
+        this.faults = new Faults(loop, nodes(), network, fates, cluster, wallClocks, this::restart, random,
                 stress.redrawsEmptyPartitions(), this::noteFault);
     }
 

@@ -2,6 +2,7 @@ package bench.scenario;
 
 import module java.base;
 import bench.check.RequestExpectation;
+import bench.history.ClockStep;
 import bench.history.Partition;
 import bench.history.Skew;
 import bench.history.format.Edn;
@@ -33,8 +34,9 @@ import bench.workload.Workload.Invocation;
  * single message. An operation names the node ({@code /1} means its second worker, and {@code all} every node), what it
  * does, the value in EDN, and flags. {@code cut} names the sides, or for each node the nodes that it does not hear, as
  * in {@code cut {"n0" ["n1"]}}. {@code begin clock {"n1" [35000 107]}} makes the clock of n1 leap 35 s ahead and run at
- * 107 %. {@code #3} is the third message that one node or service sends to the other: {@code lose} it, {@code double}
- * it, or {@code delay} it, as in {@code delay n0 -> n1 #3 until 1.5 s}.
+ * 107 %, and {@code begin clock-back {"n1" 800}} sets its wall clock back by 800 ms. {@code #3} is the third message
+ * that one node or service sends to the other: {@code lose} it, {@code double} it, or {@code delay} it, as in
+ * {@code delay n0 -> n1 #3 until 1.5 s}.
  *
  * @param command the words after {@code maelstrom}, without {@code --bin}
  */
@@ -119,7 +121,8 @@ public record Scenario(String title, List<String> command, Plan plan, String exp
             case "kill" -> change.begins() ? "kill " + change.target().value() : "restart";
             case "pause" -> change.begins() ? "pause " + change.target().value() : "resume";
             default -> (change.begins() ? "begin " : "end ") + change.fault()
-                    + (change.target() instanceof Skew skew ? " " + Edn.write(skew.value()) : "");
+                    + (change.target() instanceof Skew || change.target() instanceof ClockStep
+                            ? " " + Edn.write(change.target().value()) : "");
         };
     }
 }

@@ -3,6 +3,7 @@ package bench.scenario;
 import module java.base;
 import bench.base.io.LenientText;
 import bench.base.shell.Words;
+import bench.history.ClockStep;
 import bench.history.FaultTarget;
 import bench.history.Partition;
 import bench.history.Skew;
@@ -160,6 +161,7 @@ final class ScenarioReader {
             case "partition" -> Partition.parse(text);
             case "kill", "pause" -> FaultTarget.of(text);
             case "clock" -> Skew.of(text.isEmpty() ? null : Edn.read(text));
+            case ClockStep.FAULT -> ClockStep.of(text.isEmpty() ? null : Edn.read(text));
             default -> {
                 if (!text.isEmpty()) {
                     throw new IllegalArgumentException("the fault " + fault + " takes no value");

@@ -483,7 +483,7 @@ class SimulatorTest {
         List<String> said = new ArrayList<>();
         Script script = new Script(List.of(folder), "pausing", List.of());
         SimulatedNode node = script.create(
-                new NodeContext(loop, "n0", _ -> { }, said::add, Dice.of(1, "n0"), () -> folder, false,
+                new NodeContext(loop, "n0", _ -> { }, said::add, Dice.of(1, "n0"), () -> folder, () -> 0, false,
                 Duration.ofSeconds(10)));
         node.start();
         node.receive(message("""

@@ -67,8 +67,9 @@ public final class TestArguments {
     private String latencyDist;
 
     @Option(names = "--nemesis", paramLabel = "FAULTS", defaultValue = "",
-            description = "Comma-separated faults to inject: partition. " + OURS + Faults.OURS + "; and clock (sim), "
-                    + "which makes a node's clock leap up to a minute ahead and then run up to 10 %% fast or slow.")
+            description = "Comma-separated faults to inject: partition. " + OURS + Faults.OURS + "; clock (sim), "
+                    + "which makes a node's clock leap up to a minute ahead and then run up to 10 %% fast or slow, but "
+                    + "never go back; and clock-back (sim), which sets a node's wall clock back by up to a second.")
     private String nemesis;
 
     @Option(names = "--nemesis-interval", paramLabel = "SECONDS", defaultValue = "" + TestOptions.NEMESIS_INTERVAL,

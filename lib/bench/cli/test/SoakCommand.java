@@ -75,7 +75,7 @@ public final class SoakCommand extends Subcommand {
     private int runs;
 
     @Option(names = "--nemesis", paramLabel = "FAULTS", defaultValue = "", description = "Also tries these faults, "
-            + "such as kill,pause. The word all stands for every fault and latency.")
+            + "such as kill,pause. The word all stands for every latency, and every fault but clock-back.")
     private String nemesis;
 
     @Option(names = "--shard", paramLabel = "PART", description = "Runs a part such as 3/16, and prints lines of JSON.")

@@ -1,6 +1,7 @@
 package bench.net.nemesis;
 
 import module java.base;
+import bench.history.ClockStep;
 import bench.history.Event;
 import bench.history.FaultTarget;
 import bench.history.Partition;
@@ -14,7 +15,10 @@ public final class Faults {
 
     /** Maelstrom 0.2.4 knows only partitions, and its main branch the first two of these. The others are our own. */
     public static final String OURS = "kill, pause, loss, duplicate, reorder, slow";
-    public static final List<String> NAMES = List.of(("partition, " + OURS + ", clock").split(", "));
+    /** The faults that need a clock for each node, and therefore virtual time. */
+    public static final List<String> OF_CLOCKS = List.of("clock", ClockStep.FAULT);
+    public static final List<String> NAMES =
+            Stream.concat(Stream.of(("partition, " + OURS).split(", ")), OF_CLOCKS.stream()).toList();
 
     private static final double LOSS = 0.3;
     private static final double DUPLICATES = 0.3;
@@ -23,6 +27,9 @@ public final class Faults {
 
     /** More than any time-out of a script, so every timer is due at once. */
     private static final int MAX_LEAP_MILLIS = 60_000;
+
+    /** A leap second. A node that waits until its clock has caught up still answers before its client gives up. */
+    private static final int MAX_BACK_MILLIS = 1_000;
 
     /**
      * A thousand times the error of a quartz clock. Time-outs that must be shorter than those of clients (5 s) have to
@@ -49,7 +56,8 @@ public final class Faults {
      * @param log           takes each beginning and each end
      */
     public Faults(EventLoop loop, List<String> nodes, Network network, Fates fates, Cluster cluster,
-                  Consumer<String> restart, RandomGenerator random, boolean cutsSomething, Consumer<Event.Fault> log) {
+                  WallClocks wallClocks, Consumer<String> restart, RandomGenerator random, boolean cutsSomething,
+                  Consumer<Event.Fault> log) {
         this.loop = loop;
         this.random = random;
         this.log = log;
@@ -68,6 +76,10 @@ public final class Faults {
             Skew skew = (Skew) target;
             cluster.skew(skew.node(), skew.leapMillis() * NANOS_PER_MILLI, skew.percent());
         }, target -> target.nodes().forEach(node -> cluster.skew(node, 0, EXACT_PERCENT))));
+        faults.put(ClockStep.FAULT, new Fault(() -> drawClockStep(nodes, random), target -> {
+            ClockStep step = (ClockStep) target;
+            wallClocks.setLag(step.node(), step.backMillis() * NANOS_PER_MILLI);
+        }, target -> target.nodes().forEach(node -> wallClocks.setLag(node, 0))));
     }
 
     private static Fault fault(Runnable begin, Runnable end) {
@@ -116,6 +128,10 @@ public final class Faults {
     private static Skew drawSkew(List<String> nodes, RandomGenerator random) {
         return new Skew(nodes.get(random.nextInt(nodes.size())), random.nextInt(MAX_LEAP_MILLIS),
                 EXACT_PERCENT + random.nextInt(-MAX_ERROR_PERCENT, MAX_ERROR_PERCENT + 1));
+    }
+
+    private static ClockStep drawClockStep(List<String> nodes, RandomGenerator random) {
+        return new ClockStep(nodes.get(random.nextInt(nodes.size())), 1 + random.nextInt(MAX_BACK_MILLIS));
     }
 
     /** The shapes of Jepsen's partitions. Source: jepsen.nemesis and jepsen.nemesis.combined. */

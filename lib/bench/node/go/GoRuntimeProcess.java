@@ -16,10 +16,13 @@ import bench.node.preload.PreloadProcess;
  */
 public final class GoRuntimeProcess implements SteppedProcess {
 
-    private static final int ANSWER_BYTES = 32;
+    private static final int ANSWER_BYTES = 40;
     /** Without the mark that stands before it. */
     private static final int QUESTION_BYTES = 20;
     private static final int MOST_BYTES = 1 << 16;
+
+    /** What the wall clock shows when the simulation begins: May 2033, as in the preloaded library. */
+    private static final long WALL_EPOCH_NANOS = TimeUnit.SECONDS.toNanos(2_000_000_000);
 
     /** What stands before a question, and before a piece of what the program has printed, with its size. */
     private static final int ASKS = 0x80;
@@ -35,6 +38,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
 
     private final String node;
     private final boolean stalls;
+    private final LongSupplier wallLag;
     private final Process process;
     private final InputStream questions;
     private final ByteQueue spoken = new ByteQueue();
@@ -50,6 +54,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
     public GoRuntimeProcess(NodeContext around, LaunchSpec launch, long nanos) throws IOException {
         node = around.id();
         stalls = around.stalls();
+        wallLag = around.wallLag();
         ProcessBuilder builder = launch.builder(around.disk().get());
         PreloadProcess.calmGo(builder.environment());
         process = Children.start(builder);
@@ -87,7 +92,8 @@ public final class GoRuntimeProcess implements SteppedProcess {
     public void answer(long nanos, long seed) {
         int size = answer.position();
         answer.putLong(0, nanos).putLong(Long.BYTES, seed).putLong(2 * Long.BYTES, size - ANSWER_BYTES)
-                .putLong(3 * Long.BYTES, stalls ? 1 : 0);
+                .putLong(3 * Long.BYTES, stalls ? 1 : 0)
+                .putLong(4 * Long.BYTES, WALL_EPOCH_NANOS - wallLag.getAsLong());
         try {
             process.getOutputStream().write(answer.array(), 0, size);
             process.getOutputStream().flush();

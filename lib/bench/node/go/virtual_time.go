@@ -8,6 +8,10 @@
 //
 // Both speak on the program's stdin and stdout. An answer also has what the program can read on stdin, and a question
 // what it has written to stdout and stderr. So one write and one read on each side are all that a turn takes.
+//
+// Where a goroutine stalls depends on addresses in the program, so released seeds repeat only while the machine code of
+// this file keeps its size. After any change, even of the order of statements, compare the address of main.main
+// (go tool nm) before and after, with each version of Go.
 
 package runtime
 
@@ -18,8 +22,7 @@ var faketime int64
 
 const (
 	virtualSecond = 1_000_000_000
-	virtualWall   = 2_000_000_000 * virtualSecond // what the clock shows when the simulation begins
-	virtualStep   = virtualSecond / 100           // a busy loop goes on in steps of this length
+	virtualStep   = virtualSecond / 100 // a busy loop goes on in steps of this length
 
 	// A program that reads the clock more often than this without ever waiting is a busy loop.
 	virtualReads = 1000
@@ -46,6 +49,7 @@ type virtualAnswer struct {
 	seed   uint64
 	size   int64
 	stalls int64 // 1 if goroutines may stall
+	wall   int64 // what the wall clock shows, less now
 }
 
 // What the program writes when all its goroutines wait.
@@ -74,6 +78,7 @@ const (
 var virtual struct {
 	now, last   int64 // the time, and that of the last answer
 	seed        uint64
+	wall        int64
 	reads       int // of the clock, since all goroutines waited
 	isStarted   bool
 	isAsking    bool
@@ -117,6 +122,7 @@ func virtualHear() {
 	var a virtualAnswer
 	head := int(unsafe.Sizeof(a))
 	v.end = copy(v.input[:], v.input[v.begin:v.end])
+	v.stalled = 0
 	v.begin = 0
 	for n := 0; n < head || n < head+int(a.size); {
 		part := read(0, unsafe.Pointer(&v.input[v.end+n]), int32(virtualRoom-v.end-n))
@@ -143,7 +149,7 @@ func virtualHear() {
 	}
 	v.seed = a.seed
 	v.stalls = a.stalls != 0
-	v.stalled = 0
+	v.wall = a.wall
 }
 
 // virtualAsk lets the simulated world go on, at most until a moment.
@@ -397,8 +403,8 @@ func virtualNano() int64 {
 //go:linkname time_now time.now
 func time_now() (sec int64, nsec int32, mono int64) {
 	virtualBusy(virtualStep / 100)
-	t := virtualWall + virtual.now
-	return t / virtualSecond, int32(t % virtualSecond), nanotime()
+	t := uint64(virtual.now + virtual.wall)
+	return int64(t / virtualSecond), int32(t % virtualSecond), nanotime()
 }
 
 // virtualRandom fills in what the kernel would.

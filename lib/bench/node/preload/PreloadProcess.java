@@ -19,7 +19,7 @@ import bench.node.preload.ShimSocket.Connection;
 public final class PreloadProcess implements SteppedProcess {
 
     private static final int QUESTION_BYTES = 24;
-    private static final int ANSWER_BYTES = 24;
+    private static final int ANSWER_BYTES = 32;
 
     /** How often we look whether a program speaks that has not connected. */
     private static final int LOOK_MILLIS = 100;
@@ -38,6 +38,8 @@ public final class PreloadProcess implements SteppedProcess {
     private final Pipe stderr;
     private final String node;
     private final long startNanos;
+    private final LongSupplier wallLag;
+    private final long startLagNanos;
     private final Process process;
     private final String library;
     private final long number;
@@ -67,6 +69,8 @@ public final class PreloadProcess implements SteppedProcess {
     public PreloadProcess(NodeContext around, LaunchSpec launch, Path library, long startNanos) throws IOException {
         this.node = around.id();
         this.startNanos = startNanos;
+        this.wallLag = around.wallLag();
+        this.startLagNanos = wallLag.getAsLong();
         this.library = library.getFileName().toString();
         ShimSocket server = ShimSocket.instance();
         number = server.register(this::connect);
@@ -129,7 +133,7 @@ public final class PreloadProcess implements SteppedProcess {
             if (ProcessPipes.writesToAnotherProgram(program.pid())) {
                 piped.add(program);
             }
-            program.begin(startNanos);
+            program.begin(startNanos, startLagNanos);
         }
         connections.add(program);
         if (program.isReader() && connection != null) {
@@ -147,7 +151,7 @@ public final class PreloadProcess implements SteppedProcess {
         answeredNanos = nanos;
         answeredSeed = seed;
         stdin.refill();
-        answer.clear().putLong(nanos).putLong(seed).putLong(stdin.heldBytes()).flip();
+        answer.clear().putLong(nanos).putLong(seed).putLong(stdin.heldBytes()).putLong(wallLag.getAsLong()).flip();
         try {
             connection.channel().write(answer);
         } catch (IOException e) {

@@ -27,9 +27,10 @@ final class ShimSocket {
     record Connection(SocketChannel channel, long pid, boolean isReader) {
 
         /** Tells it at which moment of its clock it begins. It waits for that, and then runs until it asks. */
-        void begin(long nanos) {
+        void begin(long nanos, long wallLagNanos) {
             try {
-                channel.write(ByteBuffer.allocate(Long.BYTES).order(ByteOrder.nativeOrder()).putLong(0, nanos));
+                channel.write(ByteBuffer.allocate(2 * Long.BYTES).order(ByteOrder.nativeOrder())
+                        .putLong(nanos).putLong(wallLagNanos).flip());
             } catch (IOException e) {
                 // It has ended, as the next read will show.
             }
@@ -37,7 +38,7 @@ final class ShimSocket {
 
         /** Tells it that it is not the node. It then runs in real time. */
         void dismiss() {
-            begin(NOT_THE_NODE);
+            begin(NOT_THE_NODE, 0);
             close();
         }
 

@@ -122,6 +122,7 @@
 static int simulator = -1; /* a socket; below 0 in a process that lives in real time */
 static int threadFolder;   /* where the kernel shows the threads of this process */
 static int64_t now, lastAnswer;
+static int64_t wallLag; /* how far the wall clock has been set back */
 static int64_t bornAt; /* when this process began */
 static int inputCapacity;  /* of the pipe on stdin, in bytes */
 static int outputCapacity; /* of the smaller of the pipes on stdout and stderr */

@@ -3,6 +3,7 @@ package bench.report.explain;
 import module java.base;
 import bench.base.text.Times;
 import bench.check.Phrases;
+import bench.history.ClockStep;
 import bench.history.Event;
 import bench.history.FaultTarget;
 import bench.history.Partition;
@@ -15,6 +16,7 @@ public final class FaultHistory {
     public final List<PastCut> cuts = new ArrayList<>();
     private final List<Event.Fault> beginnings = new ArrayList<>();
     private final List<Outage> outages = new ArrayList<>();
+    private final List<PastClockStep> clockSteps = new ArrayList<>();
     private final List<String> others = new ArrayList<>();
     /** By the name of the fault; kills and pauses by that and the node, as in {@code kill n0}. */
     private final Map<String, Begun> begun = new LinkedHashMap<>();
@@ -58,6 +60,23 @@ public final class FaultHistory {
         }
     }
 
+    /** A node's wall clock was behind between these times. */
+    record PastClockStep(long fromNanos, long toNanos, ClockStep step) {
+
+        /** Such as {@code the wall clock of n1 was set back by 800 ms at 3.2 s}. */
+        String describe() {
+            return step.describe() + " at " + Times.seconds(fromNanos);
+        }
+
+        private String line() {
+            return "%s: %s, %s".formatted(ClockStep.FAULT, words(step), Times.span(fromNanos, toNanos));
+        }
+    }
+
+    private static String words(ClockStep step) {
+        return "%s by %d ms".formatted(step.node(), step.backMillis());
+    }
+
     /** Notes a fault. Kills and pauses last until the node works again, others until the nemesis ends them. */
     public void note(long nanos, Event.Fault event) {
         String fault = event.fault();
@@ -91,6 +110,7 @@ public final class FaultHistory {
         switch (since.target()) {
             case Partition cut -> cuts.add(new PastCut(since.nanos(), nanos, cut));
             case Skew skew -> others.add(fault + ": " + skew.describe() + ", " + Times.span(since.nanos(), nanos));
+            case ClockStep step -> clockSteps.add(new PastClockStep(since.nanos(), nanos, step));
             case FaultTarget.Nodes(List<String> nodes) when nodes.isEmpty() ->
                     others.add(fault + ": " + Times.span(since.nanos(), nanos));
             case FaultTarget.Nodes(List<String> nodes) ->
@@ -112,8 +132,11 @@ public final class FaultHistory {
                     .flatMap(List::stream).toList());
         }
         Collection<String> hit = fault.target().nodes();
-        String words = fault.target() instanceof Skew skew ? " of " + skew.describe()
-                : hit.stream().map(node -> " " + node).collect(Collectors.joining());
+        String words = switch (fault.target()) {
+            case Skew skew -> " of " + skew.describe();
+            case ClockStep step -> " " + words(step);
+            default -> hit.stream().map(node -> " " + node).collect(Collectors.joining());
+        };
         return Keyword.map("words", fault.fault() + words, "nodes", nodes.stream().filter(hit::contains).toList());
     }
 
@@ -134,6 +157,12 @@ public final class FaultHistory {
         return outages(node, fromNanos, toNanos).filter(Outage::isKill).findFirst();
     }
 
+    /** The last time that the wall clock of one of these nodes was behind between two moments. */
+    Optional<PastClockStep> clockStep(Collection<String> nodes, long fromNanos, long toNanos) {
+        return clockSteps.reversed().stream().filter(past -> nodes.contains(past.step().node())
+                && past.fromNanos() <= toNanos && fromNanos <= past.toNanos()).findFirst();
+    }
+
     boolean hasKills() {
         return outages.stream().anyMatch(Outage::isKill);
     }
@@ -141,6 +170,7 @@ public final class FaultHistory {
     /** All faults, one line each. */
     List<String> lines(List<String> nodes) {
         return Stream.of(cuts.stream().map(past -> "cut: %s, %s".formatted(past.cut().describe(nodes), past.span())),
-                outages.stream().map(Outage::line), others.stream()).flatMap(lines -> lines).toList();
+                outages.stream().map(Outage::line), others.stream(), clockSteps.stream().map(PastClockStep::line))
+                .flatMap(lines -> lines).toList();
     }
 }

@@ -194,7 +194,9 @@ public final class Stories {
                     .orElseGet(() -> withHintOfRun(usual, violation));
             case Judge.LIMITS -> usual.and(Traffic.behind(violation, run));
             case "duplicate-id" -> usual.and(repeatedId(violation))
-                    .withHint(Hints.ofId(violation.values().getFirst()).orElse(usual.hint()));
+                    .withHint(Hints.ofId(violation.values().getFirst())
+                            .or(() -> clockStepBefore(violation).map(_ -> Hints.named("clock-set-back")))
+                            .orElse(usual.hint()));
             case "echo-mismatch" -> first.isOk() ? usual.and(strangeEcho(violation))
                     : usual.withHint(Hints.ofFailure(first, run, workload));
             case "never-succeeded", "no-answers", "unavailable" ->
@@ -260,6 +262,7 @@ public final class Stories {
             lines.add(run.faults.kill(node, first.time(), second.time())
                     .map(kill -> "In between " + kill.describe() + ".")
                     .orElse("In between %s was not restarted.".formatted(node)));
+            clockStepBefore(violation).ifPresent(step -> lines.add("Meanwhile " + step.describe() + "."));
         } else {
             run.silence().ifPresent(lines::add);
         }
@@ -270,6 +273,15 @@ public final class Stories {
                 .ifPresent(carrier -> lines.add("%s got it from %s, in a message of type %s at %s.".formatted(
                         run.nodeOf(op), carrier.src(), carrier.type(), Times.seconds(carrier.received())))));
         return lines;
+    }
+
+    /** How the wall clock was set back between the first two times that one node gave out an id. */
+    private Optional<FaultHistory.PastClockStep> clockStepBefore(Violation repeatedId) {
+        Op first = repeatedId.operations().get(0);
+        Op second = repeatedId.operations().get(1);
+        String node = run.nodeOf(first);
+        return node == null || !node.equals(run.nodeOf(second)) ? Optional.empty()
+                : run.faults.clockStep(List.of(node), first.time(), second.time());
     }
 
     /** To which other request an echo may belong that differs from what was sent. */
@@ -300,6 +312,7 @@ public final class Stories {
                         past.cut().describe(run.nodes()), past.span())));
         run.nodes().stream().flatMap(node -> run.faults.outages(node, from, to)).findFirst()
                 .ifPresent(outage -> lines.add("Meanwhile " + outage.describe() + "."));
+        run.faults.clockStep(run.nodes(), from, to).ifPresent(step -> lines.add("Meanwhile " + step.describe() + "."));
         if (!OF_ONE_NODE.contains(violation.anomaly()) || !run.sharesNothing()) {
             run.silence().ifPresent(lines::add);
         }

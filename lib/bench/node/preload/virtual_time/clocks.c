@@ -9,9 +9,12 @@ static int isWallClock(clockid_t clock) {
     return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
 }
 
-/* When a clock shows this time. */
+/* What a clock shows, less the simulation's time. */
+static int64_t epochOf(clockid_t clock) { return isWallClock(clock) ? WALL_EPOCH - wallLag : MONOTONIC_EPOCH; }
+
+/* When a clock shows this time, unless it is set before then: a wait that has begun keeps its length. */
 static int64_t when(clockid_t clock, const struct timespec *time) {
-    int64_t n = nanos(time) - (isWallClock(clock) ? WALL_EPOCH : MONOTONIC_EPOCH);
+    int64_t n = nanos(time) - epochOf(clock);
     return n < 0 ? 0 : n;
 }
 
@@ -24,7 +27,7 @@ int clock_gettime(clockid_t clock, struct timespec *time) {
     if (!isSimulated() || clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID || clock < 0)
         return result(raw(SYS_clock_gettime, clock, (long) time, 0, 0, 0, 0));
     noteClockRead();
-    int64_t n = now + (isWallClock(clock) ? WALL_EPOCH : MONOTONIC_EPOCH);
+    int64_t n = now + epochOf(clock);
     *time = (struct timespec) {n / SECOND, n % SECOND};
     return 0;
 }

@@ -29,6 +29,7 @@ typedef struct {
     int64_t now;
     uint64_t seed; /* if this is another one than before, random numbers begin anew */
     int64_t heldInput;
+    int64_t wallLag;
 } Answer;
 
 static void say(const void *message, size_t size) {
@@ -72,6 +73,7 @@ static int greet(int isReader) {
             raw(SYS_close, socket, 0, 0, 0, 0, 0);
             return -1;
         }
+        hear(socket, &wallLag, sizeof wallLag);
         bornAt = lastAnswer = now = start;
     }
     return socket;
@@ -108,6 +110,7 @@ static Answer exchange(Question question) {
     say(&question, sizeof question);
     hear(simulator, &answer, sizeof answer);
     heldInput = answer.heldInput;
+    wallLag = answer.wallLag;
     outputInPipes = 0;
     return answer;
 }

@@ -41,7 +41,7 @@ static void retellStatus(char *text) {
 /* The date at which the machine began. */
 static void retellMachine(char *text) {
     char *at = strstr(text, "\nbtime ");
-    if (at) replace(at + 7, (WALL_EPOCH - MONOTONIC_EPOCH) / SECOND);
+    if (at) replace(at + 7, (epochOf(CLOCK_REALTIME) - MONOTONIC_EPOCH) / SECOND);
 }
 
 static void retellUptime(char *text) {
