@@ -120,7 +120,7 @@ class ProgramTest {
     @Test
     void aLibraryOfDotnetIsStartedByDotnet() throws IOException {
         Path file = Files.writeString(folder.resolve("Kv.dll"), "MZ");
-        assertComplaint("--bin 'dotnet " + file, file.toString());
+        assertComplaint("--bin 'dotnet Kv.dll'", file.toString());
     }
 
     private void assertComplaint(String complaint, String bin) {
@@ -153,9 +153,9 @@ class ProgramTest {
             """)
     void aFileThatTheSystemCannotStartSaysWhatDoes(String name, String instead) throws IOException {
         Path file = Files.writeString(folder.resolve(name), "fun main() { }\n");
-        assertComplaint(instead.formatted(file), name);
+        assertComplaint(instead.formatted(name), name);
         assertTrue(file.toFile().setExecutable(true));
-        assertComplaint(instead.formatted(file), name);
+        assertComplaint(instead.formatted(name), name);
     }
 
     /** People who work under WSL type what they know; a shell may have taken the backslashes away. */

@@ -66,8 +66,7 @@ public final class ChallengeCommand extends TestCommand {
 
     /** Says what the test is. With other options it is another one, except for the seed. */
     private void announce(Challenge challenge) {
-        PrintStream out = hunt.shard != null ? context().err() : context()
-                .out(); // a part prints one line of JSON on stdout
+        PrintStream out = hunt.shard != null ? context().err() : context().out(); // the stdout of a shard is JSON
         Optional<String> change = spec.commandLine().getParseResult().matchedOptions().stream()
                 .map(OptionSpec::longestName).filter(spec.mixins().get("test").optionsMap()::containsKey)
                 .filter(option -> !option.equals("--seed")).findFirst();

@@ -31,8 +31,9 @@ class ProcessParityCheckTest {
                     }));
                 }
                 """.formatted(Shell.home().resolve("lib/Maelstrom.java"), start, handler));
-        return MaelstromCommand.run(folder, Stream.concat(Stream.of("test", "-w", "echo", "--node-count", "1",
-                "--time-limit", "1", "--bin", name + ".java"), Stream.of(options)).toArray(String[]::new));
+        // A script sees the working directory of its JVM.
+        return MaelstromCommand.alone(Shell.in(folder), Stream.concat(Stream.of("test", "-w", "echo", "--node-count",
+                "1", "--time-limit", "1", "--bin", name + ".java"), Stream.of(options)).toArray(String[]::new));
     }
 
     @ParameterizedTest

@@ -318,10 +318,10 @@ class BuildTest {
     void aFullDiskIsTheReasonGivenAndNothingHalfDoneIsTrustedLater() throws IOException {
         builder.build(script); // so that JBang's answer is cached
         Files.writeString(script, Files.readString(script).replace("hello", noise(60_000)));
-        Shell.Result result = Shell.in(folder).run("", Stream.concat(
+        Shell.Result result = Shell.in(Shell.home()).run("", Stream.concat(
                 Stream.of("sh", "-c", "ulimit -f 16; exec \"$@\"", "sh"), command().stream()).toArray());
         assertEquals(1, result.status());
-        assertTrue(result.err().startsWith("hello.java:2: error: error while writing hello: File too large"),
+        assertTrue(result.err().startsWith(script + ":2: error: error while writing hello: File too large"),
                 result.err());
         write("hello");
         assertEquals("hello\n", output(builder.build(script)));

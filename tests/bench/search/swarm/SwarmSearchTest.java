@@ -73,7 +73,7 @@ class SwarmSearchTest {
         Shell.Result result = MaelstromCommand.run(Shell.in(WORKPLACE.folder()).with("MAELSTROM_OTHER_RUNS", ""),
                 "test", "--bin", Shell.home().resolve("echo.java").toString());
         assertEquals(0, result.status(), result.out());
-        assertTrue(result.out().matches("(?s).*✓ Valid, also in \\d+ other runs\n\nEverything looks good!.*"),
+        assertTrue(result.out().matches("(?s).*✓ Valid, also in [\\d,]+ other runs\n\nEverything looks good!.*"),
                 result.out());
     }
 
