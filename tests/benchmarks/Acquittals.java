@@ -13,9 +13,9 @@ import bench.scenario.CommandWriter;
 import bench.search.swarm.IdEntropyEstimator;
 import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
-import bench.search.swarm.SwarmRunner;
+import bench.search.swarm.SwarmSearch;
 
-// Gives right nodes an official run, and far more of the runs that follow it than a command has time for. None may
+// Gives right nodes a whole search, and then more randomized runs up to the given number. None may
 // fail. For each that does, this prints the command that repeats it, and ends with 1.
 //
 //     lib/bin/jbang tests/benchmarks/Acquittals.java [runs, 1000 by default] [folders and files ...]
@@ -33,13 +33,13 @@ void main(String... args) throws Exception {
 }
 
 boolean isAcquitted(NodeAtLevel node, int count) throws IOException, InterruptedException {
-    try (SwarmRunner runs = node.runs(player -> RunsPerWorkload.of(node.test(), player))) {
-        runs.prefer(List.of(node.test()));
-        SwarmResult result = runs.playUntil(soFar -> soFar.ran() >= count && runs.hasPlayedPreferred());
-        IO.println("| %s | %s | %d | %d |".formatted(node.file().normalize(), node.challenge().level(), result.ran(),
+    try (SwarmSearch search = node.search(node.test(), player -> RunsPerWorkload.of(node.test(), player))) {
+        SwarmResult result = search.playUntil(Math.max(count, search.size()), (_, _) -> { });
+        IO.println("| %s | %s | %d | %d |".formatted(node.file().normalize(), node.challenge().level(), result.played(),
                 result.failures().size()));
-        result.failures().forEach(failure -> IO.println(failure.result().cause() + ":  maelstrom " + ShellWords.join(
-                CommandWriter.write(failure.test(), true, List.of("--bin", node.file().toString()), List.of()))));
+        result.failures().stream().map(SwarmResult.Failure::run).forEach(run -> IO.println(run.result().cause()
+                + ":  maelstrom " + ShellWords.join(CommandWriter.write(run.test(), true,
+                        List.of("--bin", node.file().toString()), List.of()))));
         result.shortIds().filter(IdEntropyEstimator::areProven).map(IdEntropyEstimator::odds).ifPresent(IO::println);
         return !result.showsBug();
     }

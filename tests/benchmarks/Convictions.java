@@ -10,9 +10,10 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 
 import bench.engine.sim.Player;
+import bench.run.TestOptions;
 import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
-import bench.search.swarm.SwarmRunner;
+import bench.search.swarm.SwarmSearch;
 
 // How soon wrong nodes are convicted that may pass the official test of their level: processor seconds and runs until
 // the first conviction, in the runs that follow a valid one and in official runs. Each try has other seeds.
@@ -43,11 +44,11 @@ void main(String... args) throws Exception {
             : List.of("tests/broken"))) {
         List<Try> all = new ArrayList<>();
         for (long seed = 0; all.size() < tries; seed += 1_000) {
-            long first = seed;
-            all.add(convict(node, player -> RunsPerWorkload.of(node.test().withSeed(first), player)));
+            TestOptions test = node.test().withSeed(seed);
+            all.add(convict(node, test, player -> RunsPerWorkload.of(test, player)));
         }
         stressed.add(median(all));
-        official.add(convict(node, _ -> new RunsPerWorkload(List.of(node.test()), 1)));
+        official.add(convict(node, node.test(), _ -> new RunsPerWorkload(List.of(node.test()), 1)));
         IO.println("| %s | %s | %d/%d | %s | %s | %s |".formatted(node.file().getFileName(), node.challenge().level(),
                 convictions(all), tries, stressed.getLast().cells(), official.getLast().cells(),
                 stressed.getLast().reason().orElse("")));
@@ -58,13 +59,21 @@ void main(String... args) throws Exception {
     System.exit(0);
 }
 
-Try convict(NodeAtLevel node, Function<Player, RunsPerWorkload> choice) throws IOException, InterruptedException {
-    try (SwarmRunner runs = node.runs(choice)) {
-        double begin = processorSeconds();
-        SwarmResult result =
-                runs.playUntil(soFar -> soFar.showsBug() || processorSeconds() - begin > LIMIT_SECONDS);
-        String reason = result.smallest().map(failure -> failure.result().cause().toString()).orElse("short ids");
-        return new Try(processorSeconds() - begin, result.ran(), Optional.of(reason).filter(_ -> result.showsBug()));
+Try convict(NodeAtLevel node, TestOptions test, Function<Player, RunsPerWorkload> choice)
+        throws IOException, InterruptedException {
+    AtomicReference<Double> begin = new AtomicReference<>();
+    try (SwarmSearch search = node.search(test, player -> {
+        begin.set(processorSeconds()); // the node is built by now
+        return choice.apply(player);
+    })) {
+        SwarmResult result = search.playUntil(0, (_, _) -> { });
+        while (!result.showsBug() && processorSeconds() - begin.get() <= LIMIT_SECONDS) {
+            result = search.playUntil(result.played() + 1, (_, _) -> { });
+        }
+        double seconds = processorSeconds() - begin.get();
+        String reason = result.failure().map(failure -> failure.run().result().cause().toString()).orElse("short ids");
+        return new Try(seconds, result.played(),
+                result.showsBug() && seconds <= LIMIT_SECONDS ? Optional.of(reason) : Optional.empty());
     }
 }
 

@@ -9,9 +9,10 @@ import bench.engine.Engines;
 import bench.engine.sim.Player;
 import bench.node.jvm.NodeConsole;
 import bench.run.TestOptions;
+import bench.search.CostModel;
 import bench.search.pool.SimulationPool;
 import bench.search.swarm.RunsPerWorkload;
-import bench.search.swarm.SwarmRunner;
+import bench.search.swarm.SwarmSearch;
 
 /**
  * A node, and a level that it plays: the one that a line {@code // level: 3c} names, or each level of the script that
@@ -57,14 +58,16 @@ record NodeAtLevel(Path file, Challenge challenge) {
         return Scripts.parse("any", new Words(challenge.options()).options(), 1);
     }
 
-    /** Runs of a mix, on all cores. The node is built before they begin. */
-    SwarmRunner runs(Function<Player, RunsPerWorkload> choice) throws IOException {
+    /** A search on all cores. The node is built before it begins. */
+    SwarmSearch search(TestOptions official, Function<Player, RunsPerWorkload> choice)
+            throws IOException, InterruptedException {
         Words words = new Words(challenge.isPlayedBy(Shell.home(), file) ? challenge.options()
                 : OwnTest.ofLevel(challenge, file));
         Request request = Request.of(file.toString(), ENGINES.builder(), words.args(), test());
         int cores = Runtime.getRuntime().availableProcessors();
         Queue<Player> players = Stream.generate(() -> ENGINES.sim().player(request)).limit(cores)
                 .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
-        return new SwarmRunner(new SimulationPool(cores, players::remove), test(), choice);
+        return new SwarmSearch(official, new SimulationPool(cores, players::remove),
+                CostModel.of(ENGINES.sim(), request), choice);
     }
 }

@@ -2,7 +2,6 @@ package bench.engine;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.io.FileTree;
 import bench.base.os.ShutdownHook;
 import bench.base.term.TerminalStream;
 import bench.check.Status;
@@ -48,8 +47,7 @@ final class EmbeddedRun {
         TestRun.Outcome run(Function<String, Path> disks, Journal journal, Console console) throws IOException;
     }
 
-    /** @param watcher is told how the run goes on, and may cancel it */
-    EmbeddedRun(Context context, Request request, Engine engine, TestRun.Observer watcher) {
+    EmbeddedRun(Context context, Request request, Engine engine) {
         Context untilInterrupted = context.printingTo(Console.untilInterrupted(context.out()));
         this.request = request;
         this.options = request.options();
@@ -58,23 +56,18 @@ final class EmbeddedRun {
         this.recording = new Recording(store.journal());
         this.terminal = context;
         this.out = untilInterrupted.out();
-        this.console = new Console(untilInterrupted, watcher);
+        this.console = new Console(untilInterrupted);
         this.summary = new Summary(untilInterrupted);
     }
 
-    /** Runs the test. It can be called only once. A cancelled run has no result, and nothing of it is kept. */
-    Optional<Engine.Result> run(Runner runner) throws IOException {
+    /** Runs the test. It can be called only once. */
+    Engine.Result run(Runner runner) throws IOException {
         try (out; recording) {
             TestRun.Outcome outcome = play(runner);
-            if (!outcome.isCancelled()) {
-                try (ShutdownHook _ = ShutdownHook.of(recording::close)) { // Ctrl-C may come right after the verdict
-                    return Optional.of(judge(outcome));
-                }
+            try (ShutdownHook _ = ShutdownHook.of(recording::close)) { // Ctrl-C may come right after the verdict
+                return judge(outcome);
             }
-            console.endLine();
         }
-        FileTree.delete(store.folder());
-        return Optional.empty();
     }
 
     private TestRun.Outcome play(Runner runner) throws IOException {
@@ -121,16 +114,12 @@ final class EmbeddedRun {
         summary.print(result, new Summary.Findings(run, stories, stories.tell(outcome.advice()),
                 stories.mistakes(), store.folder()), request.prints().goesOn());
         out.close(); // from now on, an interrupted run has a verdict
-        if (run.ending() == Status.VALID) {
-            console.valid();
-        }
         report(run, stories); // last, so that the verdict does not wait for it
         if (trouble.isEmpty()) {
             store.trouble().ifPresent(new Summary(terminal)::note);
         }
         return new Engine.Result(run.ending(), Optional.of(run), Optional.of(store.folder()), Optional.of(result),
-                false,
-                warning, Optional.empty());
+                false, warning, Optional.empty());
     }
 
     /** Writes the journal, too, which takes a seventh of the time of a long run. */

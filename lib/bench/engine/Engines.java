@@ -3,7 +3,6 @@ package bench.engine;
 import module java.base;
 import bench.base.Context;
 import bench.base.shell.Words;
-import bench.check.Status;
 import bench.engine.Engine.Request;
 import bench.engine.jepsen.JepsenEngine;
 import bench.engine.jepsen.RealMaelstrom;
@@ -30,7 +29,7 @@ import bench.run.TestRun;
  *
  * @param maelstrom the command of upstream Maelstrom, if that is installed
  */
-public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen, Optional<Path> maelstrom) {
+public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine jepsen, Optional<Path> maelstrom) {
 
     public static final List<String> NAMES = List.of("jepsen", "live", "sim");
 
@@ -68,11 +67,10 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
         return new LiveEngine(builder, out -> fallbacks().print(Fallback.toRealTime(reason), out), false);
     }
 
-    /** Whether simulated runs can follow one of upstream Maelstrom. Prints a note if not, or only with a fallback. */
+    /** Whether simulated runs can precede one of upstream Maelstrom. Prints a note if not. */
     public boolean canAddSimulatedRuns(Request request, PrintStream out) {
         Optional<String> whyNot = whyNotSimulated(request);
-        whyNot.ifPresentOrElse(why -> fallbacks().print(Fallback.toUpstreamAlone(why), out),
-                () -> sim.printFallback(request, out));
+        whyNot.ifPresent(why -> fallbacks().print(Fallback.toUpstreamAlone(why), out));
         return whyNot.isEmpty();
     }
 
@@ -131,11 +129,11 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
             LaunchSpec launch = request.launch(builder);
             context.out().println("Engine: live (processes, in real time)");
             note.accept(context.out());
-            return new EmbeddedRun(context, request, this, TestRun.Observer.NOBODY).run((disks, journal, console) -> {
+            return new EmbeddedRun(context, request, this).run((disks, journal, console) -> {
                 TestRun run = isDebugged ? DebuggedRun.of(request.options(), launch, disks, journal, console)
                         : TestRun.live(request.options(), launch, disks, journal, console);
                 return run.run(request.prints().lastWords() ? FAREWELL : Duration.ZERO);
-            }).orElseThrow();
+            });
         }
     }
 
@@ -217,23 +215,18 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
 
         @Override
         public Result run(Request request) throws IOException {
-            return run(request, TestRun.Observer.NOBODY).orElseThrow();
-        }
-
-        /** The same, but somebody watches the run. It has no result if that one cancels it. */
-        public Optional<Result> run(Request request, TestRun.Observer watcher) throws IOException {
             boolean sharesJvm = sharesJvm(request);
             context().out().println("Engine: sim (%svirtual time; --seed %d repeats this run)".formatted(
                     sharesJvm ? "in this JVM, " : "", request.options().seed()));
             printFallback(request, context().out());
             if (sharesJvm && request.options().plan() == null && !context().isDebugged()) {
-                return runBesideProcess(request, watcher);
+                return runBesideProcess(request);
             }
-            return run(context(), request, watcher);
+            return run(context(), request);
         }
 
         /** Runs a script in this JVM, and checks that it does the same as a process. */
-        private Optional<Result> runBesideProcess(Request request, TestRun.Observer watcher) throws IOException {
+        private Result runBesideProcess(Request request) throws IOException {
             List<String> ignored = new JavaOptions(request.build().orElseThrow().options()).ignored();
             if (!ignored.isEmpty()) {
                 context().out().println("Note: only a process has the options %s, as with --engine live".formatted(
@@ -242,26 +235,25 @@ public record Engines(Builder builder, SimEngine sim, Engine live, Engine jepsen
             Player player = player(request);
             boolean canWait = request.prints().goesOn(); // then this run does not have the last word
             try (ProcessParityCheck check = ProcessParityCheck.begin(programs.builder(), request, player)) {
-                Optional<Result> result = new EmbeddedRun(context(), request, this, watcher).run(
+                Result result = new EmbeddedRun(context(), request, this).run(
                         (disks, journal, console) -> {
                             TestRun.Outcome outcome = Simulator.run(request.options(), player.nodes(), disks,
                                     Journal.all(List.of(journal, check.journal())), console, player.patience());
                             return canWait && outcome.broken() == null ? outcome : check.confirm(outcome);
                         });
-                boolean isUnconfirmed = result.map(ended -> canWait && ended.ending().isJudged()).orElse(true);
-                return isUnconfirmed && check.objects(context().out())
-                        ? Optional.of(result.orElseGet(() -> new Result(Status.BROKEN)).givenUp()) : result;
+                boolean isUnconfirmed = canWait && result.ending().isJudged();
+                return isUnconfirmed && check.objects(context().out()) ? result.givenUp() : result;
             }
         }
 
         /** Runs a test that follows another, and prints only how it ended. */
         public Result show(Request request, OutputStream out) throws IOException {
-            return run(context().printingTo(out), request, TestRun.Observer.NOBODY).orElseThrow();
+            return run(context().printingTo(out), request);
         }
 
-        private Optional<Result> run(Context context, Request request, TestRun.Observer watcher) throws IOException {
+        private Result run(Context context, Request request) throws IOException {
             Player player = player(request);
-            return new EmbeddedRun(context, request, this, watcher).run((disks, journal, console) ->
+            return new EmbeddedRun(context, request, this).run((disks, journal, console) ->
                     Simulator.run(request.options(), player.nodes(), disks, journal, console, player.patience()));
         }
 

@@ -41,7 +41,7 @@ public record Fallback(String reason, String loss) {
     /** @param obstacles what the script does that does not work in a shared JVM */
     static Fallback toProcesses(List<String> obstacles) {
         return new Fallback("each node is a process here. The reason:\n" + lines(obstacles),
-                "runs take longer than in one JVM, so fewer randomized runs fit in");
+                "runs take longer than in one JVM, so a search has fewer randomized runs");
     }
 
     /** @param whyNoProcesses why the simulator cannot run the script as processes */

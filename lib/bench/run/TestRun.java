@@ -82,21 +82,19 @@ public final class TestRun {
     private Network.Stats stats = Network.Stats.NONE;
     private Map<String, Verdict> auditVerdicts = Map.of();
     private boolean over;
-    private boolean isCancelled;
     private NodeFailure broken;
 
     /**
      * The result of a test. An audit counts for the verdict or is advice, like {@link Judge#advice}; misconduct and
-     * notes are for the reader. A test that could not be finished is broken, and one that its observer has
-     * stopped is cancelled.
+     * notes are for the reader. A test that could not be finished is broken.
      */
     public record Outcome(History history, Network.Stats stats, List<Cluster.Warning> warnings,
                           List<Conduct.Misconduct> misconduct, Map<String, Verdict> audit, Map<String, Verdict> advice,
-                          List<String> notes, NodeFailure broken, boolean isCancelled) {
+                          List<String> notes, NodeFailure broken) {
 
         /** The same, but this node has broken the test. */
         public Outcome brokenBy(NodeFailure breakdown) {
-            return new Outcome(history, stats, warnings, misconduct, audit, advice, notes, breakdown, isCancelled);
+            return new Outcome(history, stats, warnings, misconduct, audit, advice, notes, breakdown);
         }
 
         /** What a valid run leaves open, in a few words; mostly nothing. */
@@ -118,15 +116,6 @@ public final class TestRun {
          * operations have begun or ended so far.
          */
         default void progress(String phase, long seconds, int operations) {
-        }
-
-        /** Asked after each {@link #progress}: whether the result is no longer needed. The test then stops. */
-        default boolean cancels() {
-            return false;
-        }
-
-        /** The verdict is printed, and is good. The report is still to be written. */
-        default void valid() {
         }
     }
 
@@ -204,9 +193,9 @@ public final class TestRun {
         try {
             watch();
             runInOrder(phases().iterator());
-            if (broken == null && !isCancelled) {
+            if (broken == null) {
                 loop.run();
-                if (!over && !isCancelled) {
+                if (!over) {
                     cluster.crashes().forEach(this::crashed);
                 }
             }
@@ -357,9 +346,6 @@ public final class TestRun {
 
     private Outcome outcome() {
         History history = recorder.history();
-        if (isCancelled) {
-            return new Outcome(history, stats, List.of(), List.of(), Map.of(), Map.of(), List.of(), broken, true);
-        }
         Caveats.lateness(loop.lateness()).ifPresent(notes::add);
         Caveats.failures(history, workload.mayAlwaysFail()).ifPresent(notes::add);
         Caveats.finalReads(history).ifPresent(notes::add);
@@ -368,7 +354,7 @@ public final class TestRun {
         notes.addAll(Caveats.errorReplies(history, options));
         return new Outcome(history, stats, warnings, conduct.kinds(), isSimulated ? auditVerdicts : Map.of(),
                 Judge.advice(history, options, commits, isSimulated ? Map.of() : auditVerdicts),
-                List.copyOf(notes), broken, false);
+                List.copyOf(notes), broken);
     }
 
     private List<String> nodes() {
@@ -407,10 +393,6 @@ public final class TestRun {
             observer.progress(phase, loop.now() / SECOND_NANOS, recorder.size());
             nextReportNanos = (loop.now() / SECOND_NANOS + 1) * SECOND_NANOS;
             reportedOperations = recorder.size();
-            if (observer.cancels()) {
-                isCancelled = true;
-                loop.stop();
-            }
         }
         loop.after(WATCH_NANOS, this::watch);
     }

@@ -9,15 +9,6 @@ public record Deadline(long nanos) {
         return new Deadline(System.nanoTime() + time.toNanos());
     }
 
-    /** This one, unless it leaves less time than that. */
-    public Deadline orAfter(Duration time) {
-        return leaves(time) ? this : in(time);
-    }
-
-    public boolean leaves(Duration time) {
-        return nanos - System.nanoTime() >= time.toNanos();
-    }
-
     public boolean isOver() {
         return System.nanoTime() - nanos > 0;
     }

@@ -1,20 +1,17 @@
 package bench.search;
 
-import module java.base;
 import bench.engine.sim.Player;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.scenario.ScheduleRecorder;
 
 /** A run with the schedule that replays it: what the shrinker starts from. */
-public record RecordedRun(RunResult result, ScheduleRecorder schedule, Duration took) {
+public record RecordedRun(RunResult result, ScheduleRecorder schedule) {
 
     /** Simulates a test and records its schedule. */
     public static RecordedRun of(TestOptions test, Player player) {
         ScheduleRecorder schedule = new ScheduleRecorder();
-        long begin = System.nanoTime();
-        RunResult result = player.play(test, schedule);
-        return new RecordedRun(result, schedule, Duration.ofNanos(System.nanoTime() - begin));
+        return new RecordedRun(player.play(test, schedule), schedule);
     }
 
     public TestOptions test() {

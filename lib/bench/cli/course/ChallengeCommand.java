@@ -9,9 +9,10 @@ import bench.cli.help.CompletionCommand;
 import bench.cli.test.TestCommand;
 import bench.program.Program;
 import bench.program.ShellWords;
+import bench.run.TestOptions;
+import bench.scenario.CommandWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
 
 /** {@code maelstrom challenge}: fly.io's official test of a level, on any script. */
@@ -29,6 +30,8 @@ public final class ChallengeCommand extends TestCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "A script or any executable.")
     private String file;
 
+    private Challenge challenge;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (word == null) {
@@ -39,7 +42,7 @@ public final class ChallengeCommand extends TestCommand {
         require(isLevel || !Files.isRegularFile(context().resolve(word)),
                 "The level comes first: maelstrom challenge 3c "
                 + ShellWords.join(List.of(word)));
-        Challenge challenge = Levels.require(word);
+        challenge = Levels.require(word);
         if (typed().all().size() == 1) {
             new Levels(context()).print(challenge);
             return ExitCode.OK;
@@ -54,7 +57,6 @@ public final class ChallengeCommand extends TestCommand {
             more.remove(file);
             args.removeFirst();
         }
-        announce(challenge);
         Path script = context().resolve(Program.isCommand(bin, context()) ? bin.substring(bin.lastIndexOf(' ') + 1)
                 : bin);
         List<String> official = challenge.isPlayedBy(context().home(), script) ? challenge.options()
@@ -64,12 +66,34 @@ public final class ChallengeCommand extends TestCommand {
         return super.call();
     }
 
-    /** Says what the test is. With other options it is another one, except for the seed. */
-    private void announce(Challenge challenge) {
+    @Override
+    protected boolean isGraded() {
+        return true;
+    }
+
+    /** The first option in which the test differs from the level's, wherever it comes from. The seed is free. */
+    private Optional<String> change() {
+        Map<String, String> run = values(options());
+        Map<String, String> official = values(parse(challenge.options()));
+        return hunt.changeOfTest().or(() -> Stream.concat(run.keySet().stream(), official.keySet().stream())
+                .filter(option -> !Objects.equals(run.get(option), official.get(option))).findFirst());
+    }
+
+    private static Map<String, String> values(TestOptions test) {
+        Map<String, String> values = new LinkedHashMap<>();
+        String option = "";
+        for (String each : CommandWriter.write(test, false, List.of(), List.of())) {
+            option = each.startsWith("-") ? each : option;
+            values.put(option, each);
+        }
+        return values;
+    }
+
+    /** Says what the test is, and decides whether it can pass the level. */
+    @Override
+    protected void announce() {
         PrintStream out = hunt.shard != null ? context().err() : context().out(); // the stdout of a shard is JSON
-        Optional<String> change = spec.commandLine().getParseResult().matchedOptions().stream()
-                .map(OptionSpec::longestName).filter(spec.mixins().get("test").optionsMap()::containsKey)
-                .filter(option -> !option.equals("--seed")).findFirst();
+        Optional<String> change = change();
         if (change.isPresent()) {
             out.println("Level " + challenge.level() + " with changes: " + change.get()
                     + " is not part of it, so this run does not count as passed.");

@@ -19,6 +19,7 @@ public final class HuntOptions {
 
     /** Also reaches the tests that a scorecard or a pipeline starts. */
     private static final String OTHER_RUNS = "MAELSTROM_OTHER_RUNS";
+    private static final long FIXED_SEED = 1;
     private static final int EXHAUSTIVE_SECONDS = 60;
     private static final List<String> SIM_ONLY =
             List.of("--check-determinism", "--seeds", "--exhaustive", "--scenario", "--shrink", "--debug");
@@ -31,9 +32,17 @@ public final class HuntOptions {
     public boolean once;
 
     @Option(names = "--other-runs", paramLabel = "N", description = OURS
-            + "N such runs, however long they take, so that the verdict does not depend on the machine. Default: the "
-            + "variable " + OTHER_RUNS + ", or as many as fit into a few seconds.")
+            + "N such runs. Default: the variable " + OTHER_RUNS + ", or a number that is fixed for each test and "
+            + "kind of node.")
     private String otherRuns;
+
+    @Option(names = "--search-seed", paramLabel = "N", description = OURS + "decides the official run and all those "
+            + "other runs, on every machine. Default: random, or " + FIXED_SEED + " where the variable CI is set.")
+    public Long searchSeed;
+
+    @Option(names = "--grade", hidden = true, description = OURS + "judges for a class: the search has a fixed seed, "
+            + "fails the test before upstream Maelstrom runs, and remembers no failure.")
+    public boolean grade;
 
     @Option(names = "--check-determinism", description = OURS + "runs the seed twice, in two JVMs, and compares (sim).")
     public boolean checkDeterminism;
@@ -93,7 +102,7 @@ public final class HuntOptions {
                         + "--node-count 1 helps\n");
     }
 
-    /** How many runs follow a valid one; empty if the time decides. */
+    /** How many runs follow a valid one; empty if the plan of the search decides. */
     public OptionalInt otherRuns(Context context) {
         String otherRuns = this.otherRuns != null ? this.otherRuns : context.environment().get(OTHER_RUNS);
         if (otherRuns == null || otherRuns.isBlank()) {
@@ -102,6 +111,17 @@ public final class HuntOptions {
         require(otherRuns.strip().matches("[1-9]\\d{0,8}"), "--other-runs (or " + OTHER_RUNS + ")", otherRuns,
                 "Must be a number of runs, such as 200; --once plays none");
         return OptionalInt.of(Integer.parseInt(otherRuns.strip()));
+    }
+
+    /** The seed of a search; empty for a random one. */
+    public Optional<Long> searchSeed(Context context) {
+        boolean isPipeline = !List.of("", "false", "0").contains(context.environment().getOrDefault("CI", ""));
+        return Optional.ofNullable(searchSeed).or(() -> Optional.of(FIXED_SEED).filter(_ -> grade || isPipeline));
+    }
+
+    /** The option that makes a run something other than its test, if there is one. */
+    public Optional<String> changeOfTest() {
+        return Stream.of("--scenario", "--debug").filter(this::isGiven).findFirst();
     }
 
     /** Empty if the runs of the scenario are not all to be played. */

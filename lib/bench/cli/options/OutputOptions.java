@@ -62,13 +62,13 @@ public final class OutputOptions {
 
     /** @param notes those about fallbacks */
     public void handOn(Context context, Engine engine, Engine.Result result, List<String> notes,
-                       Supplier<TestResult> forFiles)
-            throws IOException {
+                       Optional<TestResult.Search> search, Supplier<TestResult> forFiles) throws IOException {
         result.report().filter(_ -> open).ifPresent(report -> Browser.open(context, report.toUri().toString()));
         if (storeTo != null && (result.store().isPresent() || !result.warning().isEmpty())) {
             Files.write(storeTo, List.of(engine.name(), result.warning(),
                     result.ofOfficial().store().map(Path::toString).orElse(""),
-                    result.store().map(Path::toString).orElse(""), String.join("\n", notes)));
+                    result.store().map(Path::toString).orElse(""),
+                    search.map(ran -> ran.seed() + " " + ran.runs()).orElse(""), String.join("\n", notes)));
         }
         handOn(context, forFiles);
     }

@@ -1,67 +1,54 @@
 package bench.cli.print;
 
 import module java.base;
-import bench.base.term.StatusLine;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.check.Status;
 import bench.report.console.Summary;
-import bench.search.SearchProgress;
 import bench.search.swarm.IdEntropyEstimator;
 import bench.search.swarm.SwarmResult;
 
 /** Prints what the randomized runs add to the verdict of an official run. */
-public final class SwarmPrinter implements SearchProgress {
+public record SwarmPrinter(TerminalStream out) {
 
-    private static final String MAYBE = "!!! Maybe valid by luck: ";
-
-    private final TerminalStream out;
-    private final StatusLine line;
-    private final String noun;
-
-    /** @param noun what a randomized run is called beside the official one */
-    public SwarmPrinter(TerminalStream out, String noun) {
-        this.out = out;
-        this.line = new StatusLine(out);
-        this.noun = noun;
-    }
-
-    @Override
-    public void update(long runs, int failures) {
-        line.show(() -> "Trying other runs of this test");
-    }
-
-    public void endProgress() {
-        line.clear();
+    /** Prints the size and the seed of a search. */
+    public void seed(TestResult.Search search) {
+        out.println("Search      %s; --search-seed %d repeats it".formatted(
+                Nouns.count(search.runs(), "randomized run"), search.seed()));
     }
 
     /** The evidence against the node, in a few words; empty if there is none. */
-    public Optional<String> evidence(SwarmResult result) {
-        int failed = result.failures().size();
-        return failed == 0 ? result.shortIds().map(IdEntropyEstimator::describe) : Optional.of("%d of %s %s"
-                .formatted(failed, Nouns.count(result.ran(), noun), failed == 1 ? "fails" : "fail"));
+    public static Optional<String> evidence(SwarmResult result) {
+        return result.failure().map(failure -> "randomized run " + failure.number() + " fails")
+                .or(() -> result.suspect().map(suspect -> "randomized run %d fails (%s), which can be chance"
+                        .formatted(suspect.number(), suspect.run().result().cause())))
+                .or(() -> result.shortIds().map(IdEntropyEstimator::describe));
     }
 
     /** The verdict if the runs show a bug. */
-    public void failed(SwarmResult result, boolean hasOfficialRunEnded) {
-        String why = evidence(result).orElseThrow();
-        out.println(out.bad(hasOfficialRunEnded ? "✗ Valid by luck: " + why
-                : "\n✗ The official run is stopped, because " + why));
+    public void failed(String why, boolean afterOfficialRun) {
+        out.println(out.bad((afterOfficialRun ? "✗ Valid by luck: " : "✗ Before the official run: ") + why));
     }
 
     /** The verdict if they show none. */
-    public void passed(SwarmResult result) {
-        warnOr(result, result.ran() == 0 ? "Another run would take too long, so this one stands alone"
-                : out.good("✓ Valid, also in " + Nouns.count(result.ran(), noun)));
+    public void passed(SwarmResult result, boolean afterOfficialRun) {
+        evidence(result).ifPresentOrElse(
+                why -> out.println(out.doubtful((afterOfficialRun ? "!!! Maybe valid by luck: " : "!!! ") + why)),
+                () -> out.println(out.good(afterOfficialRun
+                        ? "✓ Valid, also in " + Nouns.count(result.valid(), "other run")
+                        : "✓ Valid in " + Nouns.count(result.valid(), "simulated run"))));
+        if (result.unjudged() > 0) {
+            out.println("Note        %s had no verdict: nothing to judge, or the simulator gave up"
+                    .formatted(Nouns.count(result.unjudged(), "more run")));
+        }
     }
 
-    /** Upstream Maelstrom's verdict stands, so a failure is only a warning. */
-    public void afterUpstream(SwarmResult result) {
-        warnOr(result, "Also valid in " + Nouns.count(result.ran(), noun));
+    public void stillFails(Path file) {
+        out.println(out.bad("✗ The remembered run still fails: ") + file);
     }
 
-    private void warnOr(SwarmResult result, String otherwise) {
-        out.println(evidence(result).map(why -> out.doubtful(MAYBE + why)).orElse(otherwise));
+    public void fixed() {
+        out.println(out.good("✓ The remembered failure is fixed"));
     }
 
     public void lastWord(Status status) {

@@ -20,19 +20,23 @@ import bench.run.storage.Store;
  * @param store   the folder of the run that decided the verdict
  * @param results what its {@code results.edn} says; nothing if there is none
  * @param figures those of the official run
+ * @param search  the randomized runs, if the test has any
  */
 public record TestResult(String test, String program, String engine, Status ending, List<String> story, Duration time,
-                         Optional<Path> store, EdnMap results, Figures figures) {
+                         Optional<Path> store, EdnMap results, Figures figures, Optional<Search> search) {
+
+    /** @param runs how many randomized runs have ended */
+    public record Search(long seed, int runs) {
+    }
 
     /** That of a test without a run. */
     public TestResult(String test, String program, String engine, Status ending, List<String> story, Duration time) {
-        this(test, program, engine, ending, story, time, Optional.empty(), EdnMap.NONE, Figures.NONE);
+        this(test, program, engine, ending, story, time, Optional.empty(), EdnMap.NONE, Figures.NONE, Optional.empty());
     }
 
     /** Takes the stories of the run, or else the complaint: that of a valid run is its warning. */
     public static TestResult of(String test, String program, String engine, Status ending, String complaint,
-                                Duration time,
-                                Optional<Path> store, Optional<FinishedRun> run) {
+                                Duration time, Optional<Path> store, Optional<FinishedRun> run) {
         List<String> story = new ArrayList<>();
         if (ending != Status.VALID) {
             run.stream().flatMap(each -> each.stories().stream()).forEach(each -> {
@@ -48,7 +52,7 @@ public record TestResult(String test, String program, String engine, Status endi
         }
         return new TestResult(test, program, engine, ending, story, time, store,
                 run.map(FinishedRun::results).orElse(EdnMap.NONE),
-                run.map(FinishedRun::figures).orElse(Figures.NONE));
+                run.map(FinishedRun::figures).orElse(Figures.NONE), Optional.empty());
     }
 
     /** The result of a test that never began. */
@@ -57,23 +61,26 @@ public record TestResult(String test, String program, String engine, Status endi
         return new TestResult(test, program, "", Status.REFUSED, reason.lines().toList(), Duration.ZERO);
     }
 
-    /** The same with these figures. */
-    public TestResult with(Figures others) {
-        return new TestResult(test, program, engine, ending, story, time, store, results, others);
+    /** The same with these figures, and this search. */
+    public TestResult with(Figures others, Optional<Search> ran) {
+        return new TestResult(test, program, engine, ending, story, time, store, results, others, ran);
     }
 
     /** The same for another test, which the program cannot do either. */
     public TestResult as(String other) {
-        return new TestResult(other, program, engine, ending, story, Duration.ZERO, store, results, figures);
+        return new TestResult(other, program, engine, ending, story, Duration.ZERO, store, results, figures, search);
     }
 
     /** For scripts. Figures that the test does not have are null. */
     public Map<Keyword, Object> toMap() {
-        return Keyword.map("test", test, "program", program, "engine", engine.isEmpty() ? null : engine,
+        Map<Keyword, Object> map = Keyword.map("test", test, "program", program, "engine", engine.isEmpty() ? null
+                : engine,
                 "verdict", ending, "exit-status", ending.status(), "seconds", time.toMillis() / 1e3,
                 "story", story, "msgs-per-op", figures.msgsPerOp(), "median-ms", figures.medianMillis(),
                 "max-ms", figures.maxMillis(), "ok-fraction", figures.okFraction(),
                 "store", store.map(Path::toString).orElse(null));
+        search.ifPresent(ran -> map.putAll(Keyword.map("search-seed", ran.seed(), "randomized-runs", ran.runs())));
+        return map;
     }
 
     public boolean isValid() {

@@ -83,7 +83,7 @@ final class ClassroomGrader {
             try {
                 result = refused != null ? refused.as(level.level()) : processes.run(Path.of(""),
                         new Words(OwnTest.ofLevel(level, program.file())).with(engine)
-                                .startingWith("test", "--bin", program.bin()),
+                                .startingWith("test", "--grade", "--bin", program.bin()),
                         patience, level.level(), shown);
             } catch (IOException | RuntimeException e) { // whatever it is, the others must get their results
                 result = TestResult.refused(level.level(), shown, e);

@@ -148,7 +148,7 @@ final class Investigation {
 
     /** The smallest scenario that fails as this one does. */
     private TestOptions smallest(RecordedRun large) {
-        ShrinkResult result = new CounterexampleSearch(large, player, printer).thoroughly(Deadline.in(budget));
+        ShrinkResult result = CounterexampleSearch.until(large, player, printer, Deadline.in(budget)).thoroughly();
         printer.shrunk(result);
         return result.after();
     }

@@ -2,149 +2,213 @@ package bench.cli.test;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.term.StatusLine.ProgressBar;
 import bench.check.Status;
 import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.SwarmPrinter;
+import bench.cli.print.TestResult;
+import bench.cli.test.FailureDisplay.Shown;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.Engines.SimEngine;
-import bench.program.ShellWords;
 import bench.run.TestOptions;
 import bench.scenario.CommandWriter;
-import bench.search.Deadline;
+import bench.search.CostModel;
 import bench.search.RecordedRun;
 import bench.search.pool.SimulationPool;
-import bench.search.shrink.CounterexampleSearch;
-import bench.search.shrink.ShrinkResult;
+import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
-import bench.search.why.RaceDiagnosis;
 
 /**
- * Follows the official run of a test with a {@link SwarmSearch}, and shows the smallest run that fails.
- *
- * @param args   the nodes' arguments, as they were typed
- * @param wanted how many randomized runs; empty if the time decides
- * @param cores  how many runs may go on at the same time
+ * Judges a node in the simulator: by its remembered failure, the official run, and a {@link SwarmSearch}. The first
+ * failure ends the test. The seed of the official run is the seed of the search.
  */
-record SwarmPhase(Context context, SimEngine engine, Request request, String bin, List<String> args,
-                  OptionalInt wanted, int cores) {
+final class SwarmPhase {
 
-    /** Shrinking ends this long after the test has begun, because the user is waiting for the explanation. */
-    private static final Duration UNTIL_THE_EXPLANATION = Duration.ofSeconds(3);
-    private static final Duration SHORTEST_SHRINKING = Duration.ofMillis(500);
+    /** If the official run of a process costs more, the first randomized runs come before it. */
+    private static final double LONG_RUN_MILLIS = 3_000;
 
-    /** A counterexample with more operations is worth more time with {@code --shrink}. */
-    private static final int FEW_OPERATIONS = 5;
+    private final Context context;
+    private final SimEngine engine;
+    private final FailureDisplay display;
+    private final SwarmPrinter printer;
+    private final OptionalInt wanted;
+    private final Optional<FailureMemory> memory;
+    private final boolean isSeedGiven;
+    private Request request;
+    private int cores;
+    private int played;
 
-    /** Simulates the official run and the others. The test ends like the official run, or like the smallest failure. */
-    Engine.Result withOfficialRun() throws IOException, InterruptedException {
-        Deadline explanation = Deadline.in(UNTIL_THE_EXPLANATION);
-        SwarmPrinter printer = new SwarmPrinter(context.out(), "other run");
-        Optional<Engine.Result> official;
-        SwarmResult others;
-        try (SwarmSearch search = search()) {
-            official = engine.run(request.goingOn(), search);
-            if (official.isPresent() && official.get().ending() != Status.VALID) {
-                return official.get();
-            }
-            others = search.finish(printer);
-        }
-        printer.endProgress();
-        if (!others.showsBug()) {
-            printer.passed(others);
-            printer.lastWord(Status.VALID);
-            return printer.evidence(others).map(official.orElseThrow()::withWarning).orElseGet(official::orElseThrow);
-        }
-        Engine.Result before = official.orElseGet(() -> new Engine.Result(Status.UNKNOWN));
-        if (others.failures().isEmpty()) {
-            printer.failed(others, official.isPresent());
-            printer.lastWord(Status.INVALID);
-            return before.refuted(printer.evidence(others).orElseThrow()).after(before);
-        }
-        Optional<Engine.Result> shown = show(others, () -> printer.failed(others, official.isPresent()), explanation);
-        return shown.isPresent() ? shown.get().after(before) : alone(printer).withOfficialRun();
+    /**
+     * @param wanted      how many randomized runs; empty for as many as the plan has
+     * @param isSeedGiven whether somebody wants to repeat a search, which then comes before a remembered failure
+     */
+    SwarmPhase(FailureDisplay display, OptionalInt wanted, Optional<FailureMemory> memory, boolean isSeedGiven) {
+        this.context = display.context();
+        this.engine = display.engine();
+        this.display = display;
+        this.printer = new SwarmPrinter(context.out());
+        this.wanted = wanted;
+        this.memory = memory;
+        this.isSeedGiven = isSeedGiven;
+        this.request = display.request();
+        this.cores = context.processors();
     }
 
-    /** Searches after a valid run of upstream Maelstrom, whose verdict stands. A failure becomes a warning. */
-    Engine.Result afterUpstream(Engine.Result valid) throws IOException, InterruptedException {
-        Deadline explanation = Deadline.in(UNTIL_THE_EXPLANATION);
-        SwarmPrinter printer = new SwarmPrinter(context.out(), "simulated run");
-        SwarmResult others;
-        try (SwarmSearch search = search()) {
-            others = search.finish(printer);
-        }
-        printer.endProgress();
-        if (others.failures().isEmpty()) {
-            printer.afterUpstream(others);
-            return printer.evidence(others).map(valid::withWarning).orElse(valid);
-        }
-        return show(others, () -> printer.afterUpstream(others), explanation).isPresent()
-                ? valid.withWarning("fails in simulated runs") : alone(printer).afterUpstream(valid);
-    }
-
-    private SwarmSearch search() {
-        return new SwarmSearch(request.options(), new SimulationPool(cores, () -> engine.player(request)), wanted);
-    }
-
-    private SwarmPhase alone(SwarmPrinter printer) {
-        printer.beginsAgainAlone();
-        return new SwarmPhase(context, engine, request, bin, args, wanted, 1);
+    /** The seed, and how many randomized runs have ended. */
+    TestResult.Search summary() {
+        return new TestResult.Search(request.options().seed(), played);
     }
 
     /**
-     * Prints the headline and the smallest failure, shrunk as far as the time allows. If that run fails only beside
-     * others, this prints nothing and returns nothing: correct nodes may use a fixed file or port.
+     * Ends like the official run, or like the first failure. A valid result has no last word yet.
+     *
+     * @param hasOfficialRun false if only upstream Maelstrom runs it
      */
-    private Optional<Engine.Result> show(SwarmResult others, Runnable headline, Deadline explanation)
-            throws IOException {
-        RecordedRun run = others.smallest().orElseThrow();
-        Deadline end = explanation.orAfter(SHORTEST_SHRINKING);
-        CounterexamplePrinter printer = new CounterexamplePrinter(context);
-        CounterexampleSearch search = new CounterexampleSearch(run, engine.player(request), printer);
-        boolean isShrinkable = isWorthShrinking(run) && search.failsAgain(end);
-        printer.endProgress();
-        if (!isShrinkable) {
-            return showWhole(run, headline, printer);
+    Engine.Result run(boolean hasOfficialRun) throws IOException, InterruptedException {
+        List<TestOptions> remembered = memory.isPresent() ? memory.get().recall() : List.of();
+        if (remembered.isEmpty()) {
+            return search(hasOfficialRun, false);
         }
-        headline.run();
-        Optional<ShrinkResult> shrunk = search.quickly(end);
-        shrunk.ifPresentOrElse(printer::shrunk, printer::endProgress);
-        TestOptions small = shrunk.map(ShrinkResult::after).orElse(run.test());
-        boolean isCutShort = end.isOver() && (small.plan() == null || small.plan().calls().size() > FEW_OPERATIONS);
-        return Optional.of(finish(run, small, engine.show(request.withOptions(small), context.out()), isCutShort));
+        TestOptions run = remembered.getFirst();
+        boolean isOfficial = hasOfficialRun && !isSeedGiven && isLikeOfficial(run);
+        if (isOfficial) {
+            request = request.withSeed(run.seed());
+        }
+        Optional<Engine.Result> first = isOfficial || isSeedGiven ? Optional.empty() : replay(run);
+        Engine.Result result = first.isPresent() ? first.get() : search(hasOfficialRun, isOfficial);
+        if (isSeedGiven && result.ending() == Status.VALID) {
+            result = replay(run).orElse(result);
+        }
+        return result.ending() == Status.VALID ? settle(remembered.getLast(), result) : result;
     }
 
-    /** A few operations exceed a limit on an average, too, and explain nothing. */
-    private static boolean isWorthShrinking(RecordedRun run) {
-        return !run.result().cause().isOnlyLimits() || !run.test().limits().haveAverages();
+    private boolean isLikeOfficial(TestOptions run) {
+        return run.plan() == null && CommandWriter.write(run, false, List.of(), List.of())
+                .equals(CommandWriter.write(request.options(), false, List.of(), List.of()));
     }
 
-    /** A long run is replayed only once. Its output is held back until it is known whether it fails again. */
-    private Optional<Engine.Result> showWhole(RecordedRun run, Runnable headline, CounterexamplePrinter printer)
-            throws IOException {
-        ByteArrayOutputStream held = new ByteArrayOutputStream();
-        Engine.Result shown = engine.show(request.withOptions(run.test()), held);
-        boolean failsAgain = shown.checked().filter(run.result()::failsLike).isPresent();
-        if (!failsAgain && cores > 1) {
+    /** Shows a remembered run if it still fails. */
+    private Optional<Engine.Result> replay(TestOptions test) throws IOException {
+        Optional<RecordedRun> failed = Optional.of(test).filter(run -> run.plan() == null).flatMap(this::failing);
+        if (failed.isEmpty()) {
             return Optional.empty();
         }
-        headline.run();
-        if (!failsAgain) {
-            printer.notRepeated(run.result().cause(), "different");
-        }
-        held.writeTo(context.out());
-        return Optional.of(finish(run, run.test(), shown, failsAgain && isWorthShrinking(run)));
+        engine.printFallback(request, context.out());
+        return show(failed.get(), this::printStillFails, true)
+                .map(result -> result.after(new Engine.Result(Status.UNKNOWN)));
     }
 
-    private Engine.Result finish(RecordedRun run, TestOptions shownTest, Engine.Result shown, boolean mayBeSmaller) {
-        CounterexamplePrinter printer = new CounterexamplePrinter(context);
-        if (RaceDiagnosis.isRace(engine, request.withOptions(shownTest))) {
-            printer.race();
+    private void printStillFails() {
+        printer.stillFails(context.shown(memory.orElseThrow().commandFile()));
+    }
+
+    private Optional<RecordedRun> failing(TestOptions test) {
+        return Optional.of(RecordedRun.of(test, engine.player(request)))
+                .filter(run -> SwarmSearch.fails(run.result(), request.options()));
+    }
+
+    /**
+     * Forgets a failure, unless its scenario still fails. That is only a warning: a scenario was cut to fit the old
+     * code, and may leave new code too little time.
+     */
+    private Engine.Result settle(TestOptions last, Engine.Result valid) {
+        FailureMemory kept = memory.orElseThrow();
+        if (last.plan() == null || failing(last).isEmpty()) {
+            printer.fixed();
+            kept.forget();
+            return valid;
         }
-        printer.repeat("maelstrom " + ShellWords.join(CommandWriter.write(run.test(), true, List.of("--bin", bin),
-                args)),
-                shownTest.plan() != null, mayBeSmaller);
-        return shown.ending() != Status.VALID ? shown : shown.refuted("");
+        String warning = "the remembered scenario still fails";
+        context.out().println(context.out().doubtful("!!! Maybe valid by luck: " + warning));
+        new CounterexamplePrinter(context).stored(kept.scenarioFile(), display.bin());
+        return valid.withWarning(warning);
+    }
+
+    private Engine.Result search(boolean hasOfficialRun, boolean isRemembered)
+            throws IOException, InterruptedException {
+        TestOptions test = request.options();
+        CostModel costs = CostModel.of(engine, request);
+        boolean isLong = costs != CostModel.IN_JVM && costs.millis(test) > LONG_RUN_MILLIS && !isRemembered;
+        Optional<Engine.Result> official = Optional.empty();
+        if (hasOfficialRun && !isLong) {
+            official = Optional.of(runOfficial(isRemembered));
+        } else {
+            engine.printFallback(request, context.out());
+        }
+        if (official.filter(run -> run.ending() != Status.VALID).isPresent()) {
+            return official.get();
+        }
+        SwarmResult others;
+        try (SwarmSearch search = new SwarmSearch(test, new SimulationPool(cores, () -> engine.player(request)), costs,
+                player -> RunsPerWorkload.of(test, player))) {
+            int count = wanted.orElse(search.size());
+            if (hasOfficialRun && isLong
+                    && !play(search, Math.min(count, search.runsWithin(costs.millis(test) / 2)), count).showsBug()) {
+                official = Optional.of(runOfficial(false));
+                if (official.get().ending() != Status.VALID) {
+                    return official.get();
+                }
+            }
+            others = play(search, count, count);
+        }
+        Optional<Engine.Result> verdict = judge(others, official);
+        if (verdict.isPresent()) {
+            return verdict.get();
+        }
+        printer.beginsAgainAlone();
+        cores = 1;
+        return search(hasOfficialRun, isRemembered);
+    }
+
+    private Engine.Result runOfficial(boolean isRemembered) throws IOException {
+        Engine.Result result = engine.run(request.goingOn());
+        if (result.gaveUp() || result.ending() != Status.INVALID && result.ending() != Status.BROKEN) {
+            return result;
+        } else if (isRemembered) {
+            printStillFails();
+        } else {
+            memory.ifPresent(kept -> kept.keep(request.options(), request.options(), display.args()));
+        }
+        return result;
+    }
+
+    private SwarmResult play(SwarmSearch search, int until, int all) throws InterruptedException {
+        ProgressBar bar = new ProgressBar(context.out(), all, "runs");
+        SwarmResult result = search.playUntil(until, bar::update);
+        bar.clear();
+        played = result.played();
+        return result;
+    }
+
+    /** Prints the verdict. Empty if the failure does not happen without other runs beside it. */
+    private Optional<Engine.Result> judge(SwarmResult others, Optional<Engine.Result> official) throws IOException {
+        Optional<String> evidence = SwarmPrinter.evidence(others);
+        if (!others.showsBug()) {
+            printer.seed(summary());
+            others.suspect().ifPresent(suspect ->
+                    new CounterexamplePrinter(context).repeat(display.command(suspect.run().test()), false, false));
+            printer.passed(others, official.isPresent());
+            Engine.Result valid = official.orElseGet(() -> new Engine.Result(Status.VALID));
+            return Optional.of(evidence.map(valid::withWarning).orElse(valid));
+        }
+        Engine.Result before = official.orElseGet(() -> new Engine.Result(Status.UNKNOWN));
+        Runnable headline = () -> {
+            printer.seed(summary());
+            printer.failed(evidence.orElseThrow(), official.isPresent());
+        };
+        if (others.failure().isEmpty()) {
+            headline.run();
+            printer.lastWord(Status.INVALID);
+            return Optional.of(before.refuted(evidence.orElseThrow()).after(before));
+        }
+        return show(others.failure().get().run(), headline, cores == 1).map(shown -> shown.after(before));
+    }
+
+    private Optional<Engine.Result> show(RecordedRun run, Runnable headline, boolean ranAlone) throws IOException {
+        Optional<Shown> shown = display.show(run, headline, ranAlone);
+        shown.ifPresent(small -> memory.ifPresent(kept -> kept.keep(run.test(), small.test(), display.args())));
+        return shown.map(Shown::result);
     }
 }

@@ -21,6 +21,7 @@ import bench.cli.options.TestArguments;
 import bench.cli.options.Validation;
 import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.DeterminismPrinter;
+import bench.cli.print.SwarmPrinter;
 import bench.cli.print.SweepPrinter;
 import bench.cli.print.TestResult;
 import bench.cli.watch.WatchLoop;
@@ -122,11 +123,18 @@ public class TestCommand extends Subcommand {
 
     /** The level, or what was typed: it is the same in the next run, so a pipeline can compare the two. */
     private String name() {
-        String words = ShellWords.join(typedWithout("--bin", "--junit", "--json").all());
+        String words = ShellWords.join(typedWithout("--bin", "--junit", "--json", "--search-seed").all());
         return level != null ? level : words.isEmpty() ? "test" : words;
     }
 
+    /** Is called when all options are known, and before anything is built. */
+    protected void announce() {
+    }
+
     private int begin() throws IOException, InterruptedException {
+        require(hunt.searchSeed == null || isFollowed(), "--search-seed repeats a search, and with "
+                + (test.seed != null ? "--seed" : simOnly().orElse("--once")) + " there is none");
+        announce();
         List<String> stray = args.subList(0, args.size() - typed().args().size());
         String notes = new Validation(spec, context()).notes(bin, test.rangeOfNodes(), stray, typed());
         Program program = Program.parse(bin, context());
@@ -225,7 +233,7 @@ public class TestCommand extends Subcommand {
         simOnly().filter(option -> !option.equals("--scenario")).ifPresent(option -> {
             throw new UsageException("--watch cannot be combined with " + option);
         });
-        return new WatchLoop(context(), program, options().seed(), seed -> {
+        return new WatchLoop(context(), program, seeded().seed(), seed -> {
             cli.engines.fallbacks().reset();
             Request request = request(program).withSeed(seed);
             return runAll(request, choose(request));
@@ -304,8 +312,14 @@ public class TestCommand extends Subcommand {
                 + "arguments: " + String.join(" ", stray) + "\n";
     }
 
+    /** The official run of a search has the seed of the search. */
+    private TestOptions seeded() {
+        TestOptions options = options();
+        return isFollowed() ? hunt.searchSeed(context()).map(options::withSeed).orElse(options) : options;
+    }
+
     private Request request(Program program) throws IOException {
-        TestOptions given = options();
+        TestOptions given = seeded();
         TestOptions options = hunt.scenario(given).map(scenario -> given.withPlan(scenario.plan())).orElse(given);
         return Request.of(program, Program.isCommand(bin, context()), cli.engines.builder(), args, options,
                 output.prints());
@@ -315,7 +329,8 @@ public class TestCommand extends Subcommand {
     private Engine choose(Request request) throws IOException {
         Optional<String> simOnly = simOnly();
         String name = engine != null ? engine : simOnly.isPresent() ? "sim" : output.letNodesEnd ? "live" : null;
-        Engine chosen = name == null && (watch || test.leavesOut()) ? cli.engines.quickest(request)
+        Engine chosen = name == null && (watch || test.leavesOut() || test.seed != null)
+                ? cli.engines.quickest(request)
                 : cli.engines.choose(name, request);
         require(simOnly.isEmpty() || chosen.name().equals("sim"), "--engine", chosen.name(),
                 simOnly.orElse("") + " needs --engine sim");
@@ -340,67 +355,117 @@ public class TestCommand extends Subcommand {
         return !hunt.once && test.seed == null && simOnly().isEmpty();
     }
 
+    /** The result of a test, and how it came about. */
+    private record Judged(Request request, Engine engine, Engine.Result result, Optional<TestResult.Search> search) {
+
+        Judged(Request request, Engine engine) throws IOException, InterruptedException {
+            this(request, engine, engine.run(request), Optional.empty());
+        }
+
+        Judged by(Engine other, Engine.Result its) {
+            return new Judged(request, other, its, search);
+        }
+
+        boolean isValid() {
+            return result.ending() == Status.VALID;
+        }
+    }
+
     /** Runs the test as often as asked, until a run is not valid. If the simulator gives up, {@code live} goes on. */
     private Engine.Result runAll(Request request, Engine chosen) throws IOException, InterruptedException {
         int ran = 0;
-        Request last;
-        Engine.Result result;
+        Judged last;
         long begin = System.nanoTime();
         do {
-            last = request.withSeed(request.options().seed() + ran);
-            boolean isLast = ran == testCount - 1;
-            result = runOnce(last, chosen, isLast);
-            if (result.gaveUp() && engine == null && simOnly().isEmpty()) {
+            boolean isLast = ran == testCount - 1; // which has the seed of the search
+            Request next = request.withSeed(request.options().seed() + (isFollowed() ? testCount - 1 - ran : ran));
+            last = runOnce(next, chosen, isLast);
+            if (last.result().gaveUp() && engine == null && simOnly().isEmpty()) {
                 context().out().println("\nThe simulator gave up. The test begins again in real time.\n");
-                chosen = cli.engines.liveBecause("the simulator cannot run this node, for the reason above");
-                result = chosen.run(last);
-            } else if (level != null && engine == null && result.ending() == Status.REFUSED) {
-                chosen = cli.engines.quickest(request); // the installed Maelstrom does not have this level's faults
-                result = runOnce(last, chosen, isLast);
+                last = new Judged(next, chosen == cli.engines.jepsen() ? chosen
+                        : cli.engines.liveBecause("the simulator cannot run this node, for the reason above"));
+            } else if (level != null && engine == null && last.result().ending() == Status.REFUSED) {
+                last = runOnce(next, cli.engines.quickest(request), isLast); // upstream lacks this level's faults
             }
+            chosen = last.engine();
             ran++;
-        } while (ran < testCount && result.ending() == Status.VALID);
+        } while (ran < testCount && last.isValid());
         if (testCount > 1) {
-            int passed = result.ending() == Status.VALID ? ran : ran - 1;
+            int passed = last.isValid() ? ran : ran - 1;
             context().out().printf("Runs        %d of %d ran, %d passed%n", ran, testCount, passed);
         }
         if (level != null) {
-            Progress.note(context(), level, request.file(), chosen.name(), result);
+            Progress.note(context(), level, request.file(), chosen.name(), last.result());
         }
         if (test.seed != null && chosen.name().equals("live")) {
-            context().out()
-                    .println("Note        --seed repeats no run on live, because real time never repeats itself; on "
-                    + "sim it does");
+            context().out().println("Note        --seed repeats no run on live, because real time never repeats "
+                    + "itself; on sim it does");
         }
-        handOn(chosen, result, begin);
-        if (result.official().isEmpty()) {
-            lookInto(last, chosen, result);
+        handOn(chosen, last.result(), last.search(), begin);
+        if (last.result().official().isEmpty()) {
+            lookInto(last.request(), chosen, last.result());
         }
-        return result;
+        return last.result();
     }
 
-    /** One run can be luck, so others follow the last one, if the simulator can play them. */
-    private Engine.Result runOnce(Request request, Engine chosen, boolean isLast)
-            throws IOException, InterruptedException {
-        if (!isLast || !isFollowed()) {
-            return chosen.run(request);
+    /** One run can be luck, so the last one comes with a search, if the simulator can run the node. */
+    private Judged runOnce(Request request, Engine chosen, boolean isLast) throws IOException, InterruptedException {
+        boolean isUpstream = chosen == cli.engines.jepsen();
+        if (!isLast || !isFollowed() || chosen != cli.engines.sim()
+                && !(isUpstream && cli.engines.canAddSimulatedRuns(request, context().out()))) {
+            return new Judged(request, chosen);
         }
-        SwarmPhase others = new SwarmPhase(context(), cli.engines.sim(), request, bin, args,
-                hunt.otherRuns(context()), context().processors());
-        if (chosen == cli.engines.sim()) {
-            return others.withOfficialRun();
+        boolean searchDecides = !isUpstream || engine == null && isGraded();
+        SwarmPhase phase = new SwarmPhase(new FailureDisplay(context(), cli.engines.sim(), request, bin, args),
+                hunt.otherRuns(context()),
+                hunt.grade ? Optional.empty() : Optional.of(FailureMemory.of(context(), request, bin, level)),
+                hunt.searchSeed != null);
+        Engine.Result result = phase.run(searchDecides);
+        Judged simulated = new Judged(request.withSeed(phase.summary().seed()), cli.engines.sim(), result,
+                Optional.of(phase.summary()));
+        if (!searchDecides) {
+            return warnAndRunUpstream(simulated);
+        } else if (!simulated.isValid()) {
+            return simulated;
         }
-        Engine.Result result = chosen.run(request);
-        return result.ending() == Status.VALID && chosen == cli.engines.jepsen()
-                && cli.engines.canAddSimulatedRuns(request, context().out()) ? others.afterUpstream(result) : result;
+        Judged last = isUpstream ? confirmUpstream(simulated) : simulated;
+        new SwarmPrinter(context().out()).lastWord(last.result().ending());
+        return last;
+    }
+
+    /** Whether a failure in the search fails the test, also where upstream Maelstrom is installed. */
+    protected boolean isGraded() {
+        return hunt.grade;
+    }
+
+    /** Upstream's output and verdict stand, so a failure of the search is a warning. */
+    private Judged warnAndRunUpstream(Judged simulated) throws IOException, InterruptedException {
+        String warning = simulated.isValid() ? simulated.result().warning() : "fails in simulated runs";
+        if (!simulated.isValid()) {
+            context().out().println(context().out().doubtful("\n!!! Warning: the node " + warning
+                    + ". Upstream Maelstrom may still accept it.\n"));
+        }
+        return simulated.by(cli.engines.jepsen(), warned(cli.engines.jepsen().run(simulated.request()), warning));
+    }
+
+    /** If the installed Maelstrom lacks the test's faults, the simulator's verdict stands. */
+    private Judged confirmUpstream(Judged simulated) throws IOException, InterruptedException {
+        context().out().println();
+        Engine.Result result = cli.engines.jepsen().confirm(simulated.request());
+        return result.ending() == Status.REFUSED ? simulated
+                : simulated.by(cli.engines.jepsen(), warned(result, simulated.result().warning()));
+    }
+
+    private static Engine.Result warned(Engine.Result result, String warning) {
+        return result.ending() == Status.VALID && !warning.isEmpty() ? result.withWarning(warning) : result;
     }
 
     /** Gives the result to whoever waits for it. */
-    void handOn(Engine chosen, Engine.Result result, long beginNanos) throws IOException {
-        List<String> notes = cli.engines.fallbacks().notes();
-        output.handOn(context(), chosen, result, notes, () -> TestResult.of(name(), bin, chosen.name(), result.ending(),
-                result.warning(), Duration.ofNanos(System.nanoTime() - beginNanos), result.store(), result.run())
-                .with(result.figures()));
+    void handOn(Engine chosen, Engine.Result result, Optional<TestResult.Search> search, long beginNanos)
+            throws IOException {
+        output.handOn(context(), chosen, result, cli.engines.fallbacks().notes(), search, () -> TestResult.of(name(),
+                bin, chosen.name(), result.ending(), result.warning(), Duration.ofNanos(System.nanoTime() - beginNanos),
+                result.store(), result.run()).with(result.figures(), search));
     }
 
     private void lookInto(Request request, Engine chosen, Engine.Result result) throws IOException {

@@ -58,10 +58,11 @@ public final class TestProcess {
             String reason = ending == Status.VALID || complaint.isEmpty() ? run.get(1) : complaint;
             Optional<StoredRun> official = stored(run.get(2));
             Optional<StoredRun> decisive = stored(run.get(3));
-            relay(program, String.join("\n", run.subList(4, run.size())));
+            relay(program, String.join("\n", run.subList(5, run.size())));
             return TestResult.of(test, program, run.getFirst(), ending, reason, time, decisive.map(StoredRun::folder),
                     decisive.map(StoredRun::asFarAsItIsReadable))
-                    .with(official.map(each -> each.asFarAsItIsReadable().figures()).orElse(Figures.NONE));
+                    .with(official.map(each -> each.asFarAsItIsReadable().figures()).orElse(Figures.NONE),
+                            search(run.get(4)));
         } finally {
             Files.deleteIfExists(note);
             Files.deleteIfExists(errors);
@@ -74,6 +75,13 @@ public final class TestProcess {
         if (!notes.isEmpty() && relayed.add(text)) {
             context.err().println(text);
         }
+    }
+
+    /** The line has a seed and a number of runs, or nothing. */
+    private static Optional<TestResult.Search> search(String line) {
+        String[] words = line.split(" ");
+        return line.isEmpty() ? Optional.empty()
+                : Optional.of(new TestResult.Search(Long.parseLong(words[0]), Integer.parseInt(words[1])));
     }
 
     private static Optional<StoredRun> stored(String folder) {

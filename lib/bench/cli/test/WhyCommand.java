@@ -59,7 +59,7 @@ public final class WhyCommand extends TestCommand {
         }
         long begin = System.nanoTime();
         Engine.Result result = investigate(failing).explain();
-        handOn(chosen, result, begin);
+        handOn(chosen, result, Optional.empty(), begin);
         return result.ending().status();
     }
 

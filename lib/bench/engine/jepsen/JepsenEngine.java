@@ -5,11 +5,12 @@ import bench.base.Context;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
 import bench.base.shell.Words;
+import bench.base.term.StatusLine;
 import bench.check.Status;
 import bench.check.Verdict;
+import bench.check.kafka.CommittedOffsetsChecker;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
-import bench.check.kafka.CommittedOffsetsChecker;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Recording;
@@ -44,6 +45,7 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
 
     /** Every version has this one. Version 0.2.4 has no other; since July 2026, its main branch has kill and pause. */
     private static final String EVERY_VERSIONS_FAULT = "partition";
+    private static final String LOG = "maelstrom.log";
     private static final int LONGEST_LINE = 1 << 16;
     /** Why a test broke, in its log: {@code Expected node n0 to respond to an init message, but …}. */
     private static final Pattern REASON = Pattern.compile(".*ExceptionInfo: ((?:Expected node|Node) \\w+ .*?)"
@@ -66,6 +68,15 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
     /** It ends as Maelstrom says, or invalid if Maelstrom found the run valid but a limit is exceeded. */
     @Override
     public Result run(Request request) throws IOException, InterruptedException {
+        return run(request, false);
+    }
+
+    /** The same with a progress line in place of Maelstrom's output, which goes to a file in the run's folder. */
+    public Result confirm(Request request) throws IOException, InterruptedException {
+        return run(request, true);
+    }
+
+    private Result run(Request request, boolean isQuiet) throws IOException, InterruptedException {
         Context context = builder.context();
         Path installed = maelstrom.orElseThrow(() -> new InstallException(
                 "--engine jepsen: Maelstrom is not installed; maelstrom install fetches it"));
@@ -78,13 +89,20 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
             RealMaelstrom.mark(context.environment(), starter.environment(), installed);
             Path disk = Files.createDirectory(work.path().resolve("disks")); // all nodes get the same environment
             starter.environment().put(LaunchSpec.DISK, disk.toString());
-            Status ending = Status.ofStatus(Children.run(starter, context.out(), context.err()));
+            Path log = work.path().resolve(LOG);
+            Status ending = Status.ofStatus(isQuiet ? runQuietly(starter, log, request.options())
+                    : Children.run(starter, context.out(), context.err()));
             if (ending == Status.REFUSED) {
                 context.out().println("The installed Maelstrom refuses this test; --engine sim has all faults.");
             }
             Optional<Store> store = Store.adopt(work.path().resolve("store"), parent, request.options().workload());
             Optional<Path> folder = store.map(Store::folder);
             Optional<FinishedRun> run = Optional.empty();
+            if (isQuiet && folder.isPresent()) {
+                context.out().println("Log         " + context.shown(Files.move(log, folder.get().resolve(LOG))));
+            } else if (isQuiet && ending != Status.REFUSED) {
+                Files.copy(log, context.out()); // there is no folder for it
+            }
             if (store.isPresent()) {
                 if (disk.toFile().list().length > 0) {
                     Files.move(disk, folder.get().resolve("disks"));
@@ -96,6 +114,25 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
             return new Result(holdAgainst(request.options().limits(), ending, folder), run, folder,
                     run.map(FinishedRun::warning).orElse(""));
         }
+    }
+
+    private int runQuietly(ProcessBuilder starter, Path log, TestOptions test)
+            throws IOException, InterruptedException {
+        StatusLine line = new StatusLine(builder.context().out());
+        Process process = Children.start(starter.redirectErrorStream(true).redirectOutput(log.toFile()));
+        try {
+            for (int seconds = 0; process.isAlive(); seconds++) {
+                String text = "%4d s  upstream Maelstrom runs the test; its clients work for %d s".formatted(seconds,
+                        test.timeLimitSeconds());
+                line.show(() -> text);
+                process.waitFor(1, TimeUnit.SECONDS);
+            }
+        } catch (InterruptedException e) {
+            Children.kill(process);
+            throw e;
+        }
+        line.clear();
+        return Children.await(process);
     }
 
     private List<String> command(Path installed, Request request) throws IOException {

@@ -21,22 +21,18 @@ public final class Console implements TestRun.Observer {
 
     private final Context context;
     private final TerminalStream out;
-    private final TestRun.Observer watcher;
     private final StatusLine line;
     private long nextProgressNanos = System.nanoTime() + SECOND_NANOS; // a short test needs no progress
     private final Set<String> warned = new HashSet<>();
 
-    /** @param watcher is told of the progress, too */
-    public Console(Context context, TestRun.Observer watcher) {
+    public Console(Context context) {
         this.context = context;
         this.out = context.out();
-        this.watcher = watcher;
         this.line = new StatusLine(out);
     }
 
     @Override
     public void progress(String phase, long seconds, int operations) {
-        watcher.progress(phase, seconds, operations);
         if (System.nanoTime() >= nextProgressNanos) {
             nextProgressNanos = System.nanoTime() + (out.isTerminal() ? 1 : QUIET_SECONDS_IN_A_PIPE) * SECOND_NANOS;
             String text = "%4d s  %s".formatted(seconds, phase);
@@ -46,16 +42,6 @@ public final class Console implements TestRun.Observer {
                 out.println(text);
             }
         }
-    }
-
-    @Override
-    public boolean cancels() {
-        return watcher.cancels();
-    }
-
-    @Override
-    public void valid() {
-        watcher.valid();
     }
 
     @Override

@@ -8,13 +8,14 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
+import bench.search.CostModel;
 import bench.search.Deadline;
 import bench.search.RecordedRun;
 
-/** Finds a small scenario that fails like a given run, within a deadline. {@link Shrinker} proposes the candidates. */
+/** Finds a small scenario that fails like a given run, within a budget. {@link Shrinker} proposes the candidates. */
 public final class CounterexampleSearch {
 
-    /** However slow the nodes are, there is time for this many candidates. */
+    /** However slow the nodes are, this many candidates are tried. */
     private static final int FIRST_GUESSES = 3;
 
     private final RecordedRun large;
@@ -23,52 +24,69 @@ public final class CounterexampleSearch {
     private final Player player;
     private final Listener listener;
     /** Whether each candidate fails as the large run does. */
-    private final Map<TestOptions, Boolean> tried = new HashMap<>();
+    private final Map<TestOptions, Boolean> tried = new LinkedHashMap<>();
+    /** Whether these runs together are more than the budget allows. */
+    private final Predicate<Stream<TestOptions>> exceedsBudget;
 
     /** Is told about each candidate before it runs. */
     public interface Listener {
         void trying(long operations, int run);
     }
 
-    public CounterexampleSearch(RecordedRun large, Player player, Listener listener) {
+    /** A search that ends at a moment in real time. */
+    public static CounterexampleSearch until(RecordedRun large, Player player, Listener listener, Deadline end) {
+        return new CounterexampleSearch(large, player, listener, _ -> end.isOver());
+    }
+
+    /** A search that ends after an estimated processor time, and so finds the same on every machine. */
+    public static CounterexampleSearch withWork(RecordedRun large, Player player, Listener listener, CostModel costs,
+                                                double millis) {
+        return new CounterexampleSearch(large, player, listener,
+                runs -> runs.mapToDouble(costs::millis).sum() > millis);
+    }
+
+    private CounterexampleSearch(RecordedRun large, Player player, Listener listener,
+                                 Predicate<Stream<TestOptions>> exceedsBudget) {
         this.large = large;
         this.whole = large.scenario();
         this.player = player;
         this.listener = listener;
+        this.exceedsBudget = exceedsBudget;
     }
 
     /**
-     * Whether the run is seen to fail again in time. A slice of it shows that sooner, unless the run broke: with fewer
-     * nodes, a program may end for another reason.
+     * Whether the run is seen to fail again within the budget. A slice of it shows that sooner, unless the run broke:
+     * with fewer nodes, a program may end for another reason.
      */
-    public boolean failsAgain(Deadline end) {
-        return large.result().cause().ending() == Status.INVALID && slices(end).anyMatch(this::fails)
-                || end.leaves(large.took()) && fails(large.test());
+    public boolean failsAgain() {
+        return large.result().cause().ending() == Status.INVALID && slices().anyMatch(this::fails)
+                || !exceedsBudget.test(Stream.concat(tried.keySet().stream(), Stream.of(large.test())))
+                && fails(large.test());
     }
 
     /**
      * Shrinks the first slice that fails. Empty if no scenario fails: a scenario does not repeat a run that broke
      * before its first operation.
      */
-    public Optional<ShrinkResult> quickly(Deadline end) {
-        TestOptions small = new Shrinker(this::fails, () -> isTimeOver(end))
-                .shrink(slices(end).filter(this::fails).findFirst().orElse(whole));
+    public Optional<ShrinkResult> quickly() {
+        TestOptions small = new Shrinker(this::fails, this::isOver)
+                .shrink(slices().filter(this::fails).findFirst().orElse(whole));
         return tried.getOrDefault(small, false) ? Optional.of(result(small)) : Optional.empty();
     }
 
     /** Shrinks the whole run. */
-    public ShrinkResult thoroughly(Deadline end) {
-        return result(new Shrinker(this::fails, end::isOver).shrink(whole));
+    public ShrinkResult thoroughly() {
+        return result(new Shrinker(this::fails, () -> exceedsBudget.test(tried.keySet().stream())).shrink(whole));
     }
 
     private ShrinkResult result(TestOptions small) {
         return new ShrinkResult(whole, small, tried.size());
     }
 
-    /** The slices that were tried, and as many more as there is time for. */
-    private Stream<TestOptions> slices(Deadline end) {
+    /** The slices that were tried, and as many more as the budget allows. */
+    private Stream<TestOptions> slices() {
         return WitnessSlices.of(whole, large.result().history(), witnesses(large.result()))
-                .takeWhile(slice -> tried.containsKey(slice) || !isTimeOver(end));
+                .takeWhile(slice -> tried.containsKey(slice) || !isOver());
     }
 
     /** The operations that prove the failure. If a node has broken the run, that is the last one. */
@@ -79,8 +97,9 @@ public final class CounterexampleSearch {
                         .findFirst().map(Violation::operations).orElse(List.of());
     }
 
-    private boolean isTimeOver(Deadline end) {
-        return tried.size() >= FIRST_GUESSES && end.isOver();
+    /** Whether the budget is used up. */
+    public boolean isOver() {
+        return tried.size() >= FIRST_GUESSES && exceedsBudget.test(tried.keySet().stream());
     }
 
     private boolean fails(TestOptions test) {

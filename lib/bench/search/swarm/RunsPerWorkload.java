@@ -3,14 +3,15 @@ package bench.search.swarm;
 import module java.base;
 import bench.engine.sim.Player;
 import bench.run.TestOptions;
+import bench.run.result.RunResult;
 
 /**
  * Chooses the tests that show a wrong node soonest. Most of them are short, because a run costs what it takes to start
  * the nodes and to answer the clients. What helps most: clients that ask at the same moment, messages that others
  * overtake, and quiet, which costs nothing in virtual time.
  *
- * @param tests          to be played for the same time each, every run on another seed. A slow node gets only to the
- *                       first few, so these differ most
+ * @param tests          each gets the same share of the work. A slow node gets only to the first few, so these differ
+ *                       most
  * @param fewestFailures how many runs must fail before the node is to blame
  * @param shortIds       what speaks against the node even if no run fails
  */
@@ -22,11 +23,38 @@ public record RunsPerWorkload(List<TestOptions> tests, int fewestFailures, Optio
     /** With this interval between faults, a cut lasts as long as clients work. */
     private static final int UNBROKEN = 3_000;
 
+    /** The ranges from which a run draws its rate and its interval between faults, as factors. */
+    private static final double LEAST = 0.7;
+    private static final double MOST_RATE = 1.3;
+    private static final double MOST_INTERVAL = 1.5;
+
     public RunsPerWorkload(List<TestOptions> tests, int fewestFailures) {
         this(tests, fewestFailures, Optional.empty());
     }
 
-    /** Those that ask no more of a node than this one. */
+    /** Draws a run near a test under stress. Its rate stays within that of the test or of the official one. */
+    static TestOptions vary(TestOptions test, TestOptions official, RandomGenerator random) {
+        if (!test.stress()) {
+            return test;
+        }
+        double rate = Math.min(rounded(test.rate() * random.nextDouble(LEAST, MOST_RATE)),
+                Math.max(test.rate(), official.rate()));
+        double interval = test.nemesisIntervalSeconds() == UNBROKEN ? UNBROKEN
+                : rounded(test.nemesisIntervalSeconds() * random.nextDouble(LEAST, MOST_INTERVAL));
+        return test.stressed(test.timeLimitSeconds(), rate, interval);
+    }
+
+    /** Two digits, which read well in a command. */
+    private static double rounded(double number) {
+        return new BigDecimal(number, new MathContext(2)).doubleValue();
+    }
+
+    /** Whether a correct node can fail like this, however rarely. */
+    static boolean canBeChance(RunResult run) {
+        return run.outcome().broken() == null && run.cause().anomalies().equals(List.of("duplicate-id"));
+    }
+
+    /** Those that belong to this official test. */
     public static RunsPerWorkload of(TestOptions test, Player player) {
         return switch (test.workload()) {
             case "unique-ids" -> ofIds(test, player);

@@ -6,23 +6,34 @@ import bench.search.RecordedRun;
 /**
  * What randomized runs have shown so far.
  *
- * @param ran        how many runs came to a verdict
- * @param unjudged   how many came to none
- * @param failures   the runs that failed, unless there are so few that they count as chance
- * @param hasSuspect whether any run has failed, even by chance
- * @param shortIds   evidence against the node that needs no failing run
+ * @param played   how many runs have ended
+ * @param unjudged how many of them came to no verdict
+ * @param failures the runs that failed, in the order of the plan
+ * @param isChance whether a correct node can fail that often, too
+ * @param shortIds evidence against the node that needs no failing run
  */
-public record SwarmResult(int ran, int unjudged, List<RecordedRun> failures, boolean hasSuspect,
+public record SwarmResult(int played, int unjudged, List<Failure> failures, boolean isChance,
                           Optional<IdEntropyEstimator> shortIds) {
 
-    static final SwarmResult NONE = new SwarmResult(0, 0, List.of(), false, Optional.empty());
-
-    public boolean showsBug() {
-        return !failures.isEmpty() || shortIds.filter(IdEntropyEstimator::areProven).isPresent();
+    /** @param number which run it was, from 1 */
+    public record Failure(int number, RecordedRun run) {
     }
 
-    /** The failure that is the easiest to understand. */
-    public Optional<RecordedRun> smallest() {
-        return failures.stream().min(Comparator.comparingLong(run -> run.result().operations()));
+    public int valid() {
+        return played - unjudged - failures.size();
+    }
+
+    public boolean showsBug() {
+        return failure().isPresent() || shortIds.filter(IdEntropyEstimator::areProven).isPresent();
+    }
+
+    /** The failure for which the node is to blame. The search has ended with it. */
+    public Optional<Failure> failure() {
+        return isChance || failures.isEmpty() ? Optional.empty() : Optional.of(failures.getLast());
+    }
+
+    /** The failure that may be chance. */
+    public Optional<Failure> suspect() {
+        return failures.stream().findFirst().filter(_ -> isChance);
     }
 }

@@ -1,91 +1,118 @@
 package bench.search.swarm;
 
 import module java.base;
+import bench.check.Status;
+import bench.check.Violation;
+import bench.engine.sim.Player;
 import bench.run.TestOptions;
-import bench.run.TestRun;
-import bench.search.Deadline;
+import bench.run.result.RunResult;
+import bench.search.CostModel;
+import bench.search.RecordedRun;
 import bench.search.SearchProgress;
 import bench.search.pool.SimulationPool;
+import bench.search.swarm.SwarmResult.Failure;
 
 /**
- * Looks for a failure that the official run of a test has missed, in randomized runs that take about as long again.
- * As the observer of a slow official run, it begins beside that run, and cancels it when a randomized run fails.
+ * Looks for a failure that the official run of a test misses, in the runs of a {@link SwarmPlan}. Several run at a
+ * time, but their results count in the order of the plan. So neither the number of cores nor the load changes what
+ * the search finds.
  */
-public final class SwarmSearch implements TestRun.Observer, AutoCloseable {
+public final class SwarmSearch implements AutoCloseable {
 
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofSeconds(4);
+    /** How many runs may end before an earlier one does. */
+    private static final int WINDOW = 64;
 
-    /** If clients have not done a quarter of their work after this long, there is time for other runs beside them. */
-    private static final Duration HEAD_START = Duration.ofMillis(400);
+    private final SimulationPool pool;
+    private final CostModel costs;
+    private final RunsPerWorkload mix;
+    private final SwarmPlan plan;
+    private final List<Failure> failures = new ArrayList<>();
+    private int played;
+    private int unjudged;
 
-    /** Whatever its bug is, a node that passes half of the official runs passes five of them once in 32 tries. */
-    private static final int MORE_OFFICIAL_RUNS = 4;
-    /** On each core, if each takes as long as the first. They are quicker, because they store nothing. */
-    private static final Duration FOR_OFFICIAL_RUNS = Duration.ofSeconds(10);
-
-    /** One failure may be smaller than the next, and a few of them show how often the node fails. */
-    private static final int ENOUGH_FAILURES = 3;
-    private static final Duration FOR_MORE_FAILURES = Duration.ofMillis(200);
-
-    private final TestOptions official;
-    private final int cores;
-    private final OptionalInt wanted;
-    private final SwarmRunner runs;
-    private final long beginNanos = System.nanoTime();
-    private Deadline headStart;
-
-    /** @param wanted how many randomized runs; empty if the time decides */
-    public SwarmSearch(TestOptions official, SimulationPool pool, OptionalInt wanted) {
-        this.official = official;
-        this.cores = pool.size();
-        this.wanted = wanted;
-        this.runs = new SwarmRunner(pool, official, player -> RunsPerWorkload.of(official, player));
+    /** @param run is kept only if it failed */
+    private record Ended(Status status, Optional<RecordedRun> run) {
     }
 
-    @Override
-    public void progress(String phase, long seconds, int operations) {
-        if (headStart == null) {
-            headStart = operations == 0 ? null : Deadline.in(HEAD_START); // nodes may start slowly
-        } else if (headStart.isOver() && 4 * seconds < official.timeLimitSeconds()) {
-            runs.begin();
+    /**
+     * @param official its seed decides the search
+     * @param pool     is closed with the search
+     * @param choice   chooses the mix, and may run the node to do so
+     */
+    public SwarmSearch(TestOptions official, SimulationPool pool, CostModel costs,
+                       Function<Player, RunsPerWorkload> choice) throws InterruptedException {
+        this.pool = pool;
+        this.costs = costs;
+        try {
+            this.mix = SimulationPool.await(pool.submit(choice));
+        } catch (InterruptedException | RuntimeException e) {
+            pool.close();
+            throw e;
         }
+        this.plan = SwarmPlan.of(official, mix.tests(), costs);
     }
 
-    @Override
-    public boolean cancels() {
-        return runs.soFar().showsBug();
+    /** How many runs a whole search has. */
+    public int size() {
+        return plan.tests().size();
     }
 
-    @Override
-    public void valid() {
-        long count = Math.min(MORE_OFFICIAL_RUNS, cores * FOR_OFFICIAL_RUNS.dividedBy(elapsed()));
-        runs.prefer(LongStream.rangeClosed(1, count).mapToObj(i -> official.withSeed(official.seed() + i)).toList());
-        runs.begin();
+    /** How many of the first runs cost no more than this together. */
+    public int runsWithin(double millis) {
+        return SwarmPlan.countWithin(millis, plan.tests(), costs);
     }
 
-    /** Searches to the end. The time for it is a second more than has passed since this search was created. */
-    public SwarmResult finish(SearchProgress progress) throws InterruptedException {
-        TimeBudget time = new TimeBudget(Collections.min(List.of(elapsed().plus(SHORTEST), LONGEST)));
-        AtomicReference<Deadline> forMore = new AtomicReference<>(Deadline.in(FOR_MORE_FAILURES));
-        return runs.playUntil(soFar -> {
-            progress.update(soFar.ran(), soFar.failures().size());
-            if (soFar.showsBug()) {
-                return soFar.failures().size() >= ENOUGH_FAILURES || forMore.get().isOver();
+    /** Goes on until this many runs have ended in all, or one shows a bug. */
+    public SwarmResult playUntil(int count, SearchProgress progress) throws InterruptedException {
+        int end = soFar().showsBug() ? Math.min(count, 1) : count; // one run may still show ids that are too short
+        Queue<Future<Ended>> pending = new ArrayDeque<>();
+        while (played < end && soFar().failure().isEmpty()) {
+            while (pending.size() < WINDOW && played + pending.size() < end) {
+                TestOptions test = plan.run(played + pending.size());
+                pending.add(pool.submit(player -> play(test, player)));
             }
-            forMore.set(Deadline.in(FOR_MORE_FAILURES));
-            boolean isUndecided = soFar.hasSuspect() || !runs.hasPlayedPreferred();
-            return wanted.isPresent() ? Math.max(soFar.ran(), soFar.unjudged()) >= wanted.getAsInt()
-                    : time.isOver(isUndecided ? Math.min(1, soFar.ran()) : soFar.ran()); // few runs get more time
-        });
+            Ended ended = SimulationPool.await(pending.remove());
+            played++;
+            unjudged += ended.status() == Status.UNKNOWN ? 1 : 0;
+            ended.run().ifPresent(run -> failures.add(new Failure(played, run)));
+            progress.update(played, failures.size());
+        }
+        return soFar();
     }
 
-    private Duration elapsed() {
-        return Duration.ofNanos(System.nanoTime() - beginNanos);
+    private SwarmResult soFar() {
+        boolean isChance = failures.size() < mix.fewestFailures()
+                && failures.stream().allMatch(failure -> RunsPerWorkload.canBeChance(failure.run().result()));
+        return new SwarmResult(played, unjudged, List.copyOf(failures), isChance, mix.shortIds());
     }
 
+    private Ended play(TestOptions test, Player player) {
+        RecordedRun run = RecordedRun.of(test, player);
+        Status status = status(run.result(), plan.official());
+        return new Ended(status, Optional.of(run).filter(_ -> isFailure(status)));
+    }
+
+    /** Whether a run speaks against a node, in a search that belongs to this official test. */
+    public static boolean fails(RunResult run, TestOptions official) {
+        return isFailure(status(run, official));
+    }
+
+    private static boolean isFailure(Status status) {
+        return status == Status.INVALID || status == Status.BROKEN;
+    }
+
+    /** A run says nothing if the simulator gave up, or if no operation depends on another. */
+    private static Status status(RunResult played, TestOptions official) {
+        RunResult run = played.inSearchOf(official);
+        boolean isKnown = run.outcome().broken() == null
+                ? !run.reason().anomalies().equals(List.of(Violation.NOTHING_TO_JUDGE))
+                : !run.outcome().broken().isSimulators();
+        return isKnown ? run.reason().ending() : Status.UNKNOWN;
+    }
+
+    /** Cancels the runs that come after a failure. */
     @Override
     public void close() {
-        runs.close();
+        pool.close();
     }
 }

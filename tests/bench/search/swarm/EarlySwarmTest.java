@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Other runs begin beside an official run that takes long. They may end it, and must not change its verdict. */
+/** Randomized runs come before an official run that takes long, and run beside each other. */
 class EarlySwarmTest {
 
     /** Echoes, as long as no other node has the lock in this file. Maelstrom never starts another one. */
@@ -28,13 +28,13 @@ class EarlySwarmTest {
 
     /** The official run would take hours, and nobody gets the same id as long as clients ask one after the other. */
     @Test
-    void aFailureEndsTheOfficialRun() throws IOException {
+    void aFailureComesBeforeALongOfficialRun() throws IOException {
         Shell.Result result = MaelstromCommand.run(Shell.in(folder), 2, Context.NodeLimits.DEFAULT, "test", "-w",
                 "unique-ids", "--node-count", "3", "--bin",
                 Shell.home().resolve("tests/broken/ids_by_the_microsecond.py").toString(), "--time-limit", "100000",
                 "--rate", "100");
         assertEquals(1, result.status(), result.out() + result.err());
-        assertTrue(result.out().contains("✗ The official run is stopped, because "), result.out());
+        assertTrue(result.out().contains("✗ Before the official run: "), result.out());
         assertTrue(result.out().contains("✗ Invalid: duplicate-id\n"), result.out());
         assertFalse(result.out().contains("maelstrom why"), "the official seed shows nothing: " + result.out());
         try (Stream<Path> runs = Files.list(folder.resolve("store/unique-ids"))) {

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
+import bench.base.Context;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A valid run is followed by others, and does not count if one of them fails. */
 class SwarmSearchTest {
@@ -55,6 +57,23 @@ class SwarmSearchTest {
         assertFalse(result.out().contains("Everything looks good!"), result.out());
     }
 
+    @Test
+    void aSeedDecidesTheSearchOnAnyNumberOfCores(@TempDir Path folder) throws IOException {
+        Set<String> outputs = new HashSet<>();
+        for (int cores : List.of(1, 3)) {
+            Path own = Files.createDirectory(folder.resolve("" + cores));
+            Shell.Result result = MaelstromCommand.run(Shell.in(own), cores, Context.NodeLimits.DEFAULT,
+                    Stream.concat(Stream.of("test", "--bin", Shell.home().resolve(LUCKY).toString(), "--search-seed",
+                            "42", "--other-runs", "200", "--json", "result.json"), CALM.stream())
+                            .toArray(String[]::new));
+            assertEquals(1, result.status(), result.out());
+            assertTrue(result.out().contains("--search-seed 42 repeats it"), result.out());
+            assertTrue(Files.readString(own.resolve("result.json")).matches("(?s).*\"search-seed\": ?42\\b.*"));
+            outputs.add(result.out().replaceAll("\\d{8}T[\\d.]+|(?m)^ *\\d+ s  [\\w ]+\n", ""));
+        }
+        assertEquals(1, outputs.size(), () -> String.join("\n----\n", outputs));
+    }
+
     /** The topology comes late only under stress, and no scenario says when, if it has no operation. */
     @Test
     void aRunThatBreaksBeforeItsFirstOperationIsShownAsItIs() throws IOException {
@@ -69,7 +88,7 @@ class SwarmSearchTest {
     }
 
     @Test
-    void aRightNodeIsValidInAsManyAsTheTimeAllows() {
+    void aRightNodeIsValidInAllRunsOfThePlan() {
         Shell.Result result = MaelstromCommand.run(Shell.in(WORKPLACE.folder()).with("MAELSTROM_OTHER_RUNS", ""),
                 "test", "--bin", Shell.home().resolve("echo.java").toString());
         assertEquals(0, result.status(), result.out());

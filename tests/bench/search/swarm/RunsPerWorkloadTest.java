@@ -4,10 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.cli.course.Catalogue;
 import bench.run.TestOptions;
+import bench.search.CostModel;
 import bench.search.pool.SimulationPool;
 import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
-import bench.search.swarm.SwarmRunner;
+import bench.search.swarm.SwarmSearch;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The runs after an official one convict wrong nodes. {@code Convictions.java} tries those of fly.io's levels. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class SwarmRunnerTest {
+class RunsPerWorkloadTest {
 
     private static final List<String> WRONG = List.of("registers_without_comparison", "registers_read_from_copies",
             "registers_silence_means_no", "registers_in_memory", "broadcast_saved_for_clients_only",
@@ -40,31 +41,28 @@ class SwarmRunnerTest {
     /** The mix alone has no operation that shows the mistake. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void aPreferredTestIsPlayedBesideTheMixOrAfterIt(int cores) throws InterruptedException {
+    void theOfficialTestRunsAgainAfterTheMix(int cores) throws InterruptedException {
         String wrong = WRONG.getFirst();
         TestOptions official = Scripts.parse(wrong, Catalogue.named("7a").orElseThrow().options(), 1);
-        TestOptions harmless = Scripts.parse(wrong, List.of("-w", "lin-kv", "--node-count", "1", "--time-limit", "1",
-                "--concurrency", "2n", "--without", "cas"), 1);
-        try (SwarmRunner runs = new SwarmRunner(pool(cores, wrong), official,
+        TestOptions harmless = Scripts.parse(wrong, List.of("-w", "lin-kv", "--node-count", "1", "--time-limit", "3000",
+                "--rate", "0.01", "--concurrency", "2n", "--without", "cas"), 1);
+        try (SwarmSearch search = new SwarmSearch(official, pool(cores, wrong), CostModel.IN_JVM,
                 _ -> new RunsPerWorkload(List.of(harmless), 1))) {
-            runs.prefer(List.of(official));
-            assertEquals(official, runs.playUntil(_ -> runs.hasPlayedPreferred()).smallest().orElseThrow().test());
+            SwarmResult result = search.playUntil(search.size(), (_, _) -> { });
+            assertEquals(official, result.failure().orElseThrow().run().test().withSeed(official.seed()));
         }
     }
 
-    /** That run would take hours. */
+    /** The first run fails, and the others would take hours. */
     @Test
-    void aRunIsCanceledWhenTheResultIsEnough() throws InterruptedException {
+    void runsAfterAFailureAreCanceled() throws InterruptedException {
         String wrong = WRONG.getFirst();
+        TestOptions official = Scripts.parse(wrong, Catalogue.named("7a").orElseThrow().options(), 1);
         TestOptions endless = Scripts.parse(wrong, List.of("-w", "lin-kv", "--node-count", "1", "--time-limit",
                 "1000000", "--rate", "100", "--concurrency", "2n"), 1);
-        CountDownLatch begun = new CountDownLatch(1);
-        try (SwarmRunner runs = new SwarmRunner(pool(1, wrong), endless, _ -> {
-            begun.countDown();
-            return new RunsPerWorkload(List.of(endless), 1);
-        })) {
-            SwarmResult result = runs.playUntil(_ -> begun.getCount() == 0);
-            assertEquals(0, result.ran() + result.unjudged());
+        try (SwarmSearch search = new SwarmSearch(official, pool(2, wrong), CostModel.MANAGED_PROCESS,
+                _ -> new RunsPerWorkload(List.of(official.stressed(100, 100, 1), endless), 1))) {
+            assertEquals(1, search.playUntil(2, (_, _) -> { }).failure().orElseThrow().number());
         }
     }
 
@@ -73,8 +71,9 @@ class SwarmRunnerTest {
     void aWrongNodeOfEachLevelBeyondIsConvicted(int index, String level) throws InterruptedException {
         String wrong = WRONG.get(index);
         TestOptions official = Scripts.parse(wrong, Catalogue.named(level).orElseThrow().options(), 1);
-        try (SwarmRunner runs = new SwarmRunner(pool(1, wrong), official, own -> RunsPerWorkload.of(official, own))) {
-            assertTrue(runs.playUntil(soFar -> soFar.showsBug() || soFar.ran() >= ENOUGH_RUNS).showsBug(), wrong);
+        try (SwarmSearch search = new SwarmSearch(official, pool(1, wrong), CostModel.IN_JVM,
+                own -> RunsPerWorkload.of(official, own))) {
+            assertTrue(search.playUntil(ENOUGH_RUNS, (_, _) -> { }).showsBug(), wrong);
         }
     }
 }

@@ -1,0 +1,108 @@
+package bench.cli.test;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.io.AtomicFile;
+import bench.base.io.LenientText;
+import bench.cli.UsageException;
+import bench.cli.options.Validation;
+import bench.engine.Engine.Request;
+import bench.program.ShellWords;
+import bench.run.TestOptions;
+import bench.run.storage.Store;
+import bench.scenario.CommandWriter;
+import bench.scenario.Scenario;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * The last failure of one program in one test, as two text files: the command of the run, and its shrunk scenario.
+ * The next search replays them, so a bug that was seen once is seen until it is fixed.
+ *
+ * @param stem the path of both files, without their endings
+ */
+record FailureMemory(Context context, Path stem) {
+
+    private static final String FOLDER = ".maelstrom-failures";
+    private static final int LONGEST_NAME = 80;
+
+    /** @param level null if the test is no level's */
+    static FailureMemory of(Context context, Request request, String bin, String level) {
+        String program = request.isCommand() && request.build().isEmpty() ? bin
+                : context.shown(request.file()).toString();
+        List<String> test = CommandWriter.write(request.options(), false, List.of(), request.args());
+        String name = level != null && request.args().isEmpty() ? level
+                : "%s-%08x".formatted(level != null ? level : request.options().workload(), test.hashCode());
+        return new FailureMemory(context, context.resolve(FOLDER).resolve(folderName(program)).resolve(name));
+    }
+
+    private static String folderName(String program) {
+        String safe = program.replaceAll("[^\\w.-]", "_");
+        return safe.equals(program) && safe.length() <= LONGEST_NAME && !safe.startsWith(".") ? safe
+                : "%s-%08x".formatted(safe.substring(Math.max(0, safe.length() - LONGEST_NAME)), program.hashCode());
+    }
+
+    Path commandFile() {
+        return stem.resolveSibling(stem.getFileName() + ".command");
+    }
+
+    Path scenarioFile() {
+        return stem.resolveSibling(stem.getFileName() + ".scenario");
+    }
+
+    /** The failing run, and then its scenario, as far as they are there. */
+    List<TestOptions> recall() throws IOException {
+        List<TestOptions> tests = new ArrayList<>();
+        if (Files.exists(commandFile())) {
+            String line = LenientText.read(commandFile()).lines().map(String::strip)
+                    .filter(each -> !each.startsWith("#")).collect(Collectors.joining(" "));
+            tests.add(parse(commandFile(), ShellWords.split(context.shown(commandFile()).toString(), line)));
+        }
+        if (Files.exists(scenarioFile())) {
+            Path shown = context.shown(scenarioFile());
+            String text = LenientText.read(scenarioFile());
+            TestOptions test = parse(scenarioFile(), Scenario.read(shown, text, null).command());
+            tests.add(test.withPlan(Scenario.read(shown, text, test).plan()));
+        }
+        return tests;
+    }
+
+    private TestOptions parse(Path file, List<String> words) {
+        try {
+            UsageException.require(words.indexOf("test") == 0 && words.contains("-w") && words.contains("--seed"),
+                    "expected a command such as: test -w broadcast --seed 17");
+            return TestCommand.parse(words.subList(1, words.size()));
+        } catch (ParameterException | UsageException e) {
+            throw new UsageException("%s: %s. Delete the file to forget this failure".formatted(context.shown(file),
+                    e instanceof ParameterException wrong ? Validation.explain(wrong, "test") : e.getMessage()));
+        }
+    }
+
+    /** @param shrunk is kept if it has a plan */
+    void keep(TestOptions run, TestOptions shrunk, List<String> args) {
+        try {
+            Files.createDirectories(stem.getParent());
+            AtomicFile.write(commandFile(), "# This run failed. The bench replays it until it passes.\n"
+                    + ShellWords.join(CommandWriter.write(run, true, List.of(), List.of())) + "\n");
+            if (shrunk.plan() == null) {
+                Files.deleteIfExists(scenarioFile());
+            } else {
+                AtomicFile.write(scenarioFile(), new Scenario("", shrunk, args, "").write());
+            }
+        } catch (IOException e) {
+            context.out().println("Note        this failure cannot be remembered: " + Store.reason(e));
+        }
+    }
+
+    void forget() {
+        try {
+            Files.deleteIfExists(commandFile());
+            Files.deleteIfExists(scenarioFile());
+            Files.deleteIfExists(stem.getParent());
+            Files.deleteIfExists(stem.getParent().getParent());
+        } catch (DirectoryNotEmptyException e) {
+            // Other failures are remembered there.
+        } catch (IOException e) {
+            context.out().println("Note        the remembered failure cannot be deleted: " + Store.reason(e));
+        }
+    }
+}

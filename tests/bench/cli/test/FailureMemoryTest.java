@@ -1,0 +1,58 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node that has failed once fails every later command, until it is fixed. */
+class FailureMemoryTest {
+
+    private static final String TEST = "test --bin node.java -w broadcast --node-count 5 --time-limit 60 --rate 0.2";
+
+    @TempDir
+    private Path folder;
+
+    private void write(String script) throws IOException {
+        Files.writeString(folder.resolve("node.java"), Files.readString(Shell.home().resolve(script))
+                .replaceFirst("//SOURCES .*", "//SOURCES " + Shell.home().resolve("lib/Maelstrom.java")));
+    }
+
+    private String run(int status, String command) {
+        Shell.Result result = MaelstromCommand.run(Shell.in(folder).with("CI", ""), command.split(" "));
+        assertEquals(status, result.status(), result.out() + result.err());
+        return result.out() + result.err();
+    }
+
+    private List<Path> remembered() throws IOException {
+        try (Stream<Path> files = Files.list(folder.resolve(".maelstrom-failures/node.java"))) {
+            return files.sorted().toList();
+        }
+    }
+
+    @Test
+    void aRandomizedRunIsReplayedUntilItIsFixed() throws IOException {
+        write("tests/broken/broadcast_remembers_the_latest.java");
+        run(1, TEST + " --search-seed 1 --other-runs 200");
+        assertEquals(List.of("command", "scenario"),
+                remembered().stream().map(file -> file.toString().replaceFirst(".*\\.", "")).toList());
+        assertTrue(run(1, TEST + " --other-runs 1").contains("✗ The remembered run still fails: "));
+        write("broadcast.java");
+        assertTrue(run(0, TEST + " --other-runs 1").contains("✓ The remembered failure is fixed"));
+        assertFalse(Files.exists(folder.resolve(".maelstrom-failures")));
+    }
+
+    @Test
+    void anOfficialRunIsRepeatedWithItsSeed() throws IOException {
+        write("lib/examples/flooding.java");
+        run(1, "challenge 3c node.java --search-seed 7");
+        assertEquals(List.of(folder.resolve(".maelstrom-failures/node.java/3c.command")), remembered());
+        String again = run(1, "challenge 3c node.java");
+        assertTrue(again.contains("--seed 7 repeats this run") && again.contains("still fails"), again);
+
+        Files.writeString(remembered().getFirst(), "<<<<<<< HEAD\n");
+        assertTrue(run(254, "challenge 3c node.java").contains("3c.command: expected a command such as"));
+        assertTrue(Files.exists(remembered().getFirst()));
+    }
+}
