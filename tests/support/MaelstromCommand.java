@@ -11,10 +11,11 @@ final class MaelstromCommand {
 
     /**
      * Lines on stderr that depend on the surroundings. Test classes that run at the same time share a cache, so a
-     * command may wait for one of another class. And in a container, addresses may stay random.
+     * command may wait for one of another class, or be the first to fill it. And in a container, addresses may stay
+     * random.
      */
     static final Pattern INCIDENTAL = Pattern.compile(
-            "(" + Pattern.quote(Cache.WAITING) + "|maelstrom: address randomization ).*\n");
+            "(" + Pattern.quote(Cache.WAITING) + "|maelstrom: (address randomization|preparing nodes) ).*\n");
 
     /** How long a node may be stuck in tests that wait for that to be noticed. */
     private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);

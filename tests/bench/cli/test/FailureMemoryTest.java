@@ -17,6 +17,8 @@ class FailureMemoryTest {
     private void write(String script) throws IOException {
         Files.writeString(folder.resolve("node.java"), Files.readString(Shell.home().resolve(script))
                 .replaceFirst("//SOURCES .*", "//SOURCES " + Shell.home().resolve("lib/Maelstrom.java")));
+        Files.copy(Shell.home().resolve("tests/broken/Messages.java"), folder.resolve("Messages.java"),
+                StandardCopyOption.REPLACE_EXISTING);
     }
 
     private String run(int status, String command) {
@@ -51,7 +53,7 @@ class FailureMemoryTest {
         String again = run(1, "challenge 3c node.java");
         assertTrue(again.contains("--seed 7 repeats this run") && again.contains("still fails"), again);
 
-        Files.writeString(remembered().getFirst(), "<<<<<<< HEAD\n");
+        Files.writeString(remembered().getFirst(), "nonsense\n");
         assertTrue(run(254, "challenge 3c node.java").contains("3c.command: expected a command such as"));
         assertTrue(Files.exists(remembered().getFirst()));
     }

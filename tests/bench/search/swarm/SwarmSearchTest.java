@@ -68,7 +68,7 @@ class SwarmSearchTest {
                             .toArray(String[]::new));
             assertEquals(1, result.status(), result.out());
             assertTrue(result.out().contains("--search-seed 42 repeats it"), result.out());
-            assertTrue(Files.readString(own.resolve("result.json")).matches("(?s).*\"search-seed\": ?42\\b.*"));
+            assertTrue(Files.readString(own.resolve("result.json")).contains("\"search-seed\" : 42,"));
             outputs.add(result.out().replaceAll("\\d{8}T[\\d.]+|(?m)^ *\\d+ s  [\\w ]+\n", ""));
         }
         assertEquals(1, outputs.size(), () -> String.join("\n----\n", outputs));
