@@ -54,6 +54,7 @@ class VariantsTest {
         Set<String> faults = Command.variants(challenge).stream()
                 .flatMap(command -> command.options().nemesis().stream()).collect(Collectors.toSet());
         Set<String> all = new HashSet<>(Faults.NAMES);
+        all.remove("clock-back"); // it must be named, so that a seed of a soak keeps its meaning
         if (!Set.of("unique-ids", "g-counter").contains(challenge.workload())) {
             all.remove("kill");
         }
