@@ -42,7 +42,7 @@ final class Fuzzer {
             "9223372036854775807", "9223372036854775808", "9".repeat(900), "9".repeat(1_100), "\"\"", "\"\\u0000\"",
             "\"\\ud800\"", "\"\\n\\t\"", "\"😀ü\"", "\"n0\"", "\"1\"", '"' + "x".repeat(3_000) + '"', "null", "true",
             "[]", "{}", "[null]", "{\"\":null}", "{\"a\":{\"b\":[1,{\"c\":null}]}}", "[".repeat(400) + "]".repeat(400),
-            "[".repeat(600) + "]".repeat(600));
+            "[".repeat(2_000) + "]".repeat(2_000)); // too deep for a process, and for the JVM of the bench
 
     /** What is no value in JSON. */
     private static final List<String> BROKEN = List.of("", "  ", "01", "+1", ".5", "1.", "NaN", "\"\\x\"",
