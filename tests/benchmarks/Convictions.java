@@ -67,14 +67,27 @@ Try convict(NodeAtLevel node, TestOptions test, Function<Player, RunsPerWorkload
         return choice.apply(player);
     })) {
         SwarmResult result = search.playUntil(0, (_, _) -> { });
-        while (!result.showsBug() && processorSeconds() - begin.get() <= LIMIT_SECONDS) {
-            result = search.playUntil(result.played() + 1, (_, _) -> { });
+        BooleanSupplier isOver = () -> processorSeconds() - begin.get() > LIMIT_SECONDS;
+        while (!result.showsBug() && !isOver.getAsBoolean()) {
+            result = playUnless(isOver, search, result.played() + 1).orElse(result);
         }
-        double seconds = processorSeconds() - begin.get();
         String reason = result.failure().map(failure -> failure.run().result().cause().toString()).orElse("short ids");
-        return new Try(seconds, result.played(),
-                result.showsBug() && seconds <= LIMIT_SECONDS ? Optional.of(reason) : Optional.empty());
+        return new Try(processorSeconds() - begin.get(), result.played(),
+                result.showsBug() ? Optional.of(reason) : Optional.empty());
     }
+}
+
+/** Empty if the time is over first: one run of a buggy node can take minutes. */
+Optional<SwarmResult> playUnless(BooleanSupplier isOver, SwarmSearch search, int count) throws InterruptedException {
+    FutureTask<SwarmResult> runs = new FutureTask<>(() -> search.playUntil(count, (_, _) -> { }));
+    Thread thread = Thread.ofPlatform().start(runs);
+    while (!thread.join(Duration.ofMillis(20))) {
+        if (isOver.getAsBoolean()) {
+            thread.interrupt();
+            return Optional.empty();
+        }
+    }
+    return Optional.of(runs.resultNow());
 }
 
 Try median(List<Try> tries) {

@@ -15,7 +15,7 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests) {
 
     /** Whatever its bug is, a node that passes half of the official runs passes five of them once in 32 tries. */
     private static final int MORE_OFFICIAL_RUNS = 4;
-    private static final double MILLIS_OF_OFFICIAL_RUNS = 15_000;
+    private static final double MILLIS_OF_OFFICIAL_RUNS = 30_000;
 
     /** Tests that cost more than their share run once, until the mix has cost this many times its budget. */
     private static final int MOST_BUDGETS = 2;
