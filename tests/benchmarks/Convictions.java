@@ -45,10 +45,10 @@ void main(String... args) throws Exception {
         List<Try> all = new ArrayList<>();
         for (long seed = 0; all.size() < tries; seed += 1_000) {
             TestOptions test = node.test().withSeed(seed);
-            all.add(convict(node, test, player -> RunsPerWorkload.of(test, player)));
+            all.add(detect(node, test, player -> RunsPerWorkload.of(test, player)));
         }
         stressed.add(median(all));
-        official.add(convict(node, node.test(), _ -> new RunsPerWorkload(List.of(node.test()), 1)));
+        official.add(detect(node, node.test(), _ -> new RunsPerWorkload(List.of(node.test()), 1)));
         IO.println("| %s | %s | %d/%d | %s | %s | %s |".formatted(node.file().getFileName(), node.challenge().level(),
                 convictions(all), tries, stressed.getLast().cells(), official.getLast().cells(),
                 stressed.getLast().reason().orElse("")));
@@ -59,7 +59,7 @@ void main(String... args) throws Exception {
     System.exit(0);
 }
 
-Try convict(NodeAtLevel node, TestOptions test, Function<Player, RunsPerWorkload> choice)
+Try detect(NodeAtLevel node, TestOptions test, Function<Player, RunsPerWorkload> choice)
         throws IOException, InterruptedException {
     AtomicReference<Double> begin = new AtomicReference<>();
     try (SwarmSearch search = node.search(test, player -> {

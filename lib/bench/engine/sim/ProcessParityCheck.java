@@ -21,7 +21,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
 
 /**
- * Runs a new version of a script also as a process, beside its simulation in this JVM. The real judge will start it as
+ * Runs a new version of a script also as a process, beside its simulation in this JVM. Upstream Maelstrom starts it as
  * a process, which has its own folder, streams, options and end. So the script may fail there, or only here. One node
  * gets the first operations of the test, in real time. If it fails in a way in which no simulated node does, or can do
  * what none of them can, then the simulation says nothing about the script.
@@ -139,7 +139,7 @@ public final class ProcessParityCheck implements AutoCloseable {
             return Optional.empty();
         }
         String first = differences.values().iterator().next();
-        return Optional.of(new NodeFailure("n0", "behaves differently as a process, which the real judge starts: it "
+        return Optional.of(new NodeFailure("n0", "behaves differently as a process, as upstream Maelstrom runs it: it "
                 + first + LoggedMistakes.cause(first).map(". "::concat).orElse(""), true, Optional.empty()));
     }
 

@@ -53,7 +53,7 @@ public final class SimulationProbe {
     private final Builder builder;
     private final Map<Tried, Fit> known = new HashMap<>();
 
-    /** A program, and when its file was written: somebody may build it anew between two tests. */
+    /** A program, and when its file was written: somebody may rebuild it between two tests. */
     private record Tried(LaunchSpec launch, FileTime written) {
 
         private static Tried of(LaunchSpec launch) {
@@ -125,7 +125,7 @@ public final class SimulationProbe {
     public Optional<String> silence(Request request) {
         Fit fit = fit(request);
         if (fit.silence != null) {
-            known.values().remove(fit); // somebody may mend the program before the next test
+            known.values().remove(fit); // somebody may fix the program before the next test
         }
         return Optional.ofNullable(fit.silence);
     }
