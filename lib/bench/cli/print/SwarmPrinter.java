@@ -47,6 +47,13 @@ public record SwarmPrinter(TerminalStream out) {
         out.println(out.bad("✗ The remembered run still fails: ") + file);
     }
 
+    /** Returns the warning for the test's result. */
+    public String noVerdict(Path folder) {
+        String warning = "the replay of the remembered failure had no verdict";
+        out.println(out.doubtful("!!! Maybe not fixed: " + warning) + ". It stays in " + folder);
+        return warning;
+    }
+
     public void fixed() {
         out.println(out.good("✓ The remembered failure is fixed"));
     }

@@ -12,6 +12,7 @@ import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.Engines.SimEngine;
 import bench.run.TestOptions;
+import bench.run.result.RunResult;
 import bench.scenario.CommandWriter;
 import bench.search.CostModel;
 import bench.search.RecordedRun;
@@ -39,6 +40,8 @@ final class SwarmPhase {
     private Request request;
     private int cores;
     private int played;
+    /** Whether a replay of the remembered failure had no verdict. */
+    private boolean isUndecided;
 
     /**
      * @param wanted      how many randomized runs; empty for as many as the plan has
@@ -105,17 +108,28 @@ final class SwarmPhase {
     }
 
     private Optional<RecordedRun> failing(TestOptions test) {
-        return Optional.of(RecordedRun.of(test, engine.player(request)))
-                .filter(run -> SwarmSearch.fails(run.result(), request.options()));
+        RecordedRun run = RecordedRun.of(test, engine.player(request));
+        isUndecided |= hasNoVerdict(run.result());
+        return Optional.of(run).filter(_ -> SwarmSearch.fails(run.result(), request.options()));
+    }
+
+    /** A short run, and above all a scenario, may give the checkers too little to judge once its bug is fixed. */
+    private static boolean hasNoVerdict(RunResult played) {
+        RunResult run = played.asVariant();
+        return run.gaveUp()
+                || run.reason().ending() == Status.UNKNOWN && run.test().plan() == null && !run.hasNothingToJudge();
     }
 
     /**
-     * Forgets a failure, unless its scenario still fails. That is only a warning: a scenario was cut to fit the old
-     * code, and may leave new code too little time.
+     * Forgets a failure, unless a replay had no verdict, or its scenario still fails. The latter is only a warning: a
+     * scenario was shrunk to fit the old code, and may leave new code too little time.
      */
     private Engine.Result settle(TestOptions last, Engine.Result valid) {
         FailureMemory kept = memory.orElseThrow();
         if (last.plan() == null || failing(last).isEmpty()) {
+            if (isUndecided) {
+                return valid.withWarning(printer.noVerdict(context.shown(kept.stem().getParent())));
+            }
             printer.fixed();
             kept.forget();
             return valid;
@@ -165,6 +179,9 @@ final class SwarmPhase {
     private Engine.Result runOfficial(boolean isRemembered) throws IOException {
         Engine.Result result = engine.run(request.goingOn());
         if (result.gaveUp() || result.ending() != Status.INVALID && result.ending() != Status.BROKEN) {
+            if (isRemembered && result.ending() != Status.VALID) {
+                printer.noVerdict(context.shown(memory.orElseThrow().stem().getParent()));
+            }
             return result;
         } else if (isRemembered) {
             printStillFails();

@@ -30,6 +30,16 @@ public record RunResult(TestOptions test, TestRun.Outcome outcome, Map<String, V
         return Reason.of(outcome, verdicts);
     }
 
+    /** Whether the simulator could not go on. Such a run says nothing about the node. */
+    public boolean gaveUp() {
+        return outcome.broken() != null && outcome.broken().isSimulators();
+    }
+
+    /** Whether the checkers found nothing wrong, but no operation depends on another. */
+    public boolean hasNothingToJudge() {
+        return reason().anomalies().equals(List.of(Violation.NOTHING_TO_JUDGE));
+    }
+
     /**
      * The result as it counts in a search that began with the test {@code requested}.
      *

@@ -2,7 +2,6 @@ package bench.search.swarm;
 
 import module java.base;
 import bench.check.Status;
-import bench.check.Violation;
 import bench.engine.sim.Player;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -104,10 +103,7 @@ public final class SwarmSearch implements AutoCloseable {
     /** A run says nothing if the simulator gave up, or if no operation depends on another. */
     private static Status status(RunResult played, TestOptions official) {
         RunResult run = played.inSearchOf(official);
-        boolean isKnown = run.outcome().broken() == null
-                ? !run.reason().anomalies().equals(List.of(Violation.NOTHING_TO_JUDGE))
-                : !run.outcome().broken().isSimulators();
-        return isKnown ? run.reason().ending() : Status.UNKNOWN;
+        return run.gaveUp() || run.hasNothingToJudge() ? Status.UNKNOWN : run.reason().ending();
     }
 
     /** Cancels the runs that come after a failure. */

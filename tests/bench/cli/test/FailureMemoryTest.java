@@ -1,6 +1,7 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,27 @@ class FailureMemoryTest {
         write("broadcast.java");
         assertTrue(run(0, TEST + " --other-runs 1").contains("✓ The remembered failure is fixed"));
         assertFalse(Files.exists(folder.resolve(".maelstrom-failures")));
+    }
+
+    /** The node never ends its turn if it has a peer, so the simulator gives up on the remembered run alone. */
+    @Test
+    void aReplayWithoutAVerdictFixesNothing() throws IOException {
+        Python.assumeInstalled();
+        assumeTrue(System.getProperty("os.name").equals("Linux"), "Python lives in virtual time on Linux only");
+        Path node = Files.writeString(folder.resolve("node.py"), "#!/usr/bin/env python3\n" + Python.ECHO
+                + "    while 'n1' in body.get('node_ids', []): pass\n");
+        assertTrue(node.toFile().setExecutable(true));
+        Path command = Files.createDirectories(folder.resolve(".maelstrom-failures/node.py")).resolve("1.command");
+        Files.writeString(command, "test -w echo --node-count 2 --time-limit 1 --seed 1\n");
+
+        Shell.Result result = MaelstromCommand.runImpatiently(Shell.in(folder), "challenge", "1", "node.py",
+                "--other-runs", "1");
+        assertEquals(0, result.status(), result.out() + result.err());
+        assertTrue(result.out().contains("passed, with a warning: the replay of the remembered failure had no verdict"),
+                result.out());
+        assertTrue(result.out().contains("had no verdict. It stays in .maelstrom-failures/node.py\n"), result.out());
+        assertFalse(result.out().contains("is fixed"), result.out());
+        assertTrue(Files.exists(command));
     }
 
     @Test
