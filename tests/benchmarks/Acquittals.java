@@ -10,6 +10,7 @@
 
 import bench.program.ShellWords;
 import bench.scenario.CommandWriter;
+import bench.search.pool.SimulationPool;
 import bench.search.swarm.IdEntropyEstimator;
 import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
@@ -32,9 +33,10 @@ void main(String... args) throws Exception {
     System.exit(areAllAcquitted ? 0 : 1);
 }
 
-boolean isAcquitted(NodeAtLevel node, int count) throws IOException, InterruptedException {
-    try (SwarmSearch search = node.search(node.test(), player -> RunsPerWorkload.of(node.test(), player))) {
-        SwarmResult result = search.playUntil(Math.max(count, search.size()), (_, _) -> { });
+boolean isAcquitted(NodeAtLevel node, int count) throws InterruptedException {
+    SwarmSearch search = new SwarmSearch(node.test(), RunsPerWorkload.of(node.test(), node.player()), node.costs());
+    try (SimulationPool pool = node.pool()) {
+        SwarmResult result = search.playUntil(Math.max(count, search.plan().size()), pool, (_, _) -> { });
         IO.println("| %s | %s | %d | %d |".formatted(node.file().normalize(), node.challenge().level(), result.played(),
                 result.failures().size()));
         result.failures().stream().map(SwarmResult.Failure::run).forEach(run -> IO.println(run.result().cause()

@@ -11,6 +11,8 @@
 
 import bench.engine.sim.Player;
 import bench.run.TestOptions;
+import bench.search.CostModel;
+import bench.search.pool.SimulationPool;
 import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
@@ -59,27 +61,27 @@ void main(String... args) throws Exception {
     System.exit(0);
 }
 
-Try detect(NodeAtLevel node, TestOptions test, Function<Player, RunsPerWorkload> choice)
-        throws IOException, InterruptedException {
-    AtomicReference<Double> begin = new AtomicReference<>();
-    try (SwarmSearch search = node.search(test, player -> {
-        begin.set(processorSeconds()); // the node is built by now
-        return choice.apply(player);
-    })) {
-        SwarmResult result = search.playUntil(0, (_, _) -> { });
-        BooleanSupplier isOver = () -> processorSeconds() - begin.get() > LIMIT_SECONDS;
+Try detect(NodeAtLevel node, TestOptions test, Function<Player, RunsPerWorkload> choice) throws InterruptedException {
+    Player player = node.player();
+    CostModel costs = node.costs();
+    try (SimulationPool pool = node.pool()) {
+        double begin = processorSeconds(); // the node is built by now
+        SwarmSearch search = new SwarmSearch(test, choice.apply(player), costs);
+        SwarmResult result = search.playUntil(0, pool, (_, _) -> { });
+        BooleanSupplier isOver = () -> processorSeconds() - begin > LIMIT_SECONDS;
         while (!result.showsBug() && !isOver.getAsBoolean()) {
-            result = playUnless(isOver, search, result.played() + 1).orElse(result);
+            result = playUnless(isOver, search, pool, result.played() + 1).orElse(result);
         }
         String reason = result.failure().map(failure -> failure.run().result().cause().toString()).orElse("short ids");
-        return new Try(processorSeconds() - begin.get(), result.played(),
+        return new Try(processorSeconds() - begin, result.played(),
                 result.showsBug() ? Optional.of(reason) : Optional.empty());
     }
 }
 
 /** Empty if the time is over first: one run of a buggy node can take minutes. */
-Optional<SwarmResult> playUnless(BooleanSupplier isOver, SwarmSearch search, int count) throws InterruptedException {
-    FutureTask<SwarmResult> runs = new FutureTask<>(() -> search.playUntil(count, (_, _) -> { }));
+Optional<SwarmResult> playUnless(BooleanSupplier isOver, SwarmSearch search, SimulationPool pool, int count)
+        throws InterruptedException {
+    FutureTask<SwarmResult> runs = new FutureTask<>(() -> search.playUntil(count, pool, (_, _) -> { }));
     Thread thread = Thread.ofPlatform().start(runs);
     while (!thread.join(Duration.ofMillis(20))) {
         if (isOver.getAsBoolean()) {

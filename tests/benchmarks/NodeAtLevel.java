@@ -11,8 +11,6 @@ import bench.node.jvm.NodeConsole;
 import bench.run.TestOptions;
 import bench.search.CostModel;
 import bench.search.pool.SimulationPool;
-import bench.search.swarm.RunsPerWorkload;
-import bench.search.swarm.SwarmSearch;
 
 /**
  * A node, and a level that it plays: the one that a line {@code // level: 3c} names, or each level of the script that
@@ -22,6 +20,8 @@ record NodeAtLevel(Path file, Challenge challenge) {
 
     private static final Pattern LEVEL = Pattern.compile("(?://|#) level: ([1-9][a-e]?)\\b");
     private static final Engines ENGINES = engines();
+    /** Each node is built once. */
+    private static final Map<NodeAtLevel, Request> REQUESTS = new HashMap<>();
 
     private static Engines engines() {
         NodeConsole.install();
@@ -58,16 +58,34 @@ record NodeAtLevel(Path file, Challenge challenge) {
         return Scripts.parse("any", new Words(challenge.options()).options(), 1);
     }
 
-    /** A search on all cores. The node is built before it begins. */
-    SwarmSearch search(TestOptions official, Function<Player, RunsPerWorkload> choice)
-            throws IOException, InterruptedException {
-        Words words = new Words(challenge.isPlayedBy(Shell.home(), file) ? challenge.options()
-                : OwnTest.ofLevel(challenge, file));
-        Request request = Request.of(file.toString(), ENGINES.builder(), words.args(), test());
+    CostModel costs() {
+        return CostModel.of(ENGINES.sim(), request());
+    }
+
+    /** Builds the node, if that has not happened yet. */
+    Player player() {
+        return ENGINES.sim().player(request());
+    }
+
+    /** A pool for all cores. The node is built before it begins. */
+    SimulationPool pool() {
         int cores = Runtime.getRuntime().availableProcessors();
-        Queue<Player> players = Stream.generate(() -> ENGINES.sim().player(request)).limit(cores)
+        Queue<Player> players = Stream.generate(this::player).limit(cores)
                 .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
-        return new SwarmSearch(official, new SimulationPool(cores, players::remove),
-                CostModel.of(ENGINES.sim(), request), choice);
+        return new SimulationPool(cores, players::remove);
+    }
+
+    private Request request() {
+        return REQUESTS.computeIfAbsent(this, NodeAtLevel::build);
+    }
+
+    private Request build() {
+        try {
+            Words words = new Words(challenge.isPlayedBy(Shell.home(), file) ? challenge.options()
+                    : OwnTest.ofLevel(challenge, file));
+            return Request.of(file.toString(), ENGINES.builder(), words.args(), test());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

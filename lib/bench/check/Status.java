@@ -41,6 +41,11 @@ public enum Status {
         return compareTo(other) >= 0 ? this : other;
     }
 
+    /** Whether the run speaks against the node: it is invalid, or could not be finished. */
+    public boolean isFailure() {
+        return this == INVALID || this == BROKEN;
+    }
+
     public boolean isJudged() {
         return compareTo(INVALID) <= 0;
     }

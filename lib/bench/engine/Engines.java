@@ -246,6 +246,16 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
             }
         }
 
+        /** A failure that no official run has shown does not count if the script behaves differently as a process. */
+        public Result confirmAsProcess(Request request, Result failure) {
+            if (!sharesJvm(request)) {
+                return failure;
+            }
+            try (ProcessParityCheck check = ProcessParityCheck.begin(programs.builder(), request, player(request))) {
+                return check.objects(context().out()) ? failure.givenUp() : failure;
+            }
+        }
+
         /** Runs a test that follows another, and prints only how it ended. */
         public Result show(Request request, OutputStream out) throws IOException {
             return run(context().printingTo(out), request);

@@ -31,7 +31,12 @@ public final class CommandWriter {
         return List.copyOf(command.words);
     }
 
-    /** The same for the real Maelstrom, which has neither limits nor seeds, and splits names of models at blanks. */
+    /** The arguments that identify a test: all but the seed. Names of stored files depend on them. */
+    public static List<String> withoutSeed(TestOptions options, List<String> args) {
+        return write(options, false, List.of(), args);
+    }
+
+    /** The arguments for upstream Maelstrom, which has no limits or seeds, and splits names of models at blanks. */
     public static List<String> forMaelstrom(TestOptions options, boolean stderr, boolean netSend, boolean netRecv) {
         CommandWriter command = new CommandWriter(options, " , ");
         command.addFlag("--log-stderr", stderr);

@@ -82,7 +82,7 @@ public final class ChallengeCommand extends TestCommand {
     private static Map<String, String> values(TestOptions test) {
         Map<String, String> values = new LinkedHashMap<>();
         String option = "";
-        for (String each : CommandWriter.write(test, false, List.of(), List.of())) {
+        for (String each : CommandWriter.withoutSeed(test, List.of())) {
             option = each.startsWith("-") ? each : option;
             values.put(option, each);
         }

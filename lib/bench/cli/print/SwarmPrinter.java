@@ -54,6 +54,20 @@ public record SwarmPrinter(TerminalStream out) {
         return warning;
     }
 
+    /** Returns the warning for the test's result. */
+    public String scenarioStillFails() {
+        String warning = "the remembered scenario still fails";
+        out.println(out.doubtful("!!! Maybe valid by luck: " + warning));
+        return warning;
+    }
+
+    /** Returns the warning for upstream Maelstrom's result. */
+    public String failsBeforeUpstream() {
+        String warning = "fails in simulated runs";
+        out.println(out.doubtful("\n!!! Warning: the node " + warning + ". Upstream Maelstrom may still accept it.\n"));
+        return warning;
+    }
+
     public void fixed() {
         out.println(out.good("✓ The remembered failure is fixed"));
     }

@@ -58,7 +58,7 @@ public final class ServeCommand extends Subcommand {
 
     private static Level level(Catalogue.Challenge challenge) {
         String best = Scorecard.BEST_PUBLISHED.get(challenge.name());
-        List<String> test = CommandWriter.write(TestCommand.parse(challenge.options()), false, List.of(), List.of());
+        List<String> test = CommandWriter.withoutSeed(TestCommand.parse(challenge.options()), List.of());
         return new Level(challenge.level(), Levels.Lesson.of(challenge.level()).title(), RunSummary.optionsOf(test),
                 best == null ? null : Double.valueOf(best), NOTES.getOrDefault(challenge.name(), ""));
     }

@@ -25,11 +25,15 @@ record FailureMemory(Context context, Path stem) {
     private static final String FOLDER = ".maelstrom-failures";
     private static final int LONGEST_NAME = 80;
 
+    /** What is remembered of a failure. Either file may have been deleted. */
+    record Failure(Optional<TestOptions> run, Optional<TestOptions> scenario) {
+    }
+
     /** @param level null if the test is no level's */
     static FailureMemory of(Context context, Request request, String bin, String level) {
         String program = request.isCommand() && request.build().isEmpty() ? bin
                 : context.shown(request.file()).toString();
-        List<String> test = CommandWriter.write(request.options(), false, List.of(), request.args());
+        List<String> test = CommandWriter.withoutSeed(request.options(), request.args());
         String name = level != null && request.args().isEmpty() ? level
                 : "%s-%08x".formatted(level != null ? level : request.options().workload(), test.hashCode());
         return new FailureMemory(context, context.resolve(FOLDER).resolve(folderName(program)).resolve(name));
@@ -41,6 +45,10 @@ record FailureMemory(Context context, Path stem) {
                 : "%s-%08x".formatted(safe.substring(Math.max(0, safe.length() - LONGEST_NAME)), program.hashCode());
     }
 
+    Path folder() {
+        return stem.getParent();
+    }
+
     Path commandFile() {
         return stem.resolveSibling(stem.getFileName() + ".command");
     }
@@ -49,21 +57,24 @@ record FailureMemory(Context context, Path stem) {
         return stem.resolveSibling(stem.getFileName() + ".scenario");
     }
 
-    /** The failing run, and then its scenario, as far as they are there. */
-    List<TestOptions> recall() throws IOException {
-        List<TestOptions> tests = new ArrayList<>();
-        if (Files.exists(commandFile())) {
-            String line = LenientText.read(commandFile()).lines().map(String::strip)
-                    .filter(each -> !each.startsWith("#")).collect(Collectors.joining(" "));
-            tests.add(parse(commandFile(), ShellWords.split(context.shown(commandFile()).toString(), line)));
-        }
-        if (Files.exists(scenarioFile())) {
-            Path shown = context.shown(scenarioFile());
-            String text = LenientText.read(scenarioFile());
-            TestOptions test = parse(scenarioFile(), Scenario.read(shown, text, null).command());
-            tests.add(test.withPlan(Scenario.read(shown, text, test).plan()));
-        }
-        return tests;
+    /** Empty if no failure is remembered. */
+    Optional<Failure> recall() throws IOException {
+        Optional<TestOptions> run = Files.exists(commandFile()) ? Optional.of(readRun()) : Optional.empty();
+        Optional<TestOptions> scenario = Files.exists(scenarioFile()) ? Optional.of(readScenario()) : Optional.empty();
+        return run.isEmpty() && scenario.isEmpty() ? Optional.empty() : Optional.of(new Failure(run, scenario));
+    }
+
+    private TestOptions readRun() throws IOException {
+        String line = LenientText.read(commandFile()).lines().map(String::strip)
+                .filter(each -> !each.startsWith("#")).collect(Collectors.joining(" "));
+        return parse(commandFile(), ShellWords.split(context.shown(commandFile()).toString(), line));
+    }
+
+    private TestOptions readScenario() throws IOException {
+        Path shown = context.shown(scenarioFile());
+        String text = LenientText.read(scenarioFile());
+        TestOptions test = parse(scenarioFile(), Scenario.read(shown, text, null).command());
+        return test.withPlan(Scenario.read(shown, text, test).plan());
     }
 
     private TestOptions parse(Path file, List<String> words) {
@@ -80,7 +91,7 @@ record FailureMemory(Context context, Path stem) {
     /** @param shrunk is kept if it has a plan */
     void keep(TestOptions run, TestOptions shrunk, List<String> args) {
         try {
-            Files.createDirectories(stem.getParent());
+            Files.createDirectories(folder());
             AtomicFile.write(commandFile(), "# This run failed. The bench replays it until it passes.\n"
                     + ShellWords.join(CommandWriter.write(run, true, List.of(), List.of())) + "\n");
             if (shrunk.plan() == null) {
@@ -97,8 +108,8 @@ record FailureMemory(Context context, Path stem) {
         try {
             Files.deleteIfExists(commandFile());
             Files.deleteIfExists(scenarioFile());
-            Files.deleteIfExists(stem.getParent());
-            Files.deleteIfExists(stem.getParent().getParent());
+            Files.deleteIfExists(folder());
+            Files.deleteIfExists(folder().getParent());
         } catch (DirectoryNotEmptyException e) {
             // Other failures are remembered there.
         } catch (IOException e) {

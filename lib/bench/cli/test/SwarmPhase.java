@@ -16,6 +16,7 @@ import bench.run.result.RunResult;
 import bench.scenario.CommandWriter;
 import bench.search.CostModel;
 import bench.search.RecordedRun;
+import bench.search.SearchProgress;
 import bench.search.pool.SimulationPool;
 import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
@@ -26,9 +27,6 @@ import bench.search.swarm.SwarmSearch;
  * failure ends the test. The seed of the official run is the seed of the search.
  */
 final class SwarmPhase {
-
-    /** If the official run of a process costs more, the first randomized runs come before it. */
-    private static final double LONG_RUN_MILLIS = 3_000;
 
     private final Context context;
     private final SimEngine engine;
@@ -42,6 +40,11 @@ final class SwarmPhase {
     private int played;
     /** Whether a replay of the remembered failure had no verdict. */
     private boolean isUndecided;
+
+    /** The randomized runs before the official run, or those after it. */
+    private interface Part {
+        SwarmResult play(int count, SimulationPool pool, SearchProgress progress) throws InterruptedException;
+    }
 
     /**
      * @param wanted      how many randomized runs; empty for as many as the plan has
@@ -70,31 +73,38 @@ final class SwarmPhase {
      * @param hasOfficialRun false if only upstream Maelstrom runs it
      */
     Engine.Result run(boolean hasOfficialRun) throws IOException, InterruptedException {
-        List<TestOptions> remembered = memory.isPresent() ? memory.get().recall() : List.of();
+        Optional<FailureMemory.Failure> remembered = memory.isPresent() ? memory.get().recall() : Optional.empty();
         if (remembered.isEmpty()) {
             return search(hasOfficialRun, false);
         }
-        TestOptions run = remembered.getFirst();
-        boolean isOfficial = hasOfficialRun && !isSeedGiven && isLikeOfficial(run);
-        if (isOfficial) {
+        Optional<TestOptions> run = remembered.get().run();
+        Engine.Result result = run.isPresent() ? searchWithReplay(run.get(), hasOfficialRun)
+                : search(hasOfficialRun, false);
+        return result.ending() == Status.VALID ? settle(remembered.get().scenario(), result) : result;
+    }
+
+    /** The remembered run comes first, unless the seed of the search is given. It may serve as the official run. */
+    private Engine.Result searchWithReplay(TestOptions run, boolean hasOfficialRun)
+            throws IOException, InterruptedException {
+        if (isSeedGiven) {
+            Engine.Result result = search(hasOfficialRun, false);
+            return result.ending() == Status.VALID ? replay(run).orElse(result) : result;
+        } else if (hasOfficialRun && isLikeOfficial(run)) {
             request = request.withSeed(run.seed());
+            return search(true, true);
         }
-        Optional<Engine.Result> first = isOfficial || isSeedGiven ? Optional.empty() : replay(run);
-        Engine.Result result = first.isPresent() ? first.get() : search(hasOfficialRun, isOfficial);
-        if (isSeedGiven && result.ending() == Status.VALID) {
-            result = replay(run).orElse(result);
-        }
-        return result.ending() == Status.VALID ? settle(remembered.getLast(), result) : result;
+        Optional<Engine.Result> failure = replay(run);
+        return failure.isPresent() ? failure.get() : search(hasOfficialRun, false);
     }
 
     private boolean isLikeOfficial(TestOptions run) {
-        return run.plan() == null && CommandWriter.write(run, false, List.of(), List.of())
-                .equals(CommandWriter.write(request.options(), false, List.of(), List.of()));
+        return CommandWriter.withoutSeed(run, List.of())
+                .equals(CommandWriter.withoutSeed(request.options(), List.of()));
     }
 
     /** Shows a remembered run if it still fails. */
-    private Optional<Engine.Result> replay(TestOptions test) throws IOException {
-        Optional<RecordedRun> failed = Optional.of(test).filter(run -> run.plan() == null).flatMap(this::failing);
+    private Optional<Engine.Result> replay(TestOptions run) throws IOException {
+        Optional<RecordedRun> failed = failing(run);
         if (failed.isEmpty()) {
             return Optional.empty();
         }
@@ -110,7 +120,7 @@ final class SwarmPhase {
     private Optional<RecordedRun> failing(TestOptions test) {
         RecordedRun run = RecordedRun.of(test, engine.player(request));
         isUndecided |= hasNoVerdict(run.result());
-        return Optional.of(run).filter(_ -> SwarmSearch.fails(run.result(), request.options()));
+        return Optional.of(run).filter(_ -> SwarmSearch.status(run.result(), request.options()).isFailure());
     }
 
     /** A short run, and above all a scenario, may give the checkers too little to judge once its bug is fixed. */
@@ -124,79 +134,83 @@ final class SwarmPhase {
      * Forgets a failure, unless a replay had no verdict, or its scenario still fails. The latter is only a warning: a
      * scenario was shrunk to fit the old code, and may leave new code too little time.
      */
-    private Engine.Result settle(TestOptions last, Engine.Result valid) {
+    private Engine.Result settle(Optional<TestOptions> scenario, Engine.Result valid) {
         FailureMemory kept = memory.orElseThrow();
-        if (last.plan() == null || failing(last).isEmpty()) {
-            if (isUndecided) {
-                return valid.withWarning(printer.noVerdict(context.shown(kept.stem().getParent())));
-            }
-            printer.fixed();
-            kept.forget();
-            return valid;
+        if (scenario.flatMap(this::failing).isPresent()) {
+            String warning = printer.scenarioStillFails();
+            new CounterexamplePrinter(context).stored(kept.scenarioFile(), display.bin());
+            return valid.withWarning(warning);
+        } else if (isUndecided) {
+            return valid.withWarning(printer.noVerdict(context.shown(kept.folder())));
         }
-        String warning = "the remembered scenario still fails";
-        context.out().println(context.out().doubtful("!!! Maybe valid by luck: " + warning));
-        new CounterexamplePrinter(context).stored(kept.scenarioFile(), display.bin());
-        return valid.withWarning(warning);
+        printer.fixed();
+        kept.forget();
+        return valid;
     }
 
+    /**
+     * Plays the early randomized runs, the official run, and the other randomized runs.
+     *
+     * @param isRemembered whether the official run has failed before, so that nothing comes before it
+     */
     private Engine.Result search(boolean hasOfficialRun, boolean isRemembered)
             throws IOException, InterruptedException {
         TestOptions test = request.options();
-        CostModel costs = CostModel.of(engine, request);
-        boolean isLong = costs != CostModel.IN_JVM && costs.millis(test) > LONG_RUN_MILLIS && !isRemembered;
-        Optional<Engine.Result> official = Optional.empty();
-        if (hasOfficialRun && !isLong) {
-            official = Optional.of(runOfficial(isRemembered));
-        } else {
-            engine.printFallback(request, context.out());
+        SwarmSearch search = new SwarmSearch(test, RunsPerWorkload.of(test, engine.player(request)),
+                CostModel.of(engine, request));
+        int count = wanted.orElse(search.plan().size());
+        boolean hasEarlyRuns = hasOfficialRun && !isRemembered && search.plan().earlyRuns() > 0;
+        if (hasEarlyRuns || !hasOfficialRun) {
+            engine.printFallback(request, context.out()); // otherwise the official run prints it
         }
-        if (official.filter(run -> run.ending() != Status.VALID).isPresent()) {
+
+        boolean failsEarly = hasEarlyRuns && play(search::playEarlyRuns, count).showsBug();
+        Optional<Engine.Result> official = hasOfficialRun && !failsEarly ? Optional.of(runOfficial(isRemembered))
+                : Optional.empty();
+        if (official.isPresent() && official.get().ending() != Status.VALID) {
             return official.get();
         }
-        SwarmResult others;
-        try (SwarmSearch search = new SwarmSearch(test, new SimulationPool(cores, () -> engine.player(request)), costs,
-                player -> RunsPerWorkload.of(test, player))) {
-            int count = wanted.orElse(search.size());
-            if (hasOfficialRun && isLong
-                    && !play(search, Math.min(count, search.runsWithin(costs.millis(test) / 2)), count).showsBug()) {
-                official = Optional.of(runOfficial(false));
-                if (official.get().ending() != Status.VALID) {
-                    return official.get();
-                }
-            }
-            others = play(search, count, count);
+        Optional<Engine.Result> verdict = judge(play(search::playUntil, count), official);
+
+        if (verdict.isEmpty()) {
+            printer.beginsAgainAlone();
+            cores = 1;
+            return search(hasOfficialRun, isRemembered);
         }
-        Optional<Engine.Result> verdict = judge(others, official);
-        if (verdict.isPresent()) {
-            return verdict.get();
-        }
-        printer.beginsAgainAlone();
-        cores = 1;
-        return search(hasOfficialRun, isRemembered);
+        return failsEarly ? confirmAsProcess(verdict.get()) : verdict.get();
     }
 
     private Engine.Result runOfficial(boolean isRemembered) throws IOException {
         Engine.Result result = engine.run(request.goingOn());
-        if (result.gaveUp() || result.ending() != Status.INVALID && result.ending() != Status.BROKEN) {
-            if (isRemembered && result.ending() != Status.VALID) {
-                printer.noVerdict(context.shown(memory.orElseThrow().stem().getParent()));
-            }
-            return result;
-        } else if (isRemembered) {
+        boolean fails = result.ending().isFailure() && !result.gaveUp();
+        if (fails && isRemembered) {
             printStillFails();
-        } else {
+        } else if (fails) {
             memory.ifPresent(kept -> kept.keep(request.options(), request.options(), display.args()));
+        } else if (isRemembered && result.ending() != Status.VALID) {
+            printer.noVerdict(context.shown(memory.orElseThrow().folder()));
         }
         return result;
     }
 
-    private SwarmResult play(SwarmSearch search, int until, int all) throws InterruptedException {
-        ProgressBar bar = new ProgressBar(context.out(), all, "runs");
-        SwarmResult result = search.playUntil(until, bar::update);
-        bar.clear();
-        played = result.played();
+    /** The official run would have checked that a script in this JVM behaves as it does in a process. */
+    private Engine.Result confirmAsProcess(Engine.Result failure) {
+        Engine.Result result = engine.confirmAsProcess(request, failure);
+        if (result.gaveUp()) {
+            memory.ifPresent(FailureMemory::forget);
+        }
         return result;
+    }
+
+    /** Each part has a pool of its own, so that no thread of it competes with the official run. */
+    private SwarmResult play(Part part, int count) throws InterruptedException {
+        ProgressBar bar = new ProgressBar(context.out(), count, "runs");
+        try (SimulationPool pool = new SimulationPool(cores, () -> engine.player(request))) {
+            SwarmResult result = part.play(count, pool, bar::update);
+            bar.clear();
+            played = result.played();
+            return result;
+        }
     }
 
     /** Prints the verdict. Empty if the failure does not happen without other runs beside it. */

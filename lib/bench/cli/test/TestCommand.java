@@ -21,7 +21,6 @@ import bench.cli.options.TestArguments;
 import bench.cli.options.Validation;
 import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.DeterminismPrinter;
-import bench.cli.print.SwarmPrinter;
 import bench.cli.print.SweepPrinter;
 import bench.cli.print.TestResult;
 import bench.cli.watch.WatchLoop;
@@ -355,109 +354,37 @@ public class TestCommand extends Subcommand {
         return !hunt.once && test.seed == null && simOnly().isEmpty();
     }
 
-    /** The result of a test, and how it came about. */
-    private record Judged(Request request, Engine engine, Engine.Result result, Optional<TestResult.Search> search) {
-
-        Judged(Request request, Engine engine) throws IOException, InterruptedException {
-            this(request, engine, engine.run(request), Optional.empty());
-        }
-
-        Judged by(Engine other, Engine.Result its) {
-            return new Judged(request, other, its, search);
-        }
-
-        boolean isValid() {
-            return result.ending() == Status.VALID;
-        }
-    }
-
-    /** Runs the test as often as asked, until a run is not valid. If the simulator gives up, {@code live} goes on. */
+    /** Runs the test, and records its result. */
     private Engine.Result runAll(Request request, Engine chosen) throws IOException, InterruptedException {
-        int ran = 0;
-        Judged last;
         long begin = System.nanoTime();
-        do {
-            boolean isLast = ran == testCount - 1; // which has the seed of the search
-            Request next = request.withSeed(request.options().seed() + (isFollowed() ? testCount - 1 - ran : ran));
-            last = runOnce(next, chosen, isLast);
-            if (last.result().gaveUp() && engine == null && simOnly().isEmpty()) {
-                context().out().println("\nThe simulator gave up. The test begins again in real time.\n");
-                last = new Judged(next, chosen == cli.engines.jepsen() ? chosen
-                        : cli.engines.liveBecause("the simulator cannot run this node, for the reason above"));
-            } else if (level != null && engine == null && last.result().ending() == Status.REFUSED) {
-                last = runOnce(next, cli.engines.quickest(request), isLast); // upstream lacks this level's faults
-            }
-            chosen = last.engine();
-            ran++;
-        } while (ran < testCount && last.isValid());
-        if (testCount > 1) {
-            int passed = last.isValid() ? ran : ran - 1;
-            context().out().printf("Runs        %d of %d ran, %d passed%n", ran, testCount, passed);
-        }
+        EngineSequence.Rules rules = new EngineSequence.Rules(testCount, engine != null || simOnly().isPresent(),
+                isGraded(), level != null);
+        EngineSequence.Outcome last = new EngineSequence(cli.engines, context().out(), rules,
+                isFollowed() ? Optional.of(this::search) : Optional.empty()).run(request, chosen);
         if (level != null) {
-            Progress.note(context(), level, request.file(), chosen.name(), last.result());
+            Progress.note(context(), level, request.file(), last.engine().name(), last.result());
         }
-        if (test.seed != null && chosen.name().equals("live")) {
+        if (test.seed != null && last.engine().name().equals("live")) {
             context().out().println("Note        --seed repeats no run on live, because real time never repeats "
                     + "itself; on sim it does");
         }
-        handOn(chosen, last.result(), last.search(), begin);
+        handOn(last.engine(), last.result(), last.search(), begin);
         if (last.result().official().isEmpty()) {
-            lookInto(last.request(), chosen, last.result());
+            lookInto(last.request(), last.engine(), last.result());
         }
         return last.result();
     }
 
-    /** One run can be luck, so the last one comes with a search, if the simulator can run the node. */
-    private Judged runOnce(Request request, Engine chosen, boolean isLast) throws IOException, InterruptedException {
-        boolean isUpstream = chosen == cli.engines.jepsen();
-        if (!isLast || !isFollowed() || chosen != cli.engines.sim()
-                && !(isUpstream && cli.engines.canAddSimulatedRuns(request, context().out()))) {
-            return new Judged(request, chosen);
-        }
-        boolean searchDecides = !isUpstream || engine == null && isGraded();
-        SwarmPhase phase = new SwarmPhase(new FailureDisplay(context(), cli.engines.sim(), request, bin, args),
+    private SwarmPhase search(Request request) {
+        return new SwarmPhase(new FailureDisplay(context(), cli.engines.sim(), request, bin, args),
                 hunt.otherRuns(context()),
                 hunt.grade ? Optional.empty() : Optional.of(FailureMemory.of(context(), request, bin, level)),
                 hunt.searchSeed != null);
-        Engine.Result result = phase.run(searchDecides);
-        Judged simulated = new Judged(request.withSeed(phase.summary().seed()), cli.engines.sim(), result,
-                Optional.of(phase.summary()));
-        if (!searchDecides) {
-            return warnAndRunUpstream(simulated);
-        } else if (!simulated.isValid()) {
-            return simulated;
-        }
-        Judged last = isUpstream ? confirmUpstream(simulated) : simulated;
-        new SwarmPrinter(context().out()).lastWord(last.result().ending());
-        return last;
     }
 
     /** Whether a failure in the search fails the test, also where upstream Maelstrom is installed. */
     protected boolean isGraded() {
         return hunt.grade;
-    }
-
-    /** Upstream's output and verdict stand, so a failure of the search is a warning. */
-    private Judged warnAndRunUpstream(Judged simulated) throws IOException, InterruptedException {
-        String warning = simulated.isValid() ? simulated.result().warning() : "fails in simulated runs";
-        if (!simulated.isValid()) {
-            context().out().println(context().out().doubtful("\n!!! Warning: the node " + warning
-                    + ". Upstream Maelstrom may still accept it.\n"));
-        }
-        return simulated.by(cli.engines.jepsen(), warned(cli.engines.jepsen().run(simulated.request()), warning));
-    }
-
-    /** If the installed Maelstrom lacks the test's faults, the simulator's verdict stands. */
-    private Judged confirmUpstream(Judged simulated) throws IOException, InterruptedException {
-        context().out().println();
-        Engine.Result result = cli.engines.jepsen().confirm(simulated.request());
-        return result.ending() == Status.REFUSED ? simulated
-                : simulated.by(cli.engines.jepsen(), warned(result, simulated.result().warning()));
-    }
-
-    private static Engine.Result warned(Engine.Result result, String warning) {
-        return result.ending() == Status.VALID && !warning.isEmpty() ? result.withWarning(warning) : result;
     }
 
     /** Gives the result to whoever waits for it. */

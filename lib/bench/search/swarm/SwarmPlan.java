@@ -9,9 +9,15 @@ import bench.search.CostModel;
  * <i>i</i>. Each test of the mix gets the same share of the work, so a cheap one runs more often. The official test
  * comes last, on other seeds.
  *
- * @param tests what the runs are drawn from, one for each run
+ * @param tests     what the runs are drawn from, one for each run
+ * @param earlyRuns how many of them come before the official run on the search's own seed
  */
-public record SwarmPlan(TestOptions official, List<TestOptions> tests) {
+public record SwarmPlan(TestOptions official, List<TestOptions> tests, int earlyRuns) {
+
+    /** An official run that costs more, like those of levels 2, 5 and 6, delays a failure that short runs show. */
+    private static final double LONG_RUN_MILLIS = 3_000;
+    /** What the runs before it may cost, as a share of it. So a failure that only it shows comes little later. */
+    private static final double EARLY_SHARE = 0.2;
 
     /** Whatever its bug is, a node that passes half of the official runs passes five of them once in 32 tries. */
     private static final int MORE_OFFICIAL_RUNS = 4;
@@ -34,8 +40,15 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests) {
                 .sorted(Comparator.comparingDouble(Slot::position)).map(Slot::test).toList();
         int affordable = countWithin(MOST_BUDGETS * costs.searchMillis(), ordered, costs);
         long officialRuns = Math.min(MORE_OFFICIAL_RUNS, (long) (MILLIS_OF_OFFICIAL_RUNS / costs.millis(official)));
-        return new SwarmPlan(official, Stream.concat(ordered.stream().limit(Math.max(FEWEST_RUNS, affordable)),
-                Stream.generate(() -> official).limit(officialRuns)).toList());
+        List<TestOptions> tests = Stream.concat(ordered.stream().limit(Math.max(FEWEST_RUNS, affordable)),
+                Stream.generate(() -> official).limit(officialRuns)).toList();
+        double earlyMillis = costs.millis(official) > LONG_RUN_MILLIS ? EARLY_SHARE * costs.millis(official) : 0;
+        return new SwarmPlan(official, tests, countWithin(earlyMillis, tests, costs));
+    }
+
+    /** How many runs a whole search has. */
+    public int size() {
+        return tests.size();
     }
 
     /** Spreads the runs of a test evenly. One that costs more than its share waits until others have had a chance. */
@@ -45,7 +58,7 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests) {
     }
 
     /** How many of the first tests cost no more than this together. */
-    static int countWithin(double millis, List<TestOptions> tests, CostModel costs) {
+    private static int countWithin(double millis, List<TestOptions> tests, CostModel costs) {
         return (int) tests.stream().gather(Gatherers.scan(() -> 0.0, (sum, test) -> sum + costs.millis(test)))
                 .takeWhile(sum -> sum <= millis).count();
     }

@@ -14,65 +14,61 @@ import bench.search.swarm.SwarmResult.Failure;
 /**
  * Looks for a failure that the official run of a test misses, in the runs of a {@link SwarmPlan}. Several run at a
  * time, but their results count in the order of the plan. So neither the number of cores nor the load changes what
- * the search finds.
+ * the search finds. When it stops early, later runs may still be going on: closing their pool cancels them.
  */
-public final class SwarmSearch implements AutoCloseable {
+public final class SwarmSearch {
 
     /** How many runs may end before an earlier one does. */
     private static final int WINDOW = 64;
 
-    private final SimulationPool pool;
-    private final CostModel costs;
     private final RunsPerWorkload mix;
     private final SwarmPlan plan;
     private final List<Failure> failures = new ArrayList<>();
     private int played;
     private int unjudged;
+    private boolean hasSimulatorGivenUp;
 
     /** @param run is kept only if it failed */
-    private record Ended(Status status, Optional<RecordedRun> run) {
+    private record Ended(Status status, boolean gaveUp, Optional<RecordedRun> run) {
     }
 
-    /**
-     * @param official its seed decides the search
-     * @param pool     is closed with the search
-     * @param choice   chooses the mix, and may run the node to do so
-     */
-    public SwarmSearch(TestOptions official, SimulationPool pool, CostModel costs,
-                       Function<Player, RunsPerWorkload> choice) throws InterruptedException {
-        this.pool = pool;
-        this.costs = costs;
-        try {
-            this.mix = SimulationPool.await(pool.submit(choice));
-        } catch (InterruptedException | RuntimeException e) {
-            pool.close();
-            throw e;
-        }
+    /** @param official its seed decides the search */
+    public SwarmSearch(TestOptions official, RunsPerWorkload mix, CostModel costs) {
+        this.mix = mix;
         this.plan = SwarmPlan.of(official, mix.tests(), costs);
     }
 
-    /** How many runs a whole search has. */
-    public int size() {
-        return plan.tests().size();
-    }
-
-    /** How many of the first runs cost no more than this together. */
-    public int runsWithin(double millis) {
-        return SwarmPlan.countWithin(millis, plan.tests(), costs);
+    public SwarmPlan plan() {
+        return plan;
     }
 
     /** Goes on until this many runs have ended in all, or one shows a bug. */
-    public SwarmResult playUntil(int count, SearchProgress progress) throws InterruptedException {
+    public SwarmResult playUntil(int count, SimulationPool pool, SearchProgress progress) throws InterruptedException {
+        return play(count, () -> false, pool, progress);
+    }
+
+    /**
+     * Plays those of this many runs that come before the official run. It stops if the simulator gives up: each further
+     * run would wait for a stuck node, too, and the official run finds out what to do about it.
+     */
+    public SwarmResult playEarlyRuns(int count, SimulationPool pool, SearchProgress progress)
+            throws InterruptedException {
+        return play(Math.min(count, plan.earlyRuns()), () -> hasSimulatorGivenUp, pool, progress);
+    }
+
+    private SwarmResult play(int count, BooleanSupplier stops, SimulationPool pool, SearchProgress progress)
+            throws InterruptedException {
         int end = soFar().showsBug() ? Math.min(count, 1) : count; // one run may still show ids that are too short
         Queue<Future<Ended>> pending = new ArrayDeque<>();
-        while (played < end && soFar().failure().isEmpty()) {
+        while (played < end && soFar().failure().isEmpty() && !stops.getAsBoolean()) {
             while (pending.size() < WINDOW && played + pending.size() < end) {
                 TestOptions test = plan.run(played + pending.size());
-                pending.add(pool.submit(player -> play(test, player)));
+                pending.add(pool.submit(player -> playOne(test, player)));
             }
             Ended ended = SimulationPool.await(pending.remove());
             played++;
             unjudged += ended.status() == Status.UNKNOWN ? 1 : 0;
+            hasSimulatorGivenUp |= ended.gaveUp();
             ended.run().ifPresent(run -> failures.add(new Failure(played, run)));
             progress.update(played, failures.size());
         }
@@ -85,30 +81,18 @@ public final class SwarmSearch implements AutoCloseable {
         return new SwarmResult(played, unjudged, List.copyOf(failures), isChance, mix.shortIds());
     }
 
-    private Ended play(TestOptions test, Player player) {
+    private Ended playOne(TestOptions test, Player player) {
         RecordedRun run = RecordedRun.of(test, player);
         Status status = status(run.result(), plan.official());
-        return new Ended(status, Optional.of(run).filter(_ -> isFailure(status)));
+        return new Ended(status, run.result().gaveUp(), Optional.of(run).filter(_ -> status.isFailure()));
     }
 
-    /** Whether a run speaks against a node, in a search that belongs to this official test. */
-    public static boolean fails(RunResult run, TestOptions official) {
-        return isFailure(status(run, official));
-    }
-
-    private static boolean isFailure(Status status) {
-        return status == Status.INVALID || status == Status.BROKEN;
-    }
-
-    /** A run says nothing if the simulator gave up, or if no operation depends on another. */
-    private static Status status(RunResult played, TestOptions official) {
+    /**
+     * How a run counts in a search that belongs to this official test. It says nothing if the simulator gave up, or if
+     * no operation depends on another.
+     */
+    public static Status status(RunResult played, TestOptions official) {
         RunResult run = played.inSearchOf(official);
         return run.gaveUp() || run.hasNothingToJudge() ? Status.UNKNOWN : run.reason().ending();
-    }
-
-    /** Cancels the runs that come after a failure. */
-    @Override
-    public void close() {
-        pool.close();
     }
 }

@@ -1,4 +1,5 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -48,6 +49,17 @@ class ProcessParityCheckTest {
                 "--engine", "sim");
         assertEquals(255, run.status(), run.out() + run.err());
         assertTrue(run.out().matches("(?s).*: node n0 behaves differently as a process, .*" + words + ".*"), run.out());
+    }
+
+    /** The rate makes the official run long. */
+    @Test
+    void aFailureBeforeTheOfficialRunIsCheckedToo() throws IOException {
+        Shell.Result run = judge("before", "",
+                "if (!System.getProperty(\"java.class.path\").contains(\"script\")) return null;",
+                "--engine", "sim", "--rate", "1000", "--time-limit", "30", "--availability", "total");
+        assertEquals(255, run.status(), run.out() + run.err());
+        assertTrue(run.out().matches("(?s).*Before the official run.*behaves differently as a process.*"), run.out());
+        assertFalse(Files.exists(folder.resolve(".maelstrom-failures/before.java")));
     }
 
     /** The bench starts faster without the formats of other languages, but JBang has them. */

@@ -3,6 +3,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.cli.course.Catalogue;
+import bench.engine.sim.Player;
+import bench.node.SimulationAbortedException;
 import bench.run.TestOptions;
 import bench.search.CostModel;
 import bench.search.pool.SimulationPool;
@@ -46,9 +48,9 @@ class RunsPerWorkloadTest {
         TestOptions official = Scripts.parse(wrong, Catalogue.named("7a").orElseThrow().options(), 1);
         TestOptions harmless = Scripts.parse(wrong, List.of("-w", "lin-kv", "--node-count", "1", "--time-limit", "3000",
                 "--rate", "0.01", "--concurrency", "2n", "--without", "cas"), 1);
-        try (SwarmSearch search = new SwarmSearch(official, pool(cores, wrong), CostModel.IN_JVM,
-                _ -> new RunsPerWorkload(List.of(harmless), 1))) {
-            SwarmResult result = search.playUntil(search.size(), (_, _) -> { });
+        SwarmSearch search = new SwarmSearch(official, new RunsPerWorkload(List.of(harmless), 1), CostModel.IN_JVM);
+        try (SimulationPool pool = pool(cores, wrong)) {
+            SwarmResult result = search.playUntil(search.plan().size(), pool, (_, _) -> { });
             assertEquals(official, result.failure().orElseThrow().run().test().withSeed(official.seed()));
         }
     }
@@ -60,9 +62,25 @@ class RunsPerWorkloadTest {
         TestOptions official = Scripts.parse(wrong, Catalogue.named("7a").orElseThrow().options(), 1);
         TestOptions endless = Scripts.parse(wrong, List.of("-w", "lin-kv", "--node-count", "1", "--time-limit",
                 "1000000", "--rate", "100", "--concurrency", "2n"), 1);
-        try (SwarmSearch search = new SwarmSearch(official, pool(2, wrong), CostModel.MANAGED_PROCESS,
-                _ -> new RunsPerWorkload(List.of(official.stressed(100, 100, 1), endless), 1))) {
-            assertEquals(1, search.playUntil(2, (_, _) -> { }).failure().orElseThrow().number());
+        SwarmSearch search = new SwarmSearch(official,
+                new RunsPerWorkload(List.of(official.stressed(100, 100, 1), endless), 1), CostModel.MANAGED_PROCESS);
+        try (SimulationPool pool = pool(2, wrong)) {
+            assertEquals(1, search.playUntil(2, pool, (_, _) -> { }).failure().orElseThrow().number());
+        }
+    }
+
+    /** Otherwise each of them would wait for a stuck node. */
+    @Test
+    void earlyRunsEndWhenTheSimulatorGivesUp() throws InterruptedException {
+        TestOptions official = Scripts.parse("any", Catalogue.named("6a").orElseThrow().options(), 1);
+        Player working = scripts.player(WRONG.getFirst());
+        Player givingUp = new Player(working.nodes().madeBy(around -> {
+            throw new SimulationAbortedException(around.id(), "cannot be simulated", null);
+        }), working.patience());
+        SwarmSearch search = new SwarmSearch(official, RunsPerWorkload.of(official, givingUp), CostModel.IN_JVM);
+        try (SimulationPool pool = new SimulationPool(1, () -> givingUp)) {
+            SwarmResult result = search.playEarlyRuns(ENOUGH_RUNS, pool, (_, _) -> { });
+            assertEquals(List.of(1, 1), List.of(result.played(), result.unjudged()));
         }
     }
 
@@ -71,9 +89,10 @@ class RunsPerWorkloadTest {
     void aWrongNodeOfEachLevelBeyondIsConvicted(int index, String level) throws InterruptedException {
         String wrong = WRONG.get(index);
         TestOptions official = Scripts.parse(wrong, Catalogue.named(level).orElseThrow().options(), 1);
-        try (SwarmSearch search = new SwarmSearch(official, pool(1, wrong), CostModel.IN_JVM,
-                own -> RunsPerWorkload.of(official, own))) {
-            assertTrue(search.playUntil(ENOUGH_RUNS, (_, _) -> { }).showsBug(), wrong);
+        SwarmSearch search = new SwarmSearch(official, RunsPerWorkload.of(official, scripts.player(wrong)),
+                CostModel.IN_JVM);
+        try (SimulationPool pool = pool(1, wrong)) {
+            assertTrue(search.playUntil(ENOUGH_RUNS, pool, (_, _) -> { }).showsBug(), wrong);
         }
     }
 }

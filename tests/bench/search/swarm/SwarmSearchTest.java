@@ -58,6 +58,14 @@ class SwarmSearchTest {
     }
 
     @Test
+    void aScriptInThisJvmFailsBeforeALongOfficialRun(@TempDir Path folder) {
+        Shell.Result result = MaelstromCommand.run(folder, "challenge", "6b",
+                Shell.home().resolve("tests/broken/txn_alone.java").toString());
+        assertEquals(1, result.status(), result.out());
+        assertTrue(result.out().contains("✗ Before the official run: randomized run 1 fails"), result.out());
+    }
+
+    @Test
     void aSeedDecidesTheSearchOnAnyNumberOfCores(@TempDir Path folder) throws IOException {
         Set<String> outputs = new HashSet<>();
         for (int cores : List.of(1, 3)) {

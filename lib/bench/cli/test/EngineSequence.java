@@ -1,0 +1,123 @@
+package bench.cli.test;
+
+import module java.base;
+import bench.base.term.TerminalStream;
+import bench.check.Status;
+import bench.cli.print.SwarmPrinter;
+import bench.cli.print.TestResult;
+import bench.engine.Engine.Request;
+import bench.engine.Engine;
+import bench.engine.Engines;
+
+/**
+ * The order of engines and runs in one test: its repetitions, the search, upstream Maelstrom after the search, and the
+ * engine that takes over if another one cannot go on.
+ *
+ * @param search makes the search for a request; empty if the test has none
+ */
+record EngineSequence(Engines engines, TerminalStream out, Rules rules,
+                      Optional<Function<Request, SwarmPhase>> search) {
+
+    /**
+     * What the command asks for.
+     *
+     * @param testCount     how often the test runs, unless it fails
+     * @param isEngineFixed whether the options name the engine, or need the simulator
+     * @param isGraded      whether a failure in the search fails the test, also where upstream Maelstrom is installed
+     * @param isLevel       whether the test is a level's, whose faults upstream Maelstrom may lack
+     */
+    record Rules(int testCount, boolean isEngineFixed, boolean isGraded, boolean isLevel) {
+    }
+
+    /** The result of a test, and how it came about. */
+    record Outcome(Request request, Engine engine, Engine.Result result, Optional<TestResult.Search> search) {
+
+        private static Outcome ofSingleRun(Request request, Engine engine) throws IOException, InterruptedException {
+            return new Outcome(request, engine, engine.run(request), Optional.empty());
+        }
+
+        private Outcome decidedBy(Engine other, Engine.Result its) {
+            return new Outcome(request, other, its, search);
+        }
+
+        private boolean isValid() {
+            return result.ending() == Status.VALID;
+        }
+    }
+
+    /** Runs the test as often as asked, until a run is not valid. Returns the last outcome. */
+    Outcome run(Request request, Engine first) throws IOException, InterruptedException {
+        int count = rules.testCount();
+        int ran = 0;
+        Engine engine = first;
+        Outcome last;
+        do {
+            int offset = search.isPresent() ? count - 1 - ran : ran; // the last run has the seed of the search
+            last = runWithFallback(request.withSeed(request.options().seed() + offset), engine, ran == count - 1);
+            engine = last.engine();
+            ran++;
+        } while (ran < count && last.isValid());
+        if (count > 1) {
+            out.printf("Runs        %d of %d ran, %d passed%n", ran, count, last.isValid() ? ran : ran - 1);
+        }
+        return last;
+    }
+
+    /** Real time takes over if the simulator gives up, and the bench if upstream Maelstrom refuses a level. */
+    private Outcome runWithFallback(Request request, Engine engine, boolean isLast)
+            throws IOException, InterruptedException {
+        Outcome outcome = runOnce(request, engine, isLast);
+        if (rules.isEngineFixed()) {
+            return outcome;
+        } else if (outcome.result().gaveUp()) {
+            out.println("\nThe simulator gave up. The test begins again in real time.\n");
+            return Outcome.ofSingleRun(request, engine == engines.jepsen() ? engine
+                    : engines.liveBecause("the simulator cannot run this node, for the reason above"));
+        } else if (rules.isLevel() && outcome.result().ending() == Status.REFUSED) {
+            return runOnce(request, engines.quickest(request), isLast);
+        }
+        return outcome;
+    }
+
+    /** One run can pass by chance, so the last one comes with the search, if the simulator can run the node. */
+    private Outcome runOnce(Request request, Engine engine, boolean isLast) throws IOException, InterruptedException {
+        boolean isUpstream = engine == engines.jepsen();
+        boolean hasSearch = isLast && search.isPresent()
+                && (engine == engines.sim() || isUpstream && engines.canAddSimulatedRuns(request, out));
+        if (!hasSearch) {
+            return Outcome.ofSingleRun(request, engine);
+        }
+        boolean searchDecides = !isUpstream || rules.isGraded() && !rules.isEngineFixed();
+        SwarmPhase phase = search.get().apply(request);
+        Engine.Result result = phase.run(searchDecides);
+        Outcome simulated = new Outcome(request.withSeed(phase.summary().seed()), engines.sim(), result,
+                Optional.of(phase.summary()));
+        if (!searchDecides) {
+            return warnAndRunUpstream(simulated);
+        } else if (!simulated.isValid()) {
+            return simulated;
+        }
+        Outcome last = isUpstream ? confirmUpstream(simulated) : simulated;
+        new SwarmPrinter(out).lastWord(last.result().ending());
+        return last;
+    }
+
+    /** Upstream's output and verdict stand, so a failure of the search is a warning. */
+    private Outcome warnAndRunUpstream(Outcome simulated) throws IOException, InterruptedException {
+        String warning = simulated.isValid() ? simulated.result().warning()
+                : new SwarmPrinter(out).failsBeforeUpstream();
+        return simulated.decidedBy(engines.jepsen(), warned(engines.jepsen().run(simulated.request()), warning));
+    }
+
+    /** If the installed Maelstrom lacks the test's faults, the simulator's verdict stands. */
+    private Outcome confirmUpstream(Outcome simulated) throws IOException, InterruptedException {
+        out.println();
+        Engine.Result result = engines.jepsen().confirm(simulated.request());
+        return result.ending() == Status.REFUSED ? simulated
+                : simulated.decidedBy(engines.jepsen(), warned(result, simulated.result().warning()));
+    }
+
+    private static Engine.Result warned(Engine.Result result, String warning) {
+        return result.ending() == Status.VALID && !warning.isEmpty() ? result.withWarning(warning) : result;
+    }
+}

@@ -1,0 +1,29 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.cli.course.Catalogue;
+import bench.run.TestOptions;
+import bench.search.CostModel;
+import bench.search.swarm.SwarmPlan;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which runs a search has, and in which order. */
+class SwarmPlanTest {
+
+    private static TestOptions official(String level) {
+        return Scripts.parse("any", Catalogue.named(level).orElseThrow().options(), 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, true", "3c, false", "4, false", "5a, true", "5b, true", "6a, true", "6c, true"})
+    void shortRunsWorthAFifthOfALongOfficialRunComeBeforeIt(String level, boolean isLong) {
+        TestOptions official = official(level);
+        TestOptions brief = official.stressed(1, 20, 1);
+        CostModel costs = CostModel.IN_JVM;
+        SwarmPlan plan = SwarmPlan.of(official, List.of(brief), costs);
+        assertEquals(isLong ? 0.2 : 0, plan.earlyRuns() * costs.millis(brief) / costs.millis(official), 0.01);
+        assertTrue(plan.earlyRuns() < plan.size());
+    }
+}
