@@ -50,6 +50,14 @@ public record Broadcast(Settings settings) implements Workload {
     }
 
     @Override
+    public List<StressConfiguration> stressConfigurations(OfficialTest official) {
+        StressConfiguration brief = StressConfiguration.of(2, 100, 1);
+        return official.extend(brief, official.hasLimits() ? new StressConfiguration.Shortened(2, false) : brief,
+                StressConfiguration.of(1, 10, 10),
+                StressConfiguration.of(10, 100, 20)); // fills queues of a hundred values
+    }
+
+    @Override
     public Checker checker() {
         return new SetFull("broadcast");
     }

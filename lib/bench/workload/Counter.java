@@ -56,6 +56,12 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
     }
 
     @Override
+    public List<StressConfiguration> stressConfigurations(OfficialTest official) {
+        StressConfiguration brief = StressConfiguration.of(1, 20, 1); // with its rounds, it is eight runs in one
+        return official.extend(brief, brief, brief, brief);
+    }
+
+    @Override
     public Checker checker() {
         return Counter::check;
     }

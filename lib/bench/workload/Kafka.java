@@ -67,6 +67,12 @@ public final class Kafka implements Workload {
     }
 
     @Override
+    public List<StressConfiguration> stressConfigurations(OfficialTest official) {
+        StressConfiguration brief = StressConfiguration.of(1, 100, 1);
+        return official.extend(StressConfiguration.of(1, 20, 10).withOneKey(), brief.withOneKey(), brief);
+    }
+
+    @Override
     public Checker checker() {
         return new KafkaChecker();
     }

@@ -69,6 +69,21 @@ public interface Workload {
         return Set.of();
     }
 
+    /**
+     * The kinds of randomized runs that show a buggy node soonest. Each gets the same share of a search, and a slow
+     * node gets only the first few, so these should differ most. Most are short, because a run costs what it takes to
+     * start the nodes and to answer the clients. What helps most: clients that ask at the same moment, messages that
+     * others overtake, and quiet, which costs nothing in virtual time.
+     */
+    default List<StressConfiguration> stressConfigurations(OfficialTest official) {
+        return official.extend(StressConfiguration.of(2, 100, 1), StressConfiguration.of(1, 20, 10));
+    }
+
+    /** The ranges from which each randomized run draws its options. */
+    default StressConfiguration.Ranges stressRanges() {
+        return StressConfiguration.Ranges.DEFAULT;
+    }
+
     /** An audit after the test that goes beyond Maelstrom; null for none. */
     default ReplicaAudit audit(History history) {
         return null;

@@ -3,6 +3,7 @@ package bench.search.swarm;
 import module java.base;
 import bench.run.TestOptions;
 import bench.search.CostModel;
+import bench.workload.StressConfiguration;
 
 /**
  * The runs of a search, in order. Run <i>i</i> depends only on the official test, its seed, the kind of node and
@@ -66,6 +67,24 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, int early
     /** The run with this index, from 0. After its last test, the plan begins again with other draws. */
     public TestOptions run(int index) {
         RandomGenerator random = new SplittableRandom(new SplittableRandom(official.seed()).nextLong() + index);
-        return RunsPerWorkload.vary(tests.get(index % tests.size()), official, random).withSeed(random.nextInt(SEEDS));
+        return vary(tests.get(index % tests.size()), random).withSeed(random.nextInt(SEEDS));
+    }
+
+    /** Draws a run near a test under stress. Its rate stays within that of the test or of the official one. */
+    private TestOptions vary(TestOptions test, RandomGenerator random) {
+        if (!test.stress()) {
+            return test;
+        }
+        StressConfiguration.Ranges ranges = test.newWorkload().stressRanges();
+        double rate = Math.min(rounded(test.rate() * ranges.rate().draw(random)),
+                Math.max(test.rate(), official.rate()));
+        double interval = test.nemesisIntervalSeconds();
+        return test.stressed(test.timeLimitSeconds(), rate, interval == StressConfiguration.UNBROKEN ? interval
+                : rounded(interval * ranges.faultInterval().draw(random)));
+    }
+
+    /** Two digits, which read well in a command. */
+    private static double rounded(double number) {
+        return new BigDecimal(number, new MathContext(2)).doubleValue();
     }
 }

@@ -6,6 +6,8 @@ import bench.cli.course.Catalogue;
 import bench.run.TestOptions;
 import bench.search.CostModel;
 import bench.search.swarm.SwarmPlan;
+import bench.workload.StressConfiguration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,5 +27,20 @@ class SwarmPlanTest {
         SwarmPlan plan = SwarmPlan.of(official, List.of(brief), costs);
         assertEquals(isLong ? 0.2 : 0, plan.earlyRuns() * costs.millis(brief) / costs.millis(official), 0.01);
         assertTrue(plan.earlyRuns() < plan.size());
+    }
+
+    @Test
+    void runsFillTheRangesOfTheirWorkload() {
+        TestOptions official = official("6c");
+        SwarmPlan plan = new SwarmPlan(official, List.of(official.stressed(1, 10, 1)), 0);
+        List<TestOptions> runs = IntStream.range(0, 1_000).mapToObj(plan::run).toList();
+        StressConfiguration.Ranges ranges = official.newWorkload().stressRanges();
+        assertEquals(ranges.rate(), rangeOf(runs, run -> run.rate() / 10));
+        assertEquals(ranges.faultInterval(), rangeOf(runs, TestOptions::nemesisIntervalSeconds));
+    }
+
+    private static StressConfiguration.Range rangeOf(List<TestOptions> runs, ToDoubleFunction<TestOptions> factor) {
+        DoubleSummaryStatistics all = runs.stream().mapToDouble(factor).summaryStatistics();
+        return new StressConfiguration.Range(all.getMin(), all.getMax());
     }
 }

@@ -1,0 +1,48 @@
+package bench.workload;
+
+import static bench.workload.StressConfiguration.UNBROKEN;
+
+import module java.base;
+
+/**
+ * What a workload needs to know of the test that was asked for, to choose its stress configurations.
+ *
+ * @param rate      operations a second
+ * @param faults    the names of the faults; randomized runs have no others
+ * @param hasLimits whether fly.io's limits on messages or latency apply
+ */
+public record OfficialTest(double rate, Set<String> faults, boolean hasLimits) {
+
+    /** The most operations a second in a brief run. */
+    private static final int BRIEF_RATE = 100;
+
+    /**
+     * A workload's brief configurations, and those that this test's faults and rate call for. A node may give up after
+     * some tries, or after a minute, or wait longer and longer before the next try, so partitions also come long.
+     */
+    List<StressConfiguration> extend(StressConfiguration... brief) {
+        if (faults.contains("kill")) { // after a long absence, clients ask for other keys
+            return List.of(StressConfiguration.of(5, 100, 0.3), StressConfiguration.of(30, 3, 2));
+        }
+        List<StressConfiguration> mix = new ArrayList<>(List.of(brief));
+        if (faults.contains("partition")) {
+            mix.add(1, StressConfiguration.of(20, Math.min(rate, 10), UNBROKEN));
+            mix.add(3, StressConfiguration.of(100, 0.3, UNBROKEN));
+        }
+        if (rate > BRIEF_RATE) {
+            List<StressConfiguration> narrow = Stream.of(brief).map(StressConfiguration::withOneKey).toList();
+            Collections.nCopies(2, narrow).forEach(mix::addAll); // first, because the rest takes a slow node seconds
+            mix.addAll(busy());
+        }
+        return mix;
+    }
+
+    /**
+     * Some things happen once in thousands of operations, and do harm only if others use the same key then. And some
+     * queues are full only after thousands of operations in a partition.
+     */
+    private List<StressConfiguration> busy() {
+        StressConfiguration crowded = StressConfiguration.of(10, rate, 1).withoutFaults().withOneKey();
+        return faults.isEmpty() ? List.of(crowded) : List.of(crowded, StressConfiguration.of(5, rate, UNBROKEN));
+    }
+}

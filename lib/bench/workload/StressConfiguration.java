@@ -1,0 +1,60 @@
+package bench.workload;
+
+import module java.base;
+
+/**
+ * One kind of randomized run that a workload asks for. All options that it does not name are those of the official
+ * test. A search draws each run near one of these, within the workload's {@link Ranges}.
+ */
+public sealed interface StressConfiguration {
+
+    /** With this interval between faults, in seconds, a partition lasts as long as clients work. */
+    int UNBROKEN = 3_000;
+
+    /** @param rate operations a second */
+    static Stressed of(long seconds, double rate, double faultIntervalSeconds) {
+        return new Stressed(seconds, rate, faultIntervalSeconds, false, true);
+    }
+
+    /** A run with {@code --stress}, and without fly.io's limits. */
+    record Stressed(long seconds, double rate, double faultIntervalSeconds, boolean hasOneKey, boolean hasFaults)
+            implements StressConfiguration {
+
+        @Override
+        public Stressed withOneKey() {
+            return new Stressed(seconds, rate, faultIntervalSeconds, true, hasFaults);
+        }
+
+        Stressed withoutFaults() {
+            return new Stressed(seconds, rate, faultIntervalSeconds, hasOneKey, false);
+        }
+    }
+
+    /** The first seconds of the official test, which keep its limit on the latency of each operation. */
+    record Shortened(long seconds, boolean hasOneKey) implements StressConfiguration {
+
+        @Override
+        public Shortened withOneKey() {
+            return new Shortened(seconds, true);
+        }
+    }
+
+    /** Whether all clients use the same key, so that their operations conflict. */
+    boolean hasOneKey();
+
+    StressConfiguration withOneKey();
+
+    /** The factors by which a stressed run may differ from its configuration. */
+    record Ranges(Range rate, Range faultInterval) {
+
+        /** Wide enough that runs fall differently between a node's timers, and so narrow that they cost the same. */
+        public static final Ranges DEFAULT = new Ranges(new Range(0.7, 1.3), new Range(0.7, 1.5));
+    }
+
+    record Range(double least, double most) {
+
+        public double draw(RandomGenerator random) {
+            return random.nextDouble(least, most);
+        }
+    }
+}
