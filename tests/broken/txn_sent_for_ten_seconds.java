@@ -5,7 +5,6 @@
 //SOURCES Registers.java
 //SOURCES VersionedRegisters.java
 //SOURCES ConfirmedRegisters.java
-//SOURCES Retry.java
 
 // level: 6b
 //

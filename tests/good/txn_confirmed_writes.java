@@ -5,12 +5,11 @@
 //SOURCES ../broken/Registers.java
 //SOURCES ../broken/VersionedRegisters.java
 //SOURCES ../broken/ConfirmedRegisters.java
-//SOURCES ../broken/Retry.java
 
 // level: 6c
 //
 // The last write by Lamport's clock wins. The writes of a transaction travel together, and again after a second without
-// an answer.
+// an answer. A peer gets one request at a time, with all that it has not confirmed.
 
 void main() {
     Maelstrom.serve(ConfirmedRegisters::new);
