@@ -25,7 +25,7 @@ void main(String[] args) throws IOException {
         copyLibrary(library, folder.resolve("lib").resolve(library.getFileName()));
     }
     pack(classes, libraries, folder.resolve("bench.jar"));
-    packHelper(classes, folder.resolve("lib/helper.jar"));
+    packHelper(lib.resolve("Maelstrom.java"), classes, folder.resolve("lib/helper.jar"));
 }
 
 /** The bench and the helper. */
@@ -121,11 +121,16 @@ void pack(Path classes, List<Path> libraries, Path jar) throws IOException {
     }
 }
 
-/** The helper's classes once more, by themselves: what nodes have in common is in the archive with which they start. */
-void packHelper(Path classes, Path jar) throws IOException {
+/**
+ * The helper's classes once more, by themselves: what nodes have in common is in the archive with which they start.
+ * The source goes with them, so that the bench can tell which scripts need not compile it again.
+ */
+void packHelper(Path source, Path classes, Path jar) throws IOException {
     try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
             Stream<Path> files = Files.list(classes)) {
         write(files.filter(file -> file.getFileName().toString().matches("Maelstrom.*\\.class")), classes, out);
+        out.putNextEntry(new JarEntry("Maelstrom.source"));
+        Files.copy(source, out);
     }
 }
 

@@ -30,13 +30,26 @@ public final class Compiler {
         StringWriter messages = new StringWriter();
         Path classes = Files.createDirectory(jar.resolveSibling("classes"));
         List<String> arguments = new ArrayList<>(options);
-        arguments.addAll(List.of("-d", classes.toString(), "-classpath", join(classpath)));
+        if (sources.needsPreview()) {
+            arguments.addAll(List.of("--enable-preview", "-source", Integer.toString(Runtime.version().feature())));
+        }
+        Optional<CompiledHelper> helper = CompiledHelper.of(context, sources, classpath, arguments);
+        List<Path> libraries = new ArrayList<>(classpath);
+        List<Path> uncompiled = new ArrayList<>(sources.files());
+        helper.ifPresent(compiled -> {
+            libraries.add(compiled.jar());
+            uncompiled.remove(compiled.source());
+        });
+        arguments.addAll(List.of("-d", classes.toString(), "-classpath", join(libraries)));
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
-            var units = files.getJavaFileObjectsFromPaths(sources.files().stream().map(context::shown)
+            var units = files.getJavaFileObjectsFromPaths(uncompiled.stream().map(context::shown)
                     .map(context::resolve).toList());
             if (!compiler.getTask(messages, files, null, arguments, null, units).call()) {
                 throw new BuildException(messages.toString().stripTrailing());
             }
+        }
+        if (helper.isPresent()) {
+            helper.get().copyClassesTo(classes);
         }
         pack(classes, sources.mainClass().isPresent() ? named(context, sources, classes) : mainClass(classes,
                 context.shown(sources.script)),

@@ -24,7 +24,7 @@ public final class Sources {
 
     /** Directives that the compiler alone cannot handle. */
     private static final Set<String> BEYOND_JAVAC =
-            Set.of("FILES", "GROOVY", "JAVAAGENT", "KOTLIN", "MANIFEST", "MODULE", "PREVIEW");
+            Set.of("FILES", "GROOVY", "JAVAAGENT", "KOTLIN", "MANIFEST", "MODULE");
 
     public final Path script;
     private final Context context;
@@ -151,6 +151,11 @@ public final class Sources {
     /** All source files, the script first. */
     List<Path> files() {
         return List.copyOf(contents.keySet());
+    }
+
+    /** The content of one of the {@link #files}. */
+    byte[] content(Path file) {
+        return contents.get(file);
     }
 
     /** A key that two scripts share if JBang finds the same dependencies and options for them. */

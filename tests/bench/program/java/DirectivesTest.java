@@ -50,6 +50,16 @@ class DirectivesTest {
     }
 
     @Test
+    void theLinePreviewAllowsPreviewFeatures() throws IOException {
+        Build build = builder.build(write("node.java", """
+                //JAVA 25+
+                //PREVIEW
+                void main(String... args) { IO.println(args.length instanceof byte); }
+                """));
+        assertEquals("true\n", Shell.in(folder).run("", builder.launcher(build)).out());
+    }
+
+    @Test
     void theLineMainNamesTheMainClass() throws IOException {
         String classes = """
                 class First { public static void main(String... args) { } }
