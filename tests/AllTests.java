@@ -5,6 +5,7 @@
 //DEPS com.tngtech.archunit:archunit:1.5.1
 //DEPS org.pitest:pitest-entry:1.30.2
 //DEPS org.seleniumhq.selenium:selenium-chrome-driver:4.38.0
+//COMPILE_OPTIONS -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
 
 import javax.tools.JavaCompiler;

@@ -97,7 +97,8 @@ fetch_from_maven() {
     echo '</dependencies></project>'
   } >"$pom"
   # shellcheck disable=SC2086 # these are several options
-  mvn --batch-mode --quiet --strict-checksums $proxy --file "$pom" \
+  MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" \
+    mvn --batch-mode --quiet --strict-checksums $proxy --file "$pom" \
     org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies -DoutputDirectory="${pom%/*}" \
     >/dev/null 2>&1
 }

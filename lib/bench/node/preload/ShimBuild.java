@@ -153,15 +153,13 @@ public record ShimBuild(Context context, Cache cache) {
     /** Makes it for each kind of processor that there is a compiler for, and returns those. */
     public List<String> pack(Path folder) throws IOException {
         List<String> packed = new ArrayList<>();
-        Path source = Files.write(folder.resolve(SOURCE), source());
         for (String processor : new TreeSet<>(CROSS_COMPILERS.keySet())) {
             List<Path> compilers = isLinux() ? compilers(processor) : List.of();
             if (!compilers.isEmpty()) {
-                compile(source, folder.resolve(name(processor)), compilers.getFirst());
+                Files.copy(compiled(compilers.getFirst()), folder.resolve(name(processor)));
                 packed.add(processor);
             }
         }
-        Files.delete(source);
         return packed;
     }
 
