@@ -24,6 +24,7 @@
 //FILES bench/workload/=workload/*.txt
 
 import bench.base.Context;
+import bench.base.os.CommandLauncher;
 import bench.base.os.ShutdownHook;
 import bench.cli.Cli;
 import bench.node.jvm.NodeConsole;
@@ -55,15 +56,15 @@ public final class Bench {
         Context context = Context.ofProcess(); // before nodes get streams of their own
         NodeConsole.install();
         ShutdownHook guard = Simulator.guardExit(context.out());
-        int status = run(context, args);
+        int status = run(context, CommandLauncher.PROCESSES, args);
         guard.close();
         System.exit(status);
     }
 
     /** Runs the command line. If the bench fails, the status must not be 1: that says a node failed the test. */
-    static int run(Context context, String... args) {
+    static int run(Context context, CommandLauncher launcher, String... args) {
         try {
-            return Cli.run(context, args);
+            return Cli.run(context, launcher, args);
         } catch (Throwable e) {
             context.err().println("maelstrom: the bench itself failed: " + e);
             return BROKEN;

@@ -84,7 +84,7 @@ class HelperProcessTest {
                 node.on(Compute.class, request -> {
                     node.send("n1", request);
                     while (!Files.exists(Path.of(request.until()))) {
-                        Thread.onSpinWait();
+                        LockSupport.parkNanos(10_000_000); // to the helper, this is the same as computing
                     }
                     return new ComputeOk();
                 });

@@ -39,11 +39,16 @@ final class Contexts {
 
     /** The context of a command that is typed in this shell. */
     static Context of(Shell shell, OutputStream out, OutputStream err, int processors, Context.NodeLimits limits) {
+        return of(shell, InputStream.nullInputStream(), out, err, processors, limits);
+    }
+
+    static Context of(Shell shell, InputStream in, OutputStream out, OutputStream err, int processors,
+                      Context.NodeLimits limits) {
         Map<String, String> environment = new HashMap<>(System.getenv());
         environment.putAll(shell.environment());
         Path cache = Optional.ofNullable(shell.environment().get("XDG_CACHE_HOME"))
                 .map(caches -> Path.of(caches, "gossip-glomers")).orElse(CACHE);
-        return new Context(shell.folder(), environment, InputStream.nullInputStream(), pipe(out), pipe(err),
+        return new Context(shell.folder(), environment, in, pipe(out), pipe(err),
                 new Context.Installation(Shell.home(), BUILD, cache, List.of(), List.of()), processors, limits);
     }
 

@@ -1,11 +1,12 @@
 import module java.base;
 import bench.base.Context;
+import bench.base.os.CommandLauncher;
 import bench.node.jvm.NodeConsole;
 import bench.program.Cache;
 
 /**
- * The command {@code maelstrom} with the tests' classes, so that nothing is built or downloaded. It runs in this JVM,
- * unless a test is about the process.
+ * The command {@code maelstrom} of the bench under test, so that nothing is built or downloaded. It runs in this JVM,
+ * and so do its workers and other nested commands, unless a test is about the processes.
  */
 final class MaelstromCommand {
 
@@ -43,13 +44,23 @@ final class MaelstromCommand {
                 arguments);
     }
 
+    /** Runs it in this JVM, but its workers and other nested commands as processes. */
+    static Shell.Result runWithProcesses(Shell shell, String... arguments) {
+        return run(shell, CommandLauncher.PROCESSES, 1, Context.NodeLimits.DEFAULT, arguments);
+    }
+
     static Shell.Result run(Shell shell, int processors, Context.NodeLimits limits, String... arguments) {
+        return run(shell, CommandThread::start, processors, limits, arguments);
+    }
+
+    private static Shell.Result run(Shell shell, CommandLauncher launcher, int processors, Context.NodeLimits limits,
+                                    String... arguments) {
         if (Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS").anyMatch(shell.environment()::containsKey)) {
             return alone(shell, arguments); // only a new JVM reads them
         }
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int status = Bench.run(Contexts.of(shell, out, err, processors, limits), arguments);
+        int status = Bench.run(Contexts.of(shell, out, err, processors, limits), launcher, arguments);
         return withoutIncidental(new Shell.Result(status, out.toString(StandardCharsets.UTF_8),
                 err.toString(StandardCharsets.UTF_8)));
     }
@@ -86,9 +97,13 @@ final class MaelstromCommand {
     }
 
     private static List<String> words(String... arguments) {
-        List<String> words = new ArrayList<>(Shell.java("Bench", "-Djdk.virtualThreadScheduler.parallelism=1",
-                "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8", "-Dbench.patience=" + SHORT_PATIENCE.toSeconds(),
-                "-Dbench.home=" + Shell.home(), "-Dbench.build=" + Contexts.BUILD.orElseThrow()));
+        Path build = Contexts.BUILD.orElseThrow();
+        Path archive = build.resolve("bench.aot");
+        List<String> words = new ArrayList<>(Shell.SHORT_LIVED_JAVA);
+        words.addAll(List.of(Files.exists(archive) ? "-XX:AOTCache=" + archive : "-Xshare:auto", "-Xlog:disable",
+                "-Djdk.virtualThreadScheduler.parallelism=1", "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8",
+                "-Dbench.patience=" + SHORT_PATIENCE.toSeconds(), "-Dbench.home=" + Shell.home(),
+                "-Dbench.build=" + build, "-jar", build.resolve("bench.jar").toString()));
         words.addAll(List.of(arguments));
         return words;
     }

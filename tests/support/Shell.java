@@ -6,6 +6,11 @@ import bench.base.io.FileTree;
 /** Runs commands as a user would. */
 record Shell(Path folder, Map<String, String> environment) {
 
+    /** Starts a JVM that ends too soon for the optimizing compiler or a concurrent collector to pay off. */
+    static final List<String> SHORT_LIVED_JAVA = List.of(System.getProperty("java.home") + "/bin/java",
+            "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:+UseTransparentHugePages", "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
+
     /** How a command ended. */
     record Result(int status, String out, String err) {
     }
@@ -28,15 +33,17 @@ record Shell(Path folder, Map<String, String> environment) {
     static List<String> java(List<Path> folders, String mainClass, String... options) {
         String classpath = Stream.concat(Stream.of(System.getProperty("java.class.path")), folders.stream())
                 .map(Object::toString).collect(Collectors.joining(File.pathSeparator));
-        return Stream.of(List.of(System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC", "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UnlockDiagnosticVMOptions",
-                        "-XX:ArchiveRelocationMode=0", Archive.OPTION), List.of(options),
+        return Stream.of(SHORT_LIVED_JAVA, List.of(Archive.OPTION), List.of(options),
                 List.of("-cp", classpath, mainClass)).flatMap(List::stream).toList();
     }
 
     /** Classes as Java keeps them in memory, at a fixed place: so the many JVMs of the tests start in half the time. */
     private static final class Archive {
 
+        private static final String REQUESTS = """
+                {"src":"n1","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0","n1"]}}
+                {"src":"n1","dest":"n0","body":{"type":"echo","msg_id":2,"echo":1}}
+                """;
         private static final String OPTION = option();
 
         /** Java archives no classes that lie in a folder, as after a compilation by hand. */
@@ -52,14 +59,24 @@ record Shell(Path folder, Map<String, String> environment) {
                 Path folder = Files.createTempDirectory("archive");
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> FileTree.delete(folder)));
                 Path file = folder.resolve("tests.jsa");
-                Shell.in(folder).run("", System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC", "-XX:ArchiveClassesAtExit=" + file, "-Dbench.home=" + home(),
-                        "-cp", System.getProperty("java.class.path"), "Bench", "test", "--engine", "sim",
-                        "--once", "--time-limit", "1", "--bin", home().resolve("echo.java"));
+                Shell.in(folder).run(REQUESTS, Stream.concat(SHORT_LIVED_JAVA.stream(), Stream.of(
+                        "-XX:ArchiveClassesAtExit=" + file, "-cp", System.getProperty("java.class.path"),
+                        EchoNode.class.getName())).toArray());
                 return file;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
+        }
+    }
+
+    /** Loads the classes for the archive. Most JVMs of the tests are nodes. */
+    static final class EchoNode {
+
+        private record Echo(Object echo) {
+        }
+
+        public static void main(String... args) {
+            Maelstrom.serve(node -> node.on(Echo.class, request -> request));
         }
     }
 

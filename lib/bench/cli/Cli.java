@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.Version;
 import bench.base.io.LenientText;
+import bench.base.os.CommandLauncher;
 import bench.base.shell.Words;
 import bench.check.Status;
 import bench.cli.compare.CompareCommand;
@@ -63,18 +64,18 @@ public final class Cli {
     private final Cache cache;
     private final Optional<Path> maelstrom;
 
-    private Cli(Context context) {
+    private Cli(Context context, CommandLauncher launcher) {
         this.context = context;
         this.cache = Cache.at(context.installation().cache(), context.err());
         this.maelstrom = RealMaelstrom.find(context, cache);
         this.engines = new Engines(new Builder(context, cache, context.home().resolve("lib/bin/jbang")), maelstrom);
-        this.processes = new TestProcess(context);
+        this.processes = new TestProcess(context, launcher);
     }
 
     /** Runs a command line, and returns its exit status. */
-    public static int run(Context context, String... words) {
+    public static int run(Context context, CommandLauncher launcher, String... words) {
         try {
-            return new Cli(context).line(words.length > 0 && words[0].equals("test"))
+            return new Cli(context, launcher).line(words.length > 0 && words[0].equals("test"))
                     .registerConverter(Path.class, context::resolve)
                     .setOut(new PrintWriter(context.out(), true))
                     .setErr(new PrintWriter(context.err(), true))

@@ -23,6 +23,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * says is one line on stderr, its status stands in front of that. Fake programs belong
  * into {@code bin}, and a fake of the real Maelstrom into {@code jepsen}.
  *
+ * <p>A line that begins with {@code maelstrom} runs in this JVM, together with its workers and other nested commands.
+ * If it ends with {@code # with processes}, those are real processes.
+ *
  * <p>Commands must work with the tools of GNU, BSD and BusyBox. One that ends with {@code # Linux only} is skipped
  * elsewhere.
  */
@@ -34,6 +37,7 @@ class ExpectedOutputTest {
     private static final Pattern CHOSEN = Pattern.compile(System.getenv().getOrDefault("EXPECTED", ""));
     private static final String COMMAND = "$ ";
     private static final String LINUX_ONLY = " # Linux only";
+    private static final String WITH_PROCESSES = " # with processes";
 
     /** A command's first line, its other lines, and what it is expected to print. */
     private static final Pattern COMMANDS = Pattern.compile("(?m)^\\$ (.*)((?:\n> .*)*)\n((?s:.*?))(?=^\\$ |\\z)");
@@ -83,9 +87,8 @@ class ExpectedOutputTest {
     }
 
     private String run(String command) {
-        Matcher ours = MAELSTROM.matcher(command);
-        Shell.Result result = ours.matches()
-                ? MaelstromCommand.run(shell, Words.pasted(ours.group(1)).toArray(String[]::new))
+        Matcher ours = MAELSTROM.matcher(command.replace(WITH_PROCESSES, ""));
+        Shell.Result result = ours.matches() ? runHere(ours.group(1), command.endsWith(WITH_PROCESSES))
                 : shell.run("", "sh", "-c", "maelstrom() { ./.maelstrom \"$@\"; }\n" + command);
         String out = ours.matches() && ours.group(2) != null
                 ? shell.run(result.out(), "sh", "-c", "cat" + ours.group(2)).out() : result.out();
@@ -93,6 +96,12 @@ class ExpectedOutputTest {
         String status = result.status() == 0 ? "" : "[" + result.status() + "]";
         return !status.isEmpty() && out.isEmpty() && err.lines().count() == 1 ? status + " " + err
                 : everywhereAlike(out) + err.replaceAll("(?m)^(?=.)", "2> ") + status + (status.isEmpty() ? "" : "\n");
+    }
+
+    private Shell.Result runHere(String command, boolean withProcesses) {
+        String[] arguments = Words.pasted(command).toArray(String[]::new);
+        return withProcesses ? MaelstromCommand.runWithProcesses(shell, arguments)
+                : MaelstromCommand.run(shell, arguments);
     }
 
     /** Without what depends on the day and on the machine. */

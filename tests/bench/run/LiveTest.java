@@ -18,8 +18,9 @@ class LiveTest {
 
     private static final long PATIENCE_SECONDS = 120;
 
-    /** Habits that could fill the bench's memory. They meet a JVM of their own, which has little. */
-    private static final Set<String> FLOODS = Set.of("raves", "raves_on", "begs", "babbles", "storms");
+    /** Habits that could fill the bench's memory. They meet a JVM of their own, with a heap of this size. */
+    private static final Map<String, String> FLOODS = Map.of("raves", "256m", "raves_on", "256m", "begs", "256m",
+            "babbles", "96m", "storms", "256m");
 
     @TempDir
     private static Path folder;
@@ -39,8 +40,9 @@ class LiveTest {
 
         Shell.Result run() throws IOException {
             Shell shell = Shell.in(Files.createTempDirectory(folder, name));
-            return FLOODS.contains(name)
-                    ? MaelstromCommand.alone(shell.with("JDK_JAVA_OPTIONS", "-Xmx256m"), testOf(name, options))
+            return FLOODS.containsKey(name)
+                    ? MaelstromCommand.alone(shell.with("JDK_JAVA_OPTIONS", "-Xmx" + FLOODS.get(name)),
+                            testOf(name, options))
                     : MaelstromCommand.run(shell, testOf(name, options));
         }
 

@@ -3,6 +3,7 @@ package bench.cli.test;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.Children;
+import bench.base.os.CommandLauncher;
 import bench.base.shell.Words;
 import bench.check.Status;
 import bench.cli.print.TestResult;
@@ -19,11 +20,13 @@ public final class TestProcess {
     public static final Duration FOREVER = Duration.ofDays(10_000);
 
     private final Context context;
+    private final CommandLauncher launcher;
     /** The notes about fallbacks that were shown. A program has the same ones at each level. */
     private final Set<String> relayed = ConcurrentHashMap.newKeySet();
 
-    public TestProcess(Context context) {
+    public TestProcess(Context context, CommandLauncher launcher) {
         this.context = context;
+        this.launcher = launcher;
     }
 
     /**
@@ -39,7 +42,7 @@ public final class TestProcess {
         long begin = System.nanoTime();
         try {
             List<String> command = command(words.with(List.of("--store-to", note.toString())));
-            OptionalInt status = Children.await(Children.start(context.process(command)
+            OptionalInt status = Children.await(launcher.start(context.process(command)
                     .directory(context.absoluteFolder().resolve(folder).toFile())
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(errors.toFile())), patience);
             Duration time = Duration.ofNanos(System.nanoTime() - begin);
@@ -96,7 +99,8 @@ public final class TestProcess {
 
     /** Processes that serve as {@link bench.search.pool.SeedWorker}s for these runs. */
     Crew crew(String bin, List<String> args, Variants runs) {
-        return new Crew(context, command(new Words(args).startingWith("test", "--serve", "--bin", bin, "--")), runs);
+        Words serve = new Words(args).startingWith("test", "--serve", "--bin", bin, "--");
+        return new Crew(context, launcher, command(serve), runs);
     }
 
     private List<String> command(Words words) {

@@ -3,6 +3,7 @@ package bench.search.pool;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.Children;
+import bench.base.os.CommandLauncher;
 import bench.run.TestOptions;
 import bench.search.pool.SeedWorker.Job;
 import bench.search.seeds.Seeds;
@@ -16,6 +17,7 @@ import bench.search.seeds.Variants;
 public final class Crew implements AutoCloseable {
 
     private final Context context;
+    private final CommandLauncher launcher;
     private final List<String> command;
     private final Variants variants;
     private final List<Worker> workers = new ArrayList<>();
@@ -27,8 +29,9 @@ public final class Crew implements AutoCloseable {
     }
 
     /** @param command starts a process that serves as a {@link SeedWorker} */
-    public Crew(Context context, List<String> command, Variants variants) {
+    public Crew(Context context, CommandLauncher launcher, List<String> command, Variants variants) {
         this.context = context;
+        this.launcher = launcher;
         this.command = command;
         this.variants = variants;
     }
@@ -114,7 +117,7 @@ public final class Crew implements AutoCloseable {
         public static final String PROCESS_ENDED = "a node ended the whole process";
 
         /** The variable that tells a worker which of them it is, from 0. */
-        static final String NUMBER = "MAELSTROM_WORKER";
+        public static final String NUMBER = "MAELSTROM_WORKER";
 
         private final int number;
         private Process process;
@@ -133,7 +136,7 @@ public final class Crew implements AutoCloseable {
             String options = runs < FIRST_RUNS ? FULL_COMPILER : FULL_COMPILER + " " + LEARNING;
             builder.environment().merge(Context.JAVA_OPTIONS, options, (given, ours) -> ours + " " + given);
             builder.environment().put(NUMBER, Integer.toString(number));
-            process = Children.start(builder);
+            process = launcher.start(builder);
             answers = process.inputReader();
             jobs = process.outputWriter();
         }

@@ -48,8 +48,9 @@ public record SeedWorker(SimEngine engine, Request program) {
             Request request = program.withOptions(test);
             if (player == null) {
                 player = engine.player(request);
-                if (!engine.sharesJvm(request)) {
-                    CpuAffinity.stay(Integer.parseInt(environment.getOrDefault(Crew.Worker.NUMBER, "0")));
+                String number = environment.get(Crew.Worker.NUMBER);
+                if (number != null && !engine.sharesJvm(request)) {
+                    CpuAffinity.stay(Integer.parseInt(number));
                 }
             }
             if (job.isToBeStored()) {

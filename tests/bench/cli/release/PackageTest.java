@@ -24,12 +24,16 @@ class PackageTest {
     private Path maelstrom;
     /** A machine without a network. */
     private Shell offline;
+    /** The folder of a df that reports no room, so that no command goes on to train an archive in the background. */
+    private Path noRoom;
 
     @BeforeAll
     void unpack(@TempDir Path folder) throws IOException {
         this.folder = folder.toRealPath();
         Shell here = Shell.in(this.folder);
-        Shell.Result packed = here.run("", Shell.home().resolve("lib/bin/maelstrom"), "package", "--to", "made",
+        Path fastGzip = Shell.program(this.folder.resolve("fast/gzip"), "PATH=${PATH#*:} exec gzip -1 \"$@\"");
+        Shell.Result packed = here.with("PATH", fastGzip.getParent() + ":" + System.getenv("PATH")).run("",
+                Shell.home().resolve("lib/bin/maelstrom"), "package", "--to", "made",
                 HAS_JLINK ? "--with-java" : "--to=made");
         assertEquals(0, packed.status(), packed.err());
         String archive = packed.out().strip();
@@ -44,10 +48,24 @@ class PackageTest {
         for (String command : List.of("mvn", "curl", "wget", "jbang")) {
             Shell.program(none.resolve(command), "echo called >>'" + this.folder + "/calls'; exit 1");
         }
-        // Where there is no room, no command goes on in the background to make an archive for the next start.
-        Shell.program(none.resolve("df"), "echo Filesystem; echo /dev/small 999999 9 90000 9% /");
+        noRoom = Shell.program(this.folder.resolve("no room/df"),
+                "echo Filesystem; echo /dev/small 999999 9 90000 9% /").getParent();
         offline = here.with("HOME", this.folder).with("XDG_CACHE_HOME", this.folder.resolve("cache"))
-                .with("JAVA_HOME", JDK).with("PATH", none + ":" + System.getenv("PATH"));
+                .with("JAVA_HOME", JDK).with("PATH", none + ":" + noRoom + ":" + System.getenv("PATH"));
+        borrowStartupArchive();
+    }
+
+    /** The clone's archive suits the package's copy of the bench, too. With another Java, it starts without one. */
+    private void borrowStartupArchive() throws IOException {
+        Path archive = Contexts.BUILD.orElseThrow().resolve("bench.aot");
+        if (Files.notExists(archive)) {
+            return; // it is still being trained
+        }
+        offline.with("MAELSTROM_JAVA_OPTIONS", "--dry-run").run("", maelstrom); // makes the folder for it
+        Path cache = folder.resolve("cache/gossip-glomers");
+        try (DirectoryStream<Path> builds = Files.newDirectoryStream(cache, "bench-*")) {
+            Files.copy(archive, builds.iterator().next().resolve("bench.aot"));
+        }
     }
 
     /** One person unpacks it for many, who may read all of it and write nothing. */
@@ -80,7 +98,7 @@ class PackageTest {
         Shell.assumeThereIs("git");
         assumeTrue(Files.exists(Shell.home().resolve(".git")), "these tests run in a package, not in a clone");
         Shell here = Shell.in(folder);
-        Shell.Result cloned = here.run("", "git", "clone", "--quiet", Shell.home().toUri(), "clone");
+        Shell.Result cloned = here.run("", "git", "clone", "--quiet", "--depth=1", Shell.home().toUri(), "clone");
         assertEquals(0, cloned.status(), cloned.err());
         Path link = Files.createSymbolicLink(folder.resolve("linked"), folder.resolve("clone/lib/bin/maelstrom"));
         Shell.Result run = here.run("", link, "test", "--bin", Shell.home().resolve("echo.java"), "--time-limit", "1");
@@ -90,7 +108,8 @@ class PackageTest {
     /** The README's commands are for a package, too. Only JUnit needs the network. */
     @Test
     void itsOwnTestsRun() {
-        Shell.Result run = Shell.in(home).run("", "lib/bin/jbang", "tests/AllTests.java", "ReleasedSignaturesTest");
+        Shell.Result run = Shell.in(home).with("PATH", noRoom + ":" + System.getenv("PATH"))
+                .run("", "lib/bin/jbang", "tests/AllTests.java", "ReleasedSignaturesTest");
         assertEquals(0, run.status(), run.out() + run.err());
         assertTrue(run.out().endsWith(" passed, 0 failed\n"), run.out());
     }
@@ -109,8 +128,7 @@ class PackageTest {
 
     @Test
     void withoutItsOwnJavaItHasAllElse() throws IOException {
-        Shell.Result packed = Shell.in(folder).run("", Shell.home().resolve("lib/bin/maelstrom"), "package", "--to",
-                "5 MB");
+        Shell.Result packed = MaelstromCommand.run(folder, "package", "--to", "5 MB");
         assertEquals(0, packed.status(), packed.err());
         String files = offline.run("", "tar", "-tzf", packed.out().strip()).out().replaceAll("(?m)^[^/]*/", "");
         Set<String> ours = Set.copyOf(offline.run("", "sh", "-c", "cd '" + home + "' && find . ! -path './lib/java*'")
@@ -147,7 +165,8 @@ class PackageTest {
     @Test
     void withoutItsOwnJavaItJudgesWithOneThatHasNoCompiler() throws IOException {
         Path jre = folder.resolve("jre");
-        Shell.Result linked = withoutJava().run("", JDK.resolve("bin/jlink"), "--add-modules",
+        Shell.Result linked = withoutJava().run("", JDK.resolve("bin/jlink"), "-J-XX:TieredStopAtLevel=1",
+                "-J-XX:+UseSerialGC", "--add-modules",
                 "java.se,jdk.unsupported,jdk.httpserver,jdk.zipfs,jdk.management", "--output", jre);
         assumeTrue(linked.status() == 0, linked.out());
         Shell.Result run = judgeWithoutJdk(withoutJava().with("JAVA_HOME", jre), home.resolve("lib/java").toString());

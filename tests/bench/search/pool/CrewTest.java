@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.os.CommandLauncher;
 import bench.run.result.Reason;
 import bench.search.pool.Crew;
 import bench.search.seeds.Seeds;
@@ -24,7 +25,7 @@ class CrewTest {
 
     private Crew crew(String worker) throws IOException {
         return new Crew(Contexts.of(Shell.in(folder), System.out, System.err, 2, Context.NodeLimits.DEFAULT),
-                List.of(Shell.program(folder.resolve("worker"), worker).toString()),
+                CommandLauncher.PROCESSES, List.of(Shell.program(folder.resolve("worker"), worker).toString()),
                 Variants.only(Scripts.parse("echo", List.of("-w", "echo"), 1)));
     }
 
