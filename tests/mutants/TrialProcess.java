@@ -1,5 +1,7 @@
 import module java.base;
+import bench.base.Context;
 import bench.base.os.Children;
+import bench.program.ShellWords;
 import java.lang.ProcessBuilder.Redirect;
 
 /** Has mutants tried in another process, and starts the next one when a mutant has ruined it. */
@@ -58,8 +60,9 @@ final class TrialProcess implements AutoCloseable {
     private synchronized void start() throws IOException {
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx700m",
                 "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "-Djdk.virtualThreadScheduler.parallelism=1",
-                "-Djdk.trackAllThreads=false", "-cp", System.getProperty("java.class.path"),
-                Trial.class.getName()));
+                "-Djdk.trackAllThreads=false", "-cp", System.getProperty("java.class.path")));
+        command.addAll(ShellWords.split(System.getenv().getOrDefault(Context.JAVA_OPTIONS, "")));
+        command.add(Trial.class.getName());
         command.addAll(args);
         process = Children.start(new ProcessBuilder(command).redirectError(Redirect.DISCARD));
         lines = new LinkedBlockingQueue<>();

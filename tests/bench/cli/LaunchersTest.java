@@ -137,7 +137,7 @@ class LaunchersTest {
     /** A cache folder with the JBang of the user's own. Its files are new, as on a USB stick or in an image. */
     private Path copiedCache() throws IOException {
         Path cache = Files.createDirectories(folder.resolve("cache/gossip-glomers"));
-        shell.run("", BIN.resolve("jbang"), "version"); // so that the user's cache has one
+        withCommon("find_cache; ls \"$cache\"/jbang*/jbang.jsa || '" + BIN.resolve("jbang") + "' version");
         withCommon("find_cache; cp -R \"$cache\"/jbang* '" + cache + "'");
         return cache;
     }

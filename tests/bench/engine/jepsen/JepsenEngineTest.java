@@ -112,8 +112,7 @@ class JepsenEngineTest {
         Path pid = folder.resolve("pid");
         maelstrom("mkdir -p store/echo/1; echo $$ >'" + pid + ".new'; mv '" + pid + ".new' '" + pid + "'; "
                 + "exec sleep 1000");
-        Process command = MaelstromCommand.start(shell, "test", "--engine", "jepsen", "-w", "echo", "--bin",
-                node.toString());
+        Process command = MaelstromCommand.start(shell, words());
         while (!Files.exists(pid)) {
             Thread.sleep(50);
         }

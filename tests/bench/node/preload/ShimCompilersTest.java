@@ -17,6 +17,9 @@ class ShimCompilersTest {
     private static final List<String> COMPILERS = List.of("cc", "gcc", "clang", "x86_64-linux-gnu-gcc",
             "aarch64-linux-gnu-gcc");
 
+    private static final List<String> SIMULATION = List.of("test", "--once", "-w", "echo", "--bin", "python3 node.py",
+            "--engine", "sim", "--node-count", "1", "--time-limit", "1");
+
     /** Runs a command as Docker's default filter does: without the right to turn off address randomization. */
     private static final String CONTAINER = """
             #include <errno.h>
@@ -49,7 +52,6 @@ class ShimCompilersTest {
         Python.assumeInstalled();
         Shell.assumeThereIs("cc");
         Files.writeString(folder.resolve("node.py"), Python.ECHO);
-        MaelstromCommand.install(folder.resolve("maelstrom"));
     }
 
     /** Hides each compiler behind a script, in which the real ones are on the PATH. */
@@ -69,13 +71,14 @@ class ShimCompilersTest {
         assertEquals(0, result.status(), result::err);
     }
 
-    /** Tests the node in virtual time, with a cache folder of this test's own. */
-    private Shell.Result simulate(String... launcher) {
+    /** Has this test's compilers, and a cache folder of its own. */
+    private Shell shell() {
         return Shell.in(folder).with("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"))
-                .with("XDG_CACHE_HOME", folder.resolve("cache"))
-                .run("", Stream.concat(Stream.of(launcher), Stream.of("./maelstrom", "test", "--once", "-w", "echo",
-                        "--bin", "python3 node.py", "--engine", "sim", "--node-count", "1", "--time-limit", "1"))
-                        .toArray());
+                .with("XDG_CACHE_HOME", folder.resolve("cache"));
+    }
+
+    private Shell.Result simulate() {
+        return MaelstromCommand.run(shell(), SIMULATION.toArray(String[]::new));
     }
 
     private static void assertValid(Shell.Result result) {
@@ -114,7 +117,9 @@ class ShimCompilersTest {
     void addressesThatStayRandomAreReportedOnce() throws IOException {
         cc(CONTAINER, "-o", "container");
         replaceCompilers("exec cc \"$@\" -O0");
-        Shell.Result result = simulate("./container");
+        MaelstromCommand.install(folder.resolve("maelstrom"));
+        Shell.Result result = shell().run("", Stream.concat(Stream.of("./container", "./maelstrom"),
+                SIMULATION.stream()).toArray());
         assertValid(result);
         assertEquals(1, result.err().lines().filter(line -> line.contains("address randomization cannot be turned off"))
                 .count(), result::err);

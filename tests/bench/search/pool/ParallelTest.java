@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ParallelTest {
 
     private static final Path SSHD = Path.of("/usr/sbin/sshd");
+    private static final String ONE_WORKER = "-XX:ActiveProcessorCount=1";
 
     @TempDir
     private Path folder;
@@ -21,7 +22,8 @@ class ParallelTest {
         int port = freePort();
         Process server = startServer(port);
         try {
-            Path part = Shell.program(folder.resolve("part.sh"), "exec " + Shell.home().resolve("lib/bin/maelstrom")
+            Path part = Shell.program(folder.resolve("part.sh"), "export MAELSTROM_JAVA_OPTIONS=" + ONE_WORKER
+                    + "\nexec " + Shell.home().resolve("lib/bin/maelstrom")
                     + " test -w echo --bin " + Shell.home().resolve("echo.java")
                     + " --node-count 1 --time-limit 2 --seeds 1..6 --shard $1");
             Shell.Result run = Shell.in(folder).with("HOME", folder).run("", "sh", "-c",
