@@ -22,7 +22,7 @@
 // skips nothing.
 //
 // What it costs. 0.5 messages between nodes for each request. Without faults, a follower shows a message up to 100 ms
-// and three trips late, even to the client that sent it. Nothing is deleted, and each poll goes through the whole log.
+// and three trips late, even to the client that sent it. Nothing is deleted.
 //
 // What is left out. The leader acknowledges a message before anybody has copied it. If killed, it forgets everything
 // and reuses offsets, so restart all nodes and clients. Where it does not answer within 2 s, only polls succeed. After
@@ -42,8 +42,10 @@ record Fetch(int from) {} // asks for the log, starting at this offset
 record Fetched(int from, List<Send> sends) {}
 
 final List<Send> log = new ArrayList<>(); // of all keys
+final Map<String, TreeSet<Long>> index = new HashMap<>(); // by key, the offsets of its messages
 
 SendOk append(Send send) {
+    index.computeIfAbsent(send.key(), _ -> new TreeSet<>()).add((long) log.size());
     log.add(send);
     return new SendOk(log.size() - 1);
 }
@@ -52,12 +54,13 @@ void main() {
     Maelstrom.serve(node -> {
         String leader = node.nodes().getFirst();
         node.on(Poll.class, poll -> {
+            Set<Long> offsets = new TreeSet<>();
+            poll.offsets().forEach((key, from) ->
+                    offsets.addAll(index.getOrDefault(key, new TreeSet<>()).tailSet(from)));
             Map<String, List<Object[]>> msgs = new HashMap<>();
-            for (int offset = 0; offset < log.size(); offset++) {
-                Send send = log.get(offset);
-                if (offset >= poll.offsets().getOrDefault(send.key(), Long.MAX_VALUE)) { // false for other keys
-                    msgs.computeIfAbsent(send.key(), _ -> new ArrayList<>()).add(new Object[] {offset, send.msg()});
-                }
+            for (long offset : offsets) {
+                Send send = log.get((int) offset);
+                msgs.computeIfAbsent(send.key(), _ -> new ArrayList<>()).add(new Object[] {offset, send.msg()});
             }
             return new PollOk(msgs);
         });
@@ -82,7 +85,7 @@ void main() {
             node.hear(Fetched.class, (fetched, _) -> {
                 if (fetched.from() == log.size()) { // otherwise it comes late, or twice
                 // if (true) { // wrong: try it instead, with --latency 100
-                    log.addAll(fetched.sends());
+                    fetched.sends().forEach(this::append);
                 }
             });
             node.on(Send.class, send -> node.rpc(leader, new Forward(send, node.random().nextLong()), SendOk.class));
