@@ -55,8 +55,10 @@ public final class Maelstrom {
         private final Map<String, HandlerFrom<JsonNode>> handlers = new HashMap<>(); // by type of message
         private final Map<Long, CompletableFuture<JsonNode>> answers = new HashMap<>(); // by msg_id of our requests
         private long lastMsgId;
-        private record Timer(long dueNanos, Action action) {}
-        private final List<Timer> timers = new ArrayList<>(); // the earliest first
+        private record Timer(long dueNanos, long number, Action action) {}
+        private final SortedSet<Timer> timers = // the earliest first
+                new TreeSet<>(Comparator.comparingLong(Timer::dueNanos).thenComparingLong(Timer::number));
+        private long lastTimer;
         private boolean isTimersTurn;
         private final Map<CompletableFuture<?>, BooleanSupplier> conditions = new LinkedHashMap<>(); // of waitUntil()
         private volatile Thread awake; // all other threads of this node wait
@@ -249,7 +251,9 @@ public final class Maelstrom {
         void receive(String line) {
             Message message;
             try {
-                message = JSON.readValue(line, Message.class);
+                JsonNode json = JSON.readTree(line);
+                message = new Message(json.required("src").asString(), json.required("dest").asString(),
+                        json.required("body"));
             } catch (JacksonException e) {
                 log("Not a message: %.200s".formatted(line));
                 return;
@@ -387,9 +391,8 @@ public final class Maelstrom {
         private Timer plan(long millis, Action action) {
             checkThread();
             long nanos = Math.clamp(TimeUnit.MILLISECONDS.toNanos(millis), 0, Long.MAX_VALUE / 2); // no overflow below
-            Timer timer = new Timer(host.nanoTime() + nanos, action);
+            Timer timer = new Timer(host.nanoTime() + nanos, ++lastTimer, action);
             timers.add(timer);
-            timers.sort(Comparator.comparingLong(Timer::dueNanos));
             return timer;
         }
 
@@ -597,8 +600,10 @@ public final class Maelstrom {
         if (message.getName().startsWith("java.") || message.getName().startsWith("tools.")) {
             throw new IllegalArgumentException("a message is a record, not a " + message.getSimpleName());
         }
-        return message.getSimpleName().replaceAll("([a-z0-9])([A-Z])", "$1_$2").toLowerCase(Locale.ROOT);
+        return TYPES.computeIfAbsent(message.getSimpleName(),
+                name -> name.replaceAll("([a-z0-9])([A-Z])", "$1_$2").toLowerCase(Locale.ROOT));
     }
+    private static final Map<String, String> TYPES = new ConcurrentHashMap<>(); // saves the work for each message
 
     /** If the JSON does not fit, throws what {@code exception} makes of the reason. */
     private static <T> T decode(JsonNode json, Class<T> type, Function<String, RuntimeException> exception) {
