@@ -37,18 +37,19 @@ public record UniqueIds(Settings settings) implements Workload {
 
     @Override
     public List<StressConfiguration> stressConfigurations(OfficialTest official) {
-        return withDenseRuns(1);
+        return withDenseRuns(6, 1);
     }
 
     /** The configurations for a node whose random ids look too short: a duplicate then needs many ids. */
     public static List<StressConfiguration> forShortIds() {
-        return withDenseRuns(10);
+        return withDenseRuns(2, 10);
     }
 
     /** Ids that depend on the clock need many requests at once. */
-    private static List<StressConfiguration> withDenseRuns(int seconds) {
+    private static List<StressConfiguration> withDenseRuns(int count, int seconds) {
         StressConfiguration dense = StressConfiguration.of(seconds, 100_000, 1);
-        return List.of(StressConfiguration.of(2, 100, 1), dense, dense);
+        return Stream.concat(Stream.of(StressConfiguration.of(2, 100, 1)), Collections.nCopies(count, dense).stream())
+                .toList();
     }
 
     @Override

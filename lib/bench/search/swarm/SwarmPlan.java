@@ -8,7 +8,7 @@ import bench.workload.StressConfiguration;
 /**
  * The runs of a search, in order. Run <i>i</i> depends only on the official test, its seed, the kind of node and
  * <i>i</i>. Each test of the mix gets the same share of the work, so a cheap one runs more often. The official test
- * comes last, on other seeds.
+ * comes last, on other seeds, unless it is large.
  *
  * @param tests     what the runs are drawn from, one for each run
  * @param earlyRuns how many of them come before the official run on the search's own seed
@@ -18,11 +18,13 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, int early
     /** An official run that costs more, like those of levels 2, 5 and 6, delays a failure that short runs show. */
     private static final double LONG_RUN_MILLIS = 3_000;
     /** What the runs before it may cost, as a share of it. So a failure that only it shows comes little later. */
-    private static final double EARLY_SHARE = 0.2;
+    private static final double EARLY_SHARE = 0.1;
 
     /** Whatever its bug is, a node that passes half of the official runs passes five of them once in 32 tries. */
     private static final int MORE_OFFICIAL_RUNS = 4;
     private static final double MILLIS_OF_OFFICIAL_RUNS = 30_000;
+    /** A larger official test is not repeated: the mix has denser runs, which find more for the same work. */
+    private static final int MOST_REPEATED_OPERATIONS = 10_000;
 
     /** Tests that cost more than their share run once, until the mix has cost this many times its budget. */
     private static final int MOST_BUDGETS = 2;
@@ -40,7 +42,8 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, int early
         List<TestOptions> ordered = mix.stream().flatMap(test -> slots(test, (int) (share / costs.millis(test))))
                 .sorted(Comparator.comparingDouble(Slot::position)).map(Slot::test).toList();
         int affordable = countWithin(MOST_BUDGETS * costs.searchMillis(), ordered, costs);
-        long officialRuns = Math.min(MORE_OFFICIAL_RUNS, (long) (MILLIS_OF_OFFICIAL_RUNS / costs.millis(official)));
+        long officialRuns = official.rate() * official.timeLimitSeconds() > MOST_REPEATED_OPERATIONS ? 0
+                : Math.min(MORE_OFFICIAL_RUNS, (long) (MILLIS_OF_OFFICIAL_RUNS / costs.millis(official)));
         List<TestOptions> tests = Stream.concat(ordered.stream().limit(Math.max(FEWEST_RUNS, affordable)),
                 Stream.generate(() -> official).limit(officialRuns)).toList();
         double earlyMillis = costs.millis(official) > LONG_RUN_MILLIS ? EARLY_SHARE * costs.millis(official) : 0;
