@@ -18,6 +18,7 @@ import bench.cli.help.HelpCommand;
 import bench.cli.options.Validation;
 import bench.cli.release.PackageCommand;
 import bench.cli.release.Prefetch;
+import bench.cli.release.TrainCommand;
 import bench.cli.runs.CleanCommand;
 import bench.cli.runs.ReportCommand;
 import bench.cli.runs.RunsCommand;
@@ -75,7 +76,7 @@ public final class Cli {
     /** Runs a command line, and returns its exit status. */
     public static int run(Context context, CommandLauncher launcher, String... words) {
         try {
-            return new Cli(context, launcher).line(words.length > 0 && words[0].equals("test"))
+            return new Cli(context, launcher).line(words.length > 0 ? words[0] : "")
                     .registerConverter(Path.class, context::resolve)
                     .setOut(new PrintWriter(context.out(), true))
                     .setErr(new PrintWriter(context.err(), true))
@@ -117,15 +118,20 @@ public final class Cli {
         return ending.status();
     }
 
-    /** The command line. A test needs no other subcommand; without them, a short test takes 5 % less time. */
-    private CommandLine line(boolean onlyTest) {
+    /** The command line. A test needs few subcommands; without the others, a short test takes 5 % less time. */
+    private CommandLine line(String command) {
         CommandLine line = new CommandLine(this).addSubcommand(new TestCommand());
-        if (!onlyTest) {
-            List.of(new ChallengeCommand(), new NewCommand(), new HintCommand(), new SoakCommand(), new SeedsCommand(),
-                    new WhyCommand(), new HelpCommand(), new CompletionCommand(), new ScorecardCommand(),
-                    new CompareCommand(), new ReportCommand(), new RunsCommand(), new ServeCommand(),
-                    new CleanCommand(), new PackageCommand()).forEach(line::addSubcommand);
-            line.getCommandSpec().addMethodSubcommands(CommandLine.defaultFactory());
+        switch (command) {
+            case "test" -> { }
+            case "challenge" -> line.addSubcommand(new ChallengeCommand());
+            case "train" -> line.addSubcommand(new TrainCommand()); // only lib/bin/maelstrom knows it
+            default -> {
+                List.of(new ChallengeCommand(), new NewCommand(), new HintCommand(), new SoakCommand(),
+                        new SeedsCommand(), new WhyCommand(), new HelpCommand(), new CompletionCommand(),
+                        new ScorecardCommand(), new CompareCommand(), new ReportCommand(), new RunsCommand(),
+                        new ServeCommand(), new CleanCommand(), new PackageCommand()).forEach(line::addSubcommand);
+                line.getCommandSpec().addMethodSubcommands(CommandLine.defaultFactory());
+            }
         }
         return line;
     }

@@ -1,0 +1,38 @@
+package bench.cli.release;
+
+import module java.base;
+import bench.base.os.CommandLauncher;
+import bench.cli.Cli;
+import bench.cli.Subcommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+
+/**
+ * The training run from which {@code lib/bin/maelstrom} makes the start-up archive. The JVM archives only what a run
+ * has used, so this briefly tests each kind of solution, and a node that fails. The verdicts do not matter: somebody
+ * may be in the middle of editing a script.
+ */
+@Command(name = "train")
+public final class TrainCommand extends Subcommand {
+
+    /** The level, the script, and options that make its test short. */
+    private static final List<String> TESTS = List.of(
+            "2 unique_ids.java --time-limit 1",
+            "3d broadcast.java --time-limit 5",
+            "4 counter.java --time-limit 2",
+            "5c kafka.java --time-limit 2",
+            "6c txn.java --time-limit 2",
+            "3c lib/examples/flooding.java");
+
+    @Override
+    public Integer call() {
+        for (String test : TESTS) {
+            List<String> words = new ArrayList<>(List.of(test.split(" ")));
+            words.set(1, context().home().resolve(words.get(1)).toString());
+            words.addFirst("challenge");
+            words.addAll(List.of("--engine", "sim", "--search-seed", "1", "--other-runs", "2"));
+            Cli.run(context(), CommandLauncher.PROCESSES, words.toArray(String[]::new));
+        }
+        return ExitCode.OK;
+    }
+}
