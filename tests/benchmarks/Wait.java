@@ -1,0 +1,125 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.2.4
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+// How long `maelstrom challenge` keeps somebody waiting, with this checkout and with another one, in pairs. Each cell
+// has the median here, and in parentheses the median of its ratio to the other checkout. At the levels with one node,
+// the last column is the floor: the same requests, sent to the node one at a time by a driver that checks nothing.
+// It needs Linux, GNU time, Go and Python.
+//
+//     lib/bin/jbang tests/benchmarks/Wait.java OTHER-CHECKOUT [pairs, 3 by default] [languages and levels ...]
+
+static final List<String> LEVELS = List.of("2", "3d", "5a", "5c", "6a", "6c");
+static final List<String> LANGUAGES = List.of("Java", "Go", "Python");
+static final Map<Character, String> SCRIPTS =
+        Map.of('2', "unique_ids.java", '3', "broadcast.java", '5', "kafka.java", '6', "txn.java");
+static final Duration ARCHIVE_PATIENCE = Duration.ofMinutes(3);
+
+final Path here = Path.of("").toAbsolutePath();
+final Path nodes = here.resolve("tests/benchmarks/nodes");
+Path folder;
+
+record Sample(double verdictSeconds, double endSeconds, double cpuSeconds, double megabytes) {}
+record Pair(Sample ours, Sample theirs) {}
+
+void main(String... args) throws Exception {
+    Path other = Path.of(args[0]).toAbsolutePath();
+    int count = args.length > 1 ? Integer.parseInt(args[1]) : 3;
+    folder = Files.createTempDirectory("wait");
+    IO.println("| level | node | official verdict (s) | end (s) | CPU time (s) | memory (MB) | bare driver (s) |");
+    IO.println("| --- | --- | --- | --- | --- | --- | --- |");
+    for (String level : chosen(LEVELS, args)) {
+        for (String language : chosen(LANGUAGES, args)) {
+            measure(other, level, language, "--once"); // builds what is not built yet
+            measure(here, level, language, "--once");
+            awaitStartupArchives();
+            List<Pair> pairs = new ArrayList<>();
+            while (pairs.size() < count) {
+                Sample theirs = measure(other, level, language);
+                pairs.add(new Pair(measure(here, level, language), theirs));
+            }
+            IO.println("| %s | %s | %s | %s | %s | %s | %s |".formatted(level, language,
+                    cell("%.1f", pairs, Sample::verdictSeconds), cell("%.1f", pairs, Sample::endSeconds),
+                    cell("%.1f", pairs, Sample::cpuSeconds), cell("%.0f", pairs, Sample::megabytes),
+                    level.endsWith("a") && !language.equals("Java") ? "%.1f".formatted(bareDriver(language)) : ""));
+        }
+    }
+    new ProcessBuilder("rm", "-rf", folder.toString()).start().waitFor();
+}
+
+List<String> chosen(List<String> all, String... args) {
+    List<String> named = all.stream().filter(List.of(args).subList(Math.min(2, args.length), args.length)::contains)
+            .toList();
+    return named.isEmpty() ? all : named;
+}
+
+String cell(String format, List<Pair> pairs, ToDoubleFunction<Sample> metric) {
+    return (format + " (%.2f)").formatted(median(pairs, pair -> metric.applyAsDouble(pair.ours())),
+            median(pairs, pair -> metric.applyAsDouble(pair.ours()) / metric.applyAsDouble(pair.theirs())));
+}
+
+double median(List<Pair> pairs, ToDoubleFunction<Pair> metric) {
+    return pairs.stream().mapToDouble(metric).sorted().toArray()[pairs.size() / 2];
+}
+
+/** Each checkout tests its own solution in Java, and both test the same nodes in Go and Python. */
+Sample measure(Path checkout, String level, String language, String... more) throws Exception {
+    Path node = language.equals("Java") ? checkout.resolve(SCRIPTS.get(level.charAt(0)))
+            : nodes.resolve(language.equals("Go") ? "all_levels.go" : "all_levels.py");
+    Path usage = folder.resolve("usage");
+    List<String> command = new ArrayList<>(List.of("time", "-o", usage.toString(), "-f", "%e %U %S %M",
+            checkout.resolve("lib/bin/maelstrom").toString(), "challenge", level, node.toString(), "--engine", "sim"));
+    command.addAll(List.of(more));
+    long begin = System.nanoTime();
+    Process process = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
+    List<Double> verdicts = process.inputReader().lines().filter(line -> line.startsWith("✓ Valid"))
+            .map(_ -> secondsSince(begin)).toList();
+    if (process.waitFor() != 0) {
+        throw new IllegalStateException("this command has failed: " + String.join(" ", command));
+    }
+    double[] used = Stream.of(Files.readString(usage).strip().split(" ")).mapToDouble(Double::parseDouble).toArray();
+    return new Sample(verdicts.getFirst(), used[0], used[1] + used[2], used[3] / 1_000);
+}
+
+/** The first command of a checkout leaves a JVM behind that makes the start-up archive. */
+void awaitStartupArchives() throws InterruptedException {
+    Thread.sleep(2_000); // until it has started
+    Instant end = Instant.now().plus(ARCHIVE_PATIENCE);
+    while (Instant.now().isBefore(end) && ProcessHandle.allProcesses().anyMatch(process ->
+            process.info().commandLine().orElse("").contains("-XX:AOTCacheOutput"))) {
+        Thread.sleep(500);
+    }
+}
+
+/** Sends the requests of the last official run to a new node, and waits for each reply. */
+double bareDriver(String language) throws Exception {
+    List<String> requests = new ArrayList<>();
+    for (String line : Files.readAllLines(folder.resolve("store/latest/journal.jsonl"))) {
+        JsonNode event = JsonMapper.shared().readTree(line);
+        if (event.path("event").asString().equals("send") && event.path("src").asString().startsWith("c")) {
+            requests.add(((ObjectNode) event).retain("src", "dest", "body") + "\n");
+        }
+    }
+    List<String> command = List.of("python3", nodes.resolve("all_levels.py").toString());
+    if (language.equals("Go")) {
+        command = List.of(folder.resolve("node").toString());
+        new ProcessBuilder("go", "build", "-o", command.getFirst(), nodes.resolve("all_levels.go").toString())
+                .inheritIO().start().waitFor();
+    }
+    long begin = System.nanoTime();
+    Process node = new ProcessBuilder(command).start();
+    for (String request : requests) {
+        node.outputWriter().append(request).flush();
+        Objects.requireNonNull(node.inputReader().readLine(), "the node has ended");
+    }
+    node.destroy();
+    return secondsSince(begin);
+}
+
+double secondsSince(long nanos) {
+    return (System.nanoTime() - nanos) / 1e9;
+}
