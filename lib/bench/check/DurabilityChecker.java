@@ -60,15 +60,12 @@ public final class DurabilityChecker {
     /** Finds the first read of more than clients had written until then. */
     public static Optional<Violation> leftOver(History history) {
         Map<Object, Integer> begun = new HashMap<>();
-        for (Op op : history.clientOps().toList()) {
-            if (op.isInvoke()) {
-                KeyAccess.of(history, op).stream().filter(KeyAccess::isWrite)
-                        .forEach(access -> begun.merge(access.key(), 1, Integer::sum));
-            } else if (op.isOk()) {
-                Optional<KeyAccess> early = KeyAccess.of(history, op).stream().filter(access -> !access.isWrite()
-                        && access.hasMoreThan(begun.getOrDefault(access.key(), 0))).findFirst();
-                if (early.isPresent()) {
-                    return early.map(access -> leftOver(op, access, begun.getOrDefault(access.key(), 0)));
+        for (Op op : history.ops()) {
+            for (KeyAccess access : op.isInvoke() || op.isOk() ? KeyAccess.of(history, op) : List.<KeyAccess>of()) {
+                if (op.isInvoke() && access.isWrite()) {
+                    begun.merge(access.key(), 1, Integer::sum);
+                } else if (op.isOk() && !access.isWrite() && access.hasMoreThan(begun.getOrDefault(access.key(), 0))) {
+                    return Optional.of(leftOver(op, access, begun.getOrDefault(access.key(), 0)));
                 }
             }
         }
@@ -92,9 +89,7 @@ public final class DurabilityChecker {
         if (!history.invocations().allMatch(op -> op.f().equals("txn"))) {
             return Optional.empty();
         }
-        Set<List<Object>> known = history.invocations().flatMap(op -> KeyAccess.of(history, op).stream())
-                .filter(KeyAccess::isWrite).map(access -> Arrays.asList(access.key(), access.value()))
-                .collect(Collectors.toSet());
+        Predicate<KeyAccess> wasRequested = requestedIn(history);
         Map<List<Object>, Integer> written = new HashMap<>(); // by process and key, when a write was first acknowledged
         int writes = 0;
         int misses = 0;
@@ -107,7 +102,7 @@ public final class DurabilityChecker {
                 boolean isEmpty = switch (access.value()) {
                     case null -> true;
                     case List<?> list -> list.isEmpty();
-                    case Object value -> !known.contains(Arrays.asList(access.key(), value));
+                    case Object value -> !wasRequested.test(new KeyAccess(access.key(), value, true));
                 };
                 othersRead |= isEmpty && access.value() != null && !(access.value() instanceof List<?>);
                 if (access.isWrite()) {
@@ -128,5 +123,17 @@ public final class DurabilityChecker {
                 "No read ever returned a value%s, though %s acknowledged.".formatted(
                         ownWritesRead ? " from an earlier transaction" : othersRead ? " that a client had written" : "",
                         Nouns.count(writes, "write") + (writes == 1 ? " was" : " were"))));
+    }
+
+    /** Whether any client asked for an access. It reads no more of the history than its answers need. */
+    private static Predicate<KeyAccess> requestedIn(History history) {
+        Set<KeyAccess> requested = new HashSet<>();
+        Iterator<Op> unread = history.invocations().iterator();
+        return access -> {
+            while (!requested.contains(access) && unread.hasNext()) {
+                requested.addAll(KeyAccess.of(history, unread.next()));
+            }
+            return requested.contains(access);
+        };
     }
 }

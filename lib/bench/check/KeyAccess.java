@@ -24,8 +24,11 @@ public record KeyAccess(Object key, Object value, boolean isWrite) {
             case "broadcast", "add" -> List.of(new KeyAccess(ONLY_KEY, op.value(), true));
             case "read", "write", "cas" -> List.of(RegisterCall.isOne(history.invocationOf(op))
                     ? of(RegisterCall.of(op)) : new KeyAccess(ONLY_KEY, op.value(), false));
-            case "txn" -> Mop.all(op.value()).stream()
-                    .map(mop -> new KeyAccess(mop.key(), mop.value(), !mop.isRead())).toList();
+            case "txn" -> {
+                List<KeyAccess> accesses = new ArrayList<>();
+                Mop.all(op.value()).forEach(mop -> accesses.add(new KeyAccess(mop.key(), mop.value(), !mop.isRead())));
+                yield accesses;
+            }
             case "send", "poll" -> {
                 OpRecords transfer = OpRecords.of(op);
                 List<KeyAccess> accesses = new ArrayList<>();

@@ -85,10 +85,12 @@ final class EmbeddedRun {
 
     private Engine.Result judge(TestRun.Outcome outcome) {
         recording.failure().ifPresent(store::note);
-        store.writeHistory(outcome.history());
+        CompletableFuture<?> history = CompletableFuture.runAsync(() -> store.writeHistory(outcome.history()),
+                task -> Thread.ofPlatform().name("history").start(task)); // beside the checkers
         Optional<StoredCommand> test = Optional.of(request.writeTo(store, engine));
         Stories stories = new Stories(options.workload(), outcome.history(), recording::replay);
         RunResult result = RunResult.of(options, outcome);
+        history.join();
         if (outcome.broken() != null) {
             String log = LastWords.end(Store.nodeLog(store.folder(), outcome.broken().node()));
             FinishedRun run = new FinishedRun(options.workload(), test, EdnMap.NONE,
@@ -122,7 +124,7 @@ final class EmbeddedRun {
                 false, warning, Optional.empty());
     }
 
-    /** Writes the journal, too, which takes a seventh of the time of a long run. */
+    /** Completes the journal, too. */
     private void report(FinishedRun run, Stories stories) {
         recording.close();
         recording.failure().ifPresent(store::note);

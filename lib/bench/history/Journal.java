@@ -17,9 +17,12 @@ public interface Journal {
 
     /** A journal that passes everything on to several others. */
     static Journal all(List<Journal> journals) {
+        Journal[] all = journals.toArray(Journal[]::new);
         return (nanos, event) -> {
-            synchronized (journals) {
-                journals.forEach(journal -> journal.record(nanos, event));
+            synchronized (all) {
+                for (Journal journal : all) {
+                    journal.record(nanos, event);
+                }
             }
         };
     }

@@ -26,7 +26,14 @@ public record Op(int index, long time, Type type, int process, String f, Object 
     public static final List<String> FLAGS = List.of("final?", "seek-to-beginning?");
 
     public enum Type {
-        INVOKE, OK, FAIL, INFO
+        INVOKE, OK, FAIL, INFO;
+
+        private final String label = name().toLowerCase(Locale.ROOT);
+
+        /** Its name in files. */
+        public String label() {
+            return label;
+        }
     }
 
     public boolean isInvoke() {

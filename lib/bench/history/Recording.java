@@ -4,8 +4,8 @@ import module java.base;
 import bench.history.format.JournalFile;
 
 /**
- * Keeps a run's events so that they can be replayed any number of times. Events stay in memory up to a limit, and then
- * move to the file {@code journal.jsonl}, which has all of them in the end.
+ * Keeps a run's events so that they can be replayed any number of times. All of them go to the file
+ * {@code journal.jsonl}. They also stay in memory up to a limit; beyond it, a replay reads the file.
  */
 public final class Recording implements Journal, AutoCloseable {
 
@@ -22,15 +22,18 @@ public final class Recording implements Journal, AutoCloseable {
     /** What an event costs in the file besides its text. */
     private static final int EVENT_CHARACTERS = 100;
 
+    /** How many events go to the writer at a time. */
+    private static final int BATCH = 4_096;
+
     private final Path file;
+    private final BackgroundWriter writer;
     private final int maxEvents;
     private final long maxFileCharacters;
     private final List<Timed> events = new ArrayList<>();
-    /** What the file has; null once that is too much. */
-    private ByteArrayOutputStream text = new ByteArrayOutputStream();
+    /** How many of these events the writer has got. */
+    private int written;
     private long characters;
     private long fileCharacters;
-    private JournalFile.Writer writer;
     private boolean spilled;
     private boolean isClosed;
     private IOException failure;
@@ -46,6 +49,7 @@ public final class Recording implements Journal, AutoCloseable {
     /** Events beyond the first limit go to the file, and those beyond the second, about so many, are left out. */
     public Recording(Path file, int maxEvents, long maxFileCharacters) {
         this.file = file;
+        this.writer = new BackgroundWriter(file);
         this.maxEvents = maxEvents;
         this.maxFileCharacters = maxFileCharacters;
     }
@@ -55,59 +59,43 @@ public final class Recording implements Journal, AutoCloseable {
         if (failure == null && fileCharacters + characters > maxFileCharacters) {
             failure = new IOException("the journal has more than " + maxFileCharacters + " characters");
         }
-        if (failure != null) {
+        if (failure != null || isClosed) {
             return; // a journal may end too early, but has no gaps
         }
         events.add(new Timed(nanos, event));
-        characters += switch (event) {
-            case Event.Send send -> send.body().length();
-            case Event.Log log -> log.line().length();
-            default -> 0;
-        };
+        characters += event instanceof Event.Send send ? send.body().length()
+                : event instanceof Event.Log log ? log.line().length() : 0;
         if (events.size() >= maxEvents || characters >= MAX_CHARACTERS) {
             spill();
+        } else if (events.size() >= written + BATCH) {
+            write();
         }
     }
 
     private void spill() {
         write();
+        awaitWriter();
         fileCharacters += characters + (long) EVENT_CHARACTERS * events.size();
         events.clear();
+        written = 0;
         characters = 0;
         spilled = true;
     }
 
-    /** Writes to the file. A run goes on even if that fails; see {@link #failure}. */
     private void write() {
-        try {
-            if (writer == null) {
-                writer = new JournalFile.Writer(copying(Files.newOutputStream(file)));
-            }
-            events.forEach(each -> writer.record(each.nanos, each.event));
-            writer.flush();
-        } catch (IOException e) {
-            failure = e;
-        } catch (UncheckedIOException e) {
-            failure = e.getCause();
-        }
+        List<Timed> batch = List.copyOf(events.subList(written, events.size()));
+        written = events.size();
+        writer.append(journal -> batch.forEach(each -> journal.record(each.nanos, each.event)));
     }
 
-    private OutputStream copying(OutputStream toFile) {
-        return new FilterOutputStream(toFile) {
-            @Override
-            public void write(byte[] bytes, int offset, int length) throws IOException {
-                out.write(bytes, offset, length);
-                text = text == null || text.size() + length > MAX_TEXT_BYTES ? null : text;
-                if (text != null) {
-                    text.write(bytes, offset, length);
-                }
-            }
-        };
+    /** A run goes on even if the file cannot be written; see {@link #failure}. */
+    private void awaitWriter() {
+        writer.await().ifPresent(e -> failure = e);
     }
 
-    /** What the file has once this is closed; empty if that is too much for a page. */
-    public synchronized Optional<byte[]> text() {
-        return Optional.ofNullable(text).map(ByteArrayOutputStream::toByteArray);
+    /** The file in gzip format once this is closed; empty if it is incomplete, or too much for a page. */
+    public synchronized Optional<byte[]> compressed() {
+        return writer.compressed();
     }
 
     /** Why the file is incomplete; empty if it is not. */
@@ -117,13 +105,16 @@ public final class Recording implements Journal, AutoCloseable {
 
     /** Replays all events, from the first on; none if only some of them could be kept, which would mislead. */
     public synchronized void replay(Journal journal) {
-        if (spilled && failure != null) {
+        if (!spilled) {
+            events.forEach(each -> journal.record(each.nanos, each.event));
             return;
         }
-        if (spilled) {
+        if (!events.isEmpty()) {
+            spill();
+        }
+        if (failure == null) {
             JournalFile.read(file, journal);
         }
-        events.forEach(each -> journal.record(each.nanos, each.event));
     }
 
     /** Writes the remaining events to the file. If all are in memory, they stay there. */
@@ -134,16 +125,11 @@ public final class Recording implements Journal, AutoCloseable {
         }
         isClosed = true;
         if (spilled) {
-            spill(); // otherwise a replay would have the last events twice
+            spill();
         } else {
             write();
         }
-        try {
-            if (writer != null) { // after a failure, too
-                writer.close();
-            }
-        } catch (IOException e) {
-            failure = e;
-        }
+        writer.close();
+        awaitWriter();
     }
 }

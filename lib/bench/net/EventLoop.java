@@ -13,6 +13,8 @@ public final class EventLoop {
 
     private final Clock clock;
     private final PriorityQueue<Event> events = new PriorityQueue<>();
+    /** More events, sorted by time. Each request sets a timeout, and thousands of them would slow the heap down. */
+    private final Deque<Event> timeouts = new ArrayDeque<>();
     private final BlockingQueue<Runnable> posted = new LinkedBlockingQueue<>(MAX_POSTED);
     private final Lateness lateness = new Lateness();
     private long lastNumber;
@@ -48,6 +50,13 @@ public final class EventLoop {
         at(now() + nanos, action);
     }
 
+    /** Works like {@link #after}, and is faster for a long delay that is the same in most calls. */
+    public void timeout(long nanos, Runnable action) {
+        Event event = new Event(now() + nanos, ++lastNumber, action);
+        boolean isLatest = timeouts.isEmpty() || timeouts.getLast().nanos <= event.nanos;
+        (isLatest ? timeouts : events).add(event);
+    }
+
     /** Adds an event from another thread, such as one that reads a process's output. Blocks if too many events wait. */
     public void post(Runnable action) {
         long nanos = now();
@@ -70,14 +79,20 @@ public final class EventLoop {
                 throw new CancellationException("interrupted");
             }
             takePosted();
-            Event next = events.peek();
+            Queue<Event> earliest = earliest();
+            Event next = earliest.peek();
             boolean isItsTurn = posted.isEmpty() || next != null && next.nanos() <= now();
             if (!stopped && isItsTurn && clock.advanceTo(next == null ? Long.MAX_VALUE : next.nanos())) {
                 begin(next.nanos());
-                events.remove().action().run();
+                earliest.remove().action().run();
                 handled++;
             }
         }
+    }
+
+    private Queue<Event> earliest() {
+        return timeouts.isEmpty() || !events.isEmpty() && events.peek().compareTo(timeouts.peek()) < 0 ? events
+                : timeouts;
     }
 
     private void begin(long nanos) {

@@ -1,18 +1,21 @@
 package bench.net;
 
 import bench.history.format.Json;
+import bench.history.format.MessageText;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A message with its number. Its text is the body as JSON, made once for both the receiver and the journal. */
 public record Message(long id, String src, String dest, ObjectNode body, String text) {
 
+    private static final int ENVELOPE_LENGTH = 64;
+
     public Message(long id, String src, String dest, ObjectNode body) {
-        this(id, src, dest, body, body.toString());
+        this(id, src, dest, body, MessageText.of(body));
     }
 
     /** Whether this is the name of a client. As in Maelstrom, the first letter decides. */
     public static boolean isClient(String id) {
-        return id.startsWith("c");
+        return !id.isEmpty() && id.charAt(0) == 'c';
     }
 
     /** Whether neither of these is the name of a client: nodes and services are what Maelstrom calls servers. */
@@ -22,8 +25,10 @@ public record Message(long id, String src, String dest, ObjectNode body, String 
 
     /** The line that a node gets on stdin, without the line end. */
     public String line() {
-        return "{\"id\":" + id + ",\"src\":" + Json.write(src) + ",\"dest\":" + Json.write(dest) + ",\"body\":" + text
-                + "}";
+        StringBuilder line = new StringBuilder(text.length() + ENVELOPE_LENGTH).append("{\"id\":").append(id);
+        Json.quote(src, line.append(",\"src\":"));
+        Json.quote(dest, line.append(",\"dest\":"));
+        return line.append(",\"body\":").append(text).append('}').toString();
     }
 
     public boolean involvesClient() {

@@ -99,6 +99,9 @@ public final class Network {
      * latency, Maelstrom keeps the order of each link, so a node may rely on that.
      */
     private long lateUntilNanos(Message message, Fates.Fate fate) {
+        if (fate.lateMillis() == 0 && lastLate.isEmpty()) {
+            return 0;
+        }
         String link = message.src() + " " + message.dest();
         long ownNanos = loop.dueNanos() + (fate.delayMillis() + fate.lateMillis()) * NANOS_PER_MILLI
                 + cost.nanos(message);
@@ -149,8 +152,7 @@ public final class Network {
 
         private final String id;
         private final Receiver receiver;
-        private final PriorityQueue<Due> queue = new PriorityQueue<>(
-                Comparator.comparingLong(Due::nanos).thenComparingLong(due -> due.message.id()));
+        private final PriorityQueue<Due> queue = new PriorityQueue<>();
         private Message delivering;
         /** Whether that is with its receiver, who may leave because of it. */
         private boolean hasArrived;
@@ -239,14 +241,20 @@ public final class Network {
             if (delivering != null && !hasArrived) {
                 lose(delivering, Event.Cause.DEAD);
             }
-            queue.stream().sorted(queue.comparator()).forEach(due -> {
+            queue.stream().sorted().forEach(due -> {
                 forget(due.message);
                 lose(due.message, Event.Cause.DEAD);
             });
         }
     }
 
-    private record Due(long nanos, Message message) {
+    private record Due(long nanos, Message message) implements Comparable<Due> {
+
+        @Override
+        public int compareTo(Due other) {
+            return nanos != other.nanos ? Long.compare(nanos, other.nanos)
+                    : Long.compare(message.id(), other.message.id());
+        }
     }
 
     /** Somebody in the network: a node, a client or a service. */

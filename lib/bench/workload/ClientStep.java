@@ -25,6 +25,7 @@ public sealed interface ClientStep {
 
         /** Stands for any fields of a reply. */
         private static final String ANY = "*";
+        private static final Set<String> OF_PROTOCOL = Set.of("type", "msg_id", "in_reply_to");
 
         /** Asks for no more than a confirmation. */
         Ask(ObjectNode request, ClientStep next) {
@@ -50,7 +51,7 @@ public sealed interface ClientStep {
                 throw reply.malformed("the field \"%s\" is missing in the %s".formatted(field, type));
             }
             for (String name : body.propertyNames()) {
-                if (!name.equals(field) && !List.of("type", "msg_id", "in_reply_to").contains(name)) {
+                if (!name.equals(field) && !OF_PROTOCOL.contains(name)) {
                     throw reply.malformed("the field \"%s\" does not belong in the %s".formatted(name, type));
                 }
             }

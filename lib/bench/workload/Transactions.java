@@ -52,8 +52,11 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
 
     @Override
     public Client client() {
-        return invocation -> new ClientStep.Ask(request(Mop.all(invocation.value())), "txn", reply ->
-                new ClientStep.Done(reply.list().stream().map(step -> answered(step, reply)).toList()));
+        return invocation -> new ClientStep.Ask(request(Mop.all(invocation.value())), "txn", reply -> {
+            List<Object> steps = new ArrayList<>(reply.list());
+            steps.replaceAll(step -> answered(step, reply));
+            return new ClientStep.Done(steps);
+        });
     }
 
     private static ObjectNode request(List<Mop> steps) {

@@ -73,7 +73,8 @@ class RecordingTest {
             recording.close();
             assertEquals(EVENTS.size(), told(recording).size());
             assertEquals(FILE, Files.readString(folder.resolve("journal.jsonl")));
-            assertEquals(FILE, new String(recording.text().orElseThrow(), StandardCharsets.UTF_8));
+            assertEquals(FILE, new String(new GZIPInputStream(new ByteArrayInputStream(
+                    recording.compressed().orElseThrow())).readAllBytes(), StandardCharsets.UTF_8));
             Files.delete(folder.resolve("journal.jsonl"));
         }
     }

@@ -9,15 +9,20 @@ import bench.history.format.Keyword;
  */
 public record Mop(Keyword f, Object key, Object value) {
 
-    private static final Keyword READ = Keyword.of("r");
+    private static final String READ = "r";
 
     /** Reads the steps in the value of an operation. */
     public static List<Mop> all(Object value) {
-        return ((List<?>) value).stream().map(Mop::of).toList();
+        List<?> steps = (List<?>) value;
+        List<Mop> mops = new ArrayList<>(steps.size());
+        for (int i = 0; i < steps.size(); i++) {
+            mops.add(of(steps.get(i)));
+        }
+        return mops;
     }
 
     private static Mop of(Object step) {
-        if (step instanceof List<?> parts && parts.size() == 3 && parts.getFirst() instanceof Keyword f) {
+        if (step instanceof List<?> parts && parts.size() == 3 && parts.get(0) instanceof Keyword f) {
             return new Mop(f, parts.get(1), parts.get(2));
         }
         throw new IllegalArgumentException("not a micro-operation: " + step);
@@ -29,7 +34,7 @@ public record Mop(Keyword f, Object key, Object value) {
     }
 
     public boolean isRead() {
-        return f.equals(READ);
+        return f.name().equals(READ);
     }
 
     Txn.Version version() {

@@ -45,22 +45,41 @@ public final class Edn {
 
     /** One operation as a line of {@code history.edn}. */
     public static String write(Op op) {
-        StringBuilder out = new StringBuilder("{:index ").append(op.index())
-                .append(", :time ").append(op.time())
-                .append(", :type :").append(op.type().name().toLowerCase())
-                .append(", :process ").append(op.isClient() ? op.process() : ":nemesis")
-                .append(", :f :").append(op.f())
-                .append(", :value ");
+        return append(op, new StringBuilder()).toString();
+    }
+
+    /** Appends one operation as {@link #write(Op)} writes it. */
+    public static StringBuilder append(Op op, StringBuilder out) {
+        out.append("{:index ").append(op.index()).append(", :time ").append(op.time())
+                .append(", :type :").append(op.type().label()).append(", :process ");
+        (op.isClient() ? out.append(op.process()) : out.append(":nemesis"))
+                .append(", :f :").append(op.f()).append(", :value ");
         write(op.value(), out);
         if (op.error() != null) {
             out.append(", :error ");
             write(op.error(), out);
         }
         op.flags().forEach(flag -> out.append(", :").append(flag).append(" true"));
-        return out.append('}').toString();
+        return out.append('}');
     }
 
     private static void write(Object value, StringBuilder out) {
+        if (value instanceof Long number) { // the most frequent values are not worth a switch
+            out.append(number.longValue());
+        } else if (value instanceof Keyword keyword) {
+            out.append(':').append(keyword.name());
+        } else if (value instanceof List<?> items) {
+            out.append('[');
+            for (int i = 0, size = items.size(); i < size; i++) {
+                write(items.get(i), i == 0 ? out : out.append(' '));
+            }
+            out.append(']');
+        } else {
+            writeOther(value, out);
+        }
+    }
+
+    private static void writeOther(Object value, StringBuilder out) {
         switch (value) {
             case null -> out.append("nil");
             case String text -> Json.quote(text, out);
@@ -69,11 +88,11 @@ public final class Edn {
                 out.append(' ');
                 write(entry.getValue(), out);
             });
-            case Collection<?> items -> Json.join("[", items, " ", "]", out, item -> write(item, out));
-            case Op op -> out.append(write(op));
+            case Collection<?> items -> write(new ArrayList<>(items), out);
+            case Op op -> append(op, out);
             case OpError error -> write(error.value(), out);
             case Double number when number.isInfinite() -> out.append(number > 0 ? "##Inf" : "##-Inf");
-            default -> out.append(value); // numbers, booleans and keywords print as EDN already
+            default -> out.append(value); // numbers and booleans print as EDN already
         }
     }
 

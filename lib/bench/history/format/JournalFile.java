@@ -21,14 +21,12 @@ public final class JournalFile {
 
     public static final class Writer implements Journal, Closeable {
 
-        private final java.io.Writer out;
-        /** Fields go straight into the line. A long run has hundreds of thousands of lines. */
-        private final StringBuilder line = new StringBuilder();
+        private final LineWriter out;
+        private StringBuilder line;
 
         /** Closes the stream when it is closed itself. */
         public Writer(OutputStream out) {
-            // Files.newBufferedWriter refuses lone surrogates, which a node may print.
-            this.out = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+            this.out = new LineWriter(out);
         }
 
         public void flush() throws IOException {
@@ -42,11 +40,10 @@ public final class JournalFile {
 
         @Override
         public void record(long nanos, Event event) {
-            line.setLength(0);
-            line.append("{\"t\":").append(nanos);
+            line = out.line().append("{\"t\":").append(nanos);
             switch (event) {
                 case Event.Send(long id, String src, String dest, String body) ->
-                        message("send", id, src, dest).name("body").append(body); // which is JSON already
+                        message("send", id, src, dest).line.append(",\"body\":").append(body); // which is JSON already
                 case Event.Recv(long id, String src, String dest) -> message("recv", id, src, dest);
                 case Event.Lost(long id, String src, String dest, Event.Cause why) ->
                         message("lost", id, src, dest).field("why", lowerCase(why));
@@ -61,20 +58,28 @@ public final class JournalFile {
                 case Event.Operation(Op op, String node, String client) -> operation(op, node, client);
             }
             try {
-                out.append(line.append("}\n"));
+                line.append('}');
+                out.endLine();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
 
         private Writer message(String event, long id, String src, String dest) {
-            return field("event", event).field("id", id).field("src", src).field("dest", dest);
+            line.append(",\"event\":\"").append(event).append("\",\"id\":").append(id);
+            Json.quote(src, line.append(",\"src\":"));
+            Json.quote(dest, line.append(",\"dest\":"));
+            return this;
         }
 
         private void operation(Op op, String node, String client) {
-            field("event", "op").field("index", op.index()).field("type", lowerCase(op.type()))
-                    .field("process", op.process()).field("node", node).field("client", client).field("f", op.f())
-                    .field("value", op.value()).ifAny("error", op.error());
+            line.append(",\"event\":\"op\",\"index\":").append(op.index()).append(",\"type\":\"")
+                    .append(op.type().label()).append("\",\"process\":").append(op.process());
+            Json.quote(node, line.append(",\"node\":"));
+            Json.quote(client, line.append(",\"client\":"));
+            Json.quote(op.f(), line.append(",\"f\":"));
+            Json.write(op.value(), line.append(",\"value\":"));
+            ifAny("error", op.error());
             op.flags().forEach(flag -> field(flag, true));
         }
 
@@ -85,12 +90,8 @@ public final class JournalFile {
         }
 
         private Writer field(String name, Object value) {
-            Json.write(value, name(name));
+            Json.write(value, line.append(",\"").append(name).append("\":"));
             return this;
-        }
-
-        private StringBuilder name(String name) {
-            return line.append(",\"").append(name).append("\":");
         }
     }
 

@@ -30,17 +30,32 @@ public final class Json {
     }
 
     static void write(Object value, StringBuilder out) {
+        if (value instanceof Long number) { // the most frequent values are not worth a switch
+            out.append(number.longValue());
+        } else if (value instanceof String text) {
+            quote(text, out);
+        } else if (value instanceof Keyword keyword) {
+            quote(keyword.name(), out);
+        } else if (value instanceof List<?> items) {
+            out.append('[');
+            for (int i = 0, size = items.size(); i < size; i++) {
+                write(items.get(i), i == 0 ? out : out.append(','));
+            }
+            out.append(']');
+        } else {
+            writeOther(value, out);
+        }
+    }
+
+    private static void writeOther(Object value, StringBuilder out) {
         switch (value) {
-            case String text -> quote(text, out);
-            case Long number -> out.append(number.longValue());
-            case Keyword keyword -> quote(keyword.name(), out);
             case Enum<?> constant -> quote(constant.toString(), out);
             case Map<?, ?> map -> join("{", map.entrySet(), ",", "}", out, entry -> {
                 quote(entry.getKey() instanceof Keyword key ? key.name() : String.valueOf(entry.getKey()), out);
                 out.append(':');
                 write(entry.getValue(), out);
             });
-            case Collection<?> items -> join("[", items, ",", "]", out, item -> write(item, out));
+            case Collection<?> items -> write(new ArrayList<>(items), out);
             case Op op -> write(Edn.read(Edn.write(op)), out); // the same fields as in EDN
             case OpError error -> write(error.value(), out);
             case Double number when !Double.isFinite(number) -> quote(number.toString(), out); // from a node's 1e400
@@ -60,14 +75,13 @@ public final class Json {
     }
 
     /** Appends a string in quotes that is safe for a terminal and can be stored as UTF-8. */
-    static void quote(String text, StringBuilder out) {
+    public static void quote(String text, StringBuilder out) {
         out.append('"');
-        int plain = 0; // most texts need no escape, and are copied in one piece
-        while (plain < text.length() && isOrdinary(text.charAt(plain))) {
-            plain++;
+        if (needsNoEscape(text)) {
+            out.append(text).append('"');
+            return;
         }
-        out.append(text.substring(0, plain));
-        for (int c, i = plain; i < text.length(); i += Character.charCount(c)) {
+        for (int c, i = 0; i < text.length(); i += Character.charCount(c)) {
             c = text.codePointAt(i);
             switch (c) {
                 case '"' -> out.append("\\\"");
@@ -87,8 +101,15 @@ public final class Json {
         out.append('"');
     }
 
-    private static boolean isOrdinary(char c) {
-        return c >= ' ' && c < DELETE && c != '"' && c != '\\';
+    /** Whether a text is printable ASCII without quotes and backslashes, as most are. */
+    static boolean needsNoEscape(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c < ' ' || c >= DELETE || c == '"' || c == '\\') {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean isPlain(int c) {
@@ -100,7 +121,13 @@ public final class Json {
     /** Integers become a Long or a BigInteger, other numbers a Double. */
     public static Object read(JsonNode json) {
         return switch (json.getNodeType()) {
-            case ARRAY -> json.valueStream().map(Json::read).collect(Collectors.toCollection(ArrayList::new));
+            case ARRAY -> {
+                List<Object> items = new ArrayList<>(json.size());
+                for (int i = 0; i < json.size(); i++) {
+                    items.add(read(json.get(i)));
+                }
+                yield items;
+            }
             case OBJECT -> {
                 Map<String, Object> map = new LinkedHashMap<>();
                 json.forEachEntry((name, value) -> map.put(name, read(value)));

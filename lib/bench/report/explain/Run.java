@@ -41,8 +41,7 @@ public final class Run {
     private final Map<Object, Long> additions = new HashMap<>();
     private Carriers.ValueFields valueFields;
     private final Map<Long, String> answering = new HashMap<>();
-    /** Values that were there before anybody had written them. */
-    final Optional<Violation> leftOver;
+    private Optional<Violation> leftOver;
     /** Whether there is a journal; otherwise all that is known of the run is its history. */
     boolean isKnown;
     private boolean nodesTalked;
@@ -62,7 +61,6 @@ public final class Run {
     public Run(History history, Consumer<Journal> events) {
         this.history = history;
         this.events = events;
-        this.leftOver = DurabilityChecker.leftOver(history);
         events.accept(this::note);
         faults.close(endNanos);
     }
@@ -102,6 +100,9 @@ public final class Run {
         String src = send.src();
         String dest = send.dest();
         String body = send.body();
+        if (Message.isClient(src)) {
+            return; // it is a request to a node
+        }
         boolean toNode = nodes.contains(dest);
         nodesTalked |= toNode && nodes.contains(src);
         if (Message.isBetweenServers(src, dest)) {
@@ -124,6 +125,12 @@ public final class Run {
         if (isReply && isToNode(src, dest)) {
             answering.put(send.id(), src);
         }
+    }
+
+    /** Values that were there before anybody had written them. */
+    Optional<Violation> leftOver() {
+        leftOver = leftOver == null ? DurabilityChecker.leftOver(history) : leftOver;
+        return leftOver;
     }
 
     /** Whether this is a message to a node that no client sent. */

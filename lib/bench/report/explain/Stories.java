@@ -152,9 +152,9 @@ public final class Stories {
         Story usual = new Story(violation.proof().lines(run.clients()), hint,
                 violation.operations().stream().map(Op::index).toList(),
                 new Story.Clues(subject(violation), List.of(), List.of()));
-        if (run.leftOver.isPresent() && !isPlaceholder(run.leftOver.get())
+        if (run.leftOver().isPresent() && !isPlaceholder(run.leftOver().get())
                 && !WITHOUT_OLD_VALUES.contains(violation.anomaly())) {
-            Violation cause = run.leftOver.get();
+            Violation cause = run.leftOver().get();
             return usual.shortened(MOST_LINES_OF_AN_EFFECT).and(cause.proof().lines(run.clients()))
                     .withHint(Anomaly.named(cause.anomaly()).hint());
         }

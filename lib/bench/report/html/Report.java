@@ -3,6 +3,7 @@ package bench.report.html;
 import module java.base;
 import bench.base.Version;
 import bench.base.io.AtomicFile;
+import bench.base.io.FastGzip;
 import bench.base.io.Resource;
 import bench.history.History;
 import bench.history.Recording;
@@ -41,8 +42,16 @@ public final class Report {
     /** @param maxBytes the most bytes of the journal in the page; the rest is left out */
     public static Path write(Optional<Path> build, Path folder, FinishedRun run, long maxBytes) throws IOException {
         Path file = folder.resolve("journal.jsonl");
+        Optional<byte[]> whole = Optional.empty();
+        if (Files.size(file) <= maxBytes) {
+            ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+            try (OutputStream out = new FastGzip(compressed)) {
+                Files.copy(file, out);
+            }
+            whole = Optional.of(compressed.toByteArray());
+        }
         return write(build, folder, run, new Run(new History(List.of()), journal -> JournalFile.read(file, journal)),
-                Files.size(file) <= maxBytes ? Optional.of(Files.readAllBytes(file)) : Optional.empty(), maxBytes);
+                whole, maxBytes);
     }
 
     /**
@@ -53,28 +62,28 @@ public final class Report {
     public static Path write(Optional<Path> build, Path folder, FinishedRun run, Run known, Recording recording)
             throws IOException {
         return recording.failure().isPresent() ? write(build, folder, run) // the page shows as much as the file has
-                : write(build, folder, run, known, recording.text(), Recording.MAX_TEXT_BYTES);
+                : write(build, folder, run, known, recording.compressed(), Recording.MAX_TEXT_BYTES);
     }
 
-    /** @param text that of the journal; empty if it is too long */
-    private static Path write(Optional<Path> build, Path folder, FinishedRun run, Run known, Optional<byte[]> text,
-                              long maxBytes)
-            throws IOException {
+    /** @param whole the journal in gzip format; empty if it is too long */
+    private static Path write(Optional<Path> build, Path folder, FinishedRun run, Run known, Optional<byte[]> whole,
+                              long maxBytes) throws IOException {
         Excerpt.Omission omission = Excerpt.Omission.NONE;
-        ByteArrayOutputStream journal = new ByteArrayOutputStream();
-        try (OutputStream packed = new Packed(journal)) {
-            if (text.isPresent()) {
-                packed.write(text.get());
-            } else {
-                try (JournalFile.Writer writer = new JournalFile.Writer(packed)) {
-                    omission = new Excerpt(known::replay, run, maxBytes).copy(writer);
-                }
+        ByteArrayOutputStream excerpt = new ByteArrayOutputStream();
+        if (whole.isEmpty()) {
+            try (JournalFile.Writer writer = new JournalFile.Writer(new FastGzip(excerpt))) {
+                omission = new Excerpt(known::replay, run, maxBytes).copy(writer);
             }
         }
-        // The headline comes last, because no place for something else may be found in its texts.
-        return Files.writeString(folder.resolve("report.html"), template(build)
-                .replace("{{journal}}", Base64.getEncoder().encodeToString(journal.toByteArray()))
-                .replace("{{head}}", head(run, omission, why(folder), SuggestedCommands.after(folder, run), known)));
+        String head = head(run, omission, why(folder), SuggestedCommands.after(folder, run), known);
+        Path report = folder.resolve(REPORT);
+        try (OutputStream out = Files.newOutputStream(report)) {
+            String[] around = template(build).split(Pattern.quote("{{journal}}"), 2);
+            out.write(around[0].replace("{{head}}", head).getBytes(StandardCharsets.UTF_8));
+            out.write(Base64.getEncoder().encode(whole.orElseGet(excerpt::toByteArray)));
+            out.write(around[1].replace("{{head}}", head).getBytes(StandardCharsets.UTF_8));
+        }
+        return report;
     }
 
     /**
@@ -115,14 +124,6 @@ public final class Report {
                 why.path("after").path("nanos").asLong() / 1e9, step.isEmpty() ? "" : ", when " + step,
                 why.path("after").path("failures").asInt(), why.path("futures").asInt(),
                 why.path("before").path("failures").asInt());
-    }
-
-    /** Compresses fast. A journal is so repetitive that thorough compression would gain little. */
-    private static final class Packed extends GZIPOutputStream {
-        Packed(OutputStream out) throws IOException {
-            super(out, 1 << 16);
-            def.setLevel(4);
-        }
     }
 
     /**

@@ -91,7 +91,7 @@ public final class Interpreter {
                 } else if (nextOpNanos > loop.now()) {
                     callAgainAt(nextOpNanos);
                 } else {
-                    dispatch(new ArrayList<>(workers.stream().filter(Worker::isFree).toList()));
+                    dispatch();
                 }
             }
 
@@ -107,8 +107,10 @@ public final class Interpreter {
                 }
             }
 
-            private void dispatch(List<Worker> free) {
-                Collections.shuffle(free, Random.from(random));
+            private void dispatch() {
+                List<Worker> free = new ArrayList<>(workers);
+                free.removeIf(worker -> !worker.isFree());
+                Collections.shuffle(free, random);
                 for (Worker worker : free) {
                     Invocation invocation = generator.next(worker.thread, loop.now());
                     if (invocation != null) {

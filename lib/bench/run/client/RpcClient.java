@@ -84,7 +84,7 @@ public final class RpcClient {
         if (isPatient) {
             return;
         }
-        loop.after(TimeUnit.MILLISECONDS.toNanos(timeoutMillis), () -> {
+        loop.timeout(TimeUnit.MILLISECONDS.toNanos(timeoutMillis), () -> {
             if (lastMsgId == msgId && waiting != null) {
                 answer(new Silence(!cluster.hasBeenUpSince(node, sinceNanos), !heardSinceRequest));
             }

@@ -59,6 +59,9 @@ public final class Caveats {
     public static Optional<String> failures(History history, Set<String> exempt) {
         List<Op> completions = history.clientOps().filter(op -> !op.isInvoke() && !exempt.contains(op.f())).toList();
         long ok = completions.stream().filter(Op::isOk).count();
+        if (ok == completions.size()) {
+            return Optional.empty();
+        }
         Set<String> never = kinds(completions.stream());
         never.removeAll(kinds(completions.stream().filter(Op::isOk)));
         if (never.isEmpty() && ok >= FEW_SUCCEEDED * completions.size()) {

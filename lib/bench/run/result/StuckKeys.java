@@ -53,7 +53,8 @@ public final class StuckKeys {
 
     /** A sentence about them; empty if there are none. */
     public static Optional<String> note(History history) {
-        return new StuckKeys(history).sentence();
+        boolean hasFailures = history.clientOps().anyMatch(op -> op.isFail() || op.isInfo());
+        return hasFailures ? new StuckKeys(history).sentence() : Optional.empty();
     }
 
     private void take(Op fault) {

@@ -5,10 +5,12 @@ import bench.base.Version;
 import bench.base.io.AtomicFile;
 import bench.base.io.LenientText;
 import bench.history.History;
+import bench.history.Op;
 import bench.history.format.Edn;
 import bench.history.format.EdnMap;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
+import bench.history.format.LineWriter;
 
 /**
  * The folder of one test, with Jepsen's layout: {@code store/<workload>/<time>/}. As in Jepsen, {@code store/current}
@@ -117,7 +119,14 @@ public final class Store {
 
     /** Writes {@code history.edn}, and points {@code store/latest} here. */
     public void writeHistory(History history) {
-        write(HISTORY, history.ops().stream().map(op -> Edn.write(op) + "\n"));
+        try (LineWriter out = new LineWriter(Files.newOutputStream(folder.resolve(HISTORY)))) {
+            for (Op op : history.ops()) {
+                Edn.append(op, out.line());
+                out.endLine();
+            }
+        } catch (IOException e) {
+            note(e);
+        }
         linkLatest();
     }
 
