@@ -13,6 +13,10 @@ record Shell(Path folder, Map<String, String> environment) {
 
     /** How a command ended. */
     record Result(int status, String out, String err) {
+
+        Result { // which waits a command mentions depends on the load of the machine
+            err = err.replaceAll("(?m)^ *\\d+ s  [\\w ]+\n", "");
+        }
     }
 
     /** The repository's folder. Tests are started there or below. */

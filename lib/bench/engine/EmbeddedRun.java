@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.os.ShutdownHook;
 import bench.base.term.TerminalStream;
+import bench.base.term.WaitNotice;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.engine.Engine.Request;
@@ -88,9 +89,13 @@ final class EmbeddedRun {
         CompletableFuture<?> history = CompletableFuture.runAsync(() -> store.writeHistory(outcome.history()),
                 task -> Thread.ofPlatform().name("history").start(task)); // beside the checkers
         Optional<StoredCommand> test = Optional.of(request.writeTo(store, engine));
-        Stories stories = new Stories(options.workload(), outcome.history(), recording::replay);
-        RunResult result = RunResult.of(options, outcome);
-        history.join();
+        Stories stories;
+        RunResult result;
+        try (WaitNotice _ = WaitNotice.of(terminal.err(), "checking the history")) {
+            stories = new Stories(options.workload(), outcome.history(), recording::replay);
+            result = RunResult.of(options, outcome);
+            history.join();
+        }
         if (outcome.broken() != null) {
             String log = LastWords.end(Store.nodeLog(store.folder(), outcome.broken().node()));
             FinishedRun run = new FinishedRun(options.workload(), test, EdnMap.NONE,

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.AtomicFile;
 import bench.base.io.FileTree;
+import bench.base.term.WaitNotice;
 import bench.program.go.GoBuild;
 import bench.program.java.Build;
 import bench.program.java.Compiler;
@@ -44,7 +45,7 @@ public final class Builder {
     /** Builds a script if anything has changed since its last build. */
     public Build build(Path script) {
         Sources sources = sources(script.toAbsolutePath().normalize());
-        return cache.exclusively(() -> {
+        return building(() -> {
             Optional<JBang.Info> plain = sources.isPlain ? resolve(sources) : Optional.empty();
             return plain.isPresent() ? compile(sources, plain.get()) : buildWithJBang(sources);
         });
@@ -58,7 +59,7 @@ public final class Builder {
     /** What the system can start, if the program is no Java script. */
     public Path executable(Program program) {
         return program instanceof Program.GoPackage source
-                ? cache.exclusively(() -> new GoBuild(context, cache).build(source)) : program.file();
+                ? building(() -> new GoBuild(context, cache).build(source)) : program.file();
     }
 
     /**
@@ -67,7 +68,16 @@ public final class Builder {
      * @throws NotSimulatableException if that fails
      */
     public Path dynamicallyLinked(Program.GoPackage source) {
-        return cache.exclusively(() -> new GoBuild(context, cache).buildDynamic(source));
+        return building(() -> new GoBuild(context, cache).buildDynamic(source));
+    }
+
+    /** Runs a build while no other runs, and says so if it takes long. */
+    private <T> T building(Cache.Action<T> build) {
+        return cache.exclusively(() -> {
+            try (WaitNotice _ = WaitNotice.of(context.err(), "building the program")) {
+                return build.run();
+            }
+        });
     }
 
     public Context context() {

@@ -68,7 +68,7 @@ public final class Simulator {
     public static TestRun.Outcome run(TestOptions options, NodeFactory nodes, Function<String, Path> disks,
                                       Journal journal, TestRun.Observer observer, Duration patience) {
         EventLoop loop = new EventLoop(new EventLoop.Clock.Virtual());
-        Watchdog dog = new Watchdog(loop, patience);
+        Watchdog dog = new Watchdog(loop, patience, observer);
         Map<String, Integer> starts = new HashMap<>();
         List<Dice> dice = new ArrayList<>();
         WallClocks wallClocks = new WallClocks();
@@ -150,6 +150,7 @@ public final class Simulator {
 
         private final EventLoop loop;
         private final Duration patience;
+        private final TestRun.Observer observer;
         private final Map<String, SimulatedNode> nodes = new ConcurrentHashMap<>();
 
         /**
@@ -167,8 +168,9 @@ public final class Simulator {
             }
         }
 
-        Watchdog(EventLoop loop, Duration patience) {
+        Watchdog(EventLoop loop, Duration patience, TestRun.Observer observer) {
             this.loop = loop;
+            this.observer = observer;
             this.patience = patience;
         }
 
@@ -182,6 +184,8 @@ public final class Simulator {
                 } else if (now.time.minus(first.time).compareTo(patience) >= 0) {
                     nodes.get(now.node).kill(); // if it returns after all, it does nothing more
                     return Optional.of(new NodeFailure(now.node, reason(now), true, Optional.empty()));
+                } else {
+                    observer.progress("waiting for " + now.node, TimeUnit.NANOSECONDS.toSeconds(loop.now()), 0);
                 }
             }
             return Optional.empty();

@@ -3,6 +3,7 @@ package bench.cli.test;
 import module java.base;
 import bench.base.Context;
 import bench.base.term.StatusLine.ProgressBar;
+import bench.base.term.WaitNotice;
 import bench.check.Status;
 import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.SwarmPrinter;
@@ -205,8 +206,12 @@ final class SwarmPhase {
     /** Each part has a pool of its own, so that no thread of it competes with the official run. */
     private SwarmResult play(Part part, int count) throws InterruptedException {
         ProgressBar bar = new ProgressBar(context.out(), count, "runs");
-        try (SimulationPool pool = new SimulationPool(cores, () -> engine.player(request))) {
-            SwarmResult result = part.play(count, pool, bar::update);
+        try (SimulationPool pool = new SimulationPool(cores, () -> engine.player(request));
+                WaitNotice notice = WaitNotice.of(context.err(), "searching with randomized runs")) {
+            SwarmResult result = part.play(count, pool, (done, failures) -> {
+                notice.postpone();
+                bar.update(done, failures);
+            });
             bar.clear();
             played = result.played();
             return result;

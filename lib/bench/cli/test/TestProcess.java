@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.base.os.Children;
 import bench.base.os.CommandLauncher;
 import bench.base.shell.Words;
+import bench.base.term.WaitNotice;
 import bench.check.Status;
 import bench.cli.print.TestResult;
 import bench.program.Cache;
@@ -52,6 +53,7 @@ public final class TestProcess {
             }
             Status ending = Status.ofStatus(status.getAsInt());
             String complaint = Files.readString(errors).lines().filter(line -> !line.startsWith(Cache.WAITING))
+                    .filter(WaitNotice.LINE.asMatchPredicate().negate())
                     .collect(Collectors.joining("\n")).strip();
             List<String> run = Files.readAllLines(note);
             if (run.isEmpty()) {

@@ -2,6 +2,7 @@ package bench.engine.sim;
 
 import module java.base;
 import bench.base.io.LenientText;
+import bench.base.term.WaitNotice;
 import bench.engine.Engine.Request;
 import bench.history.Journal;
 import bench.node.LaunchSpec;
@@ -332,7 +333,8 @@ public final class SimulationProbe {
 
         private TestRun.Outcome run(TestOptions options, int nodes) {
             TestOptions idle = options.withNodes(options.settings().nodes().subList(0, nodes)).withPlan(NOTHING);
-            try (NodeDisks disks = NodeDisks.temporary()) {
+            try (NodeDisks disks = NodeDisks.temporary();
+                    WaitNotice _ = WaitNotice.of(builder.context().err(), "waiting for a first answer of the node")) {
                 return Simulator.run(idle, factory.madeBy(this::overheard), disks::of, Journal.NOBODY,
                         TestRun.Observer.NOBODY, patience);
             }

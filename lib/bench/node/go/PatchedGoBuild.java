@@ -2,6 +2,7 @@ package bench.node.go;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.term.WaitNotice;
 import bench.program.Cache;
 import bench.program.Program;
 import bench.program.go.GoBuild;
@@ -62,7 +63,10 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
         List<String> command = new ArrayList<>(List.of("build", "-o", node.toString()));
         command.addAll(flags(source, toolchain, node.resolveSibling("overlay.json")));
         command.addAll(source.targets());
-        GoCommand.Result result = toolchain.go().run(command);
+        GoCommand.Result result;
+        try (WaitNotice _ = WaitNotice.of(context.err(), "building the program")) {
+            result = toolchain.go().run(command);
+        }
         if (!result.isSuccess()) {
             compileLibrary(toolchain, List.of("os")); // imports all patched packages, and fails if they are the cause
             throw new GoPatchException("the build with that runtime, and without cgo, fails: " + result.firstError());

@@ -1,0 +1,73 @@
+package bench.base.term;
+
+import module java.base;
+
+/**
+ * Says what the bench is doing if that takes more than a second, until it is closed. A terminal gets a status line
+ * that counts the seconds. A pipe gets a line, and another one every ten seconds.
+ */
+public final class WaitNotice implements AutoCloseable {
+
+    /** What a pipe gets, without the line end. It is no complaint, although it may stand on stderr. */
+    public static final Pattern LINE = Pattern.compile(" *\\d+ s  [\\w ]+");
+
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final int TICKS_IN_A_PIPE = 10;
+
+    private final TerminalStream out;
+    private final StatusLine line;
+    private final String activity;
+    private final Thread ticker = Thread.ofPlatform().daemon().name("wait-notice").unstarted(this::tick);
+    private boolean isShown;
+    private boolean isPostponed;
+    private boolean isClosed;
+
+    private WaitNotice(TerminalStream out, String activity) {
+        this.out = out;
+        this.line = new StatusLine(out);
+        this.activity = activity;
+    }
+
+    /** @param activity such as "building the program" */
+    public static WaitNotice of(TerminalStream out, String activity) {
+        WaitNotice notice = new WaitNotice(out, activity);
+        notice.ticker.start();
+        return notice;
+    }
+
+    /** Leaves the terminal's status line to somebody else for the moment, such as a progress bar. */
+    public synchronized void postpone() {
+        isPostponed = true;
+    }
+
+    private void tick() {
+        try {
+            for (int seconds = 1; true; seconds++) {
+                Thread.sleep(TICK);
+                show(seconds);
+            }
+        } catch (InterruptedException e) {
+            // It is closed.
+        }
+    }
+
+    private synchronized void show(int seconds) {
+        String text = "%4d s  %s".formatted(seconds, activity);
+        if (!isClosed && out.isTerminal() && !isPostponed) {
+            line.show(() -> text);
+            isShown = true;
+        } else if (!isClosed && !out.isTerminal() && seconds % TICKS_IN_A_PIPE == 1) {
+            out.println(text);
+        }
+        isPostponed = false;
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        ticker.interrupt();
+        if (isShown) {
+            line.clear();
+        }
+    }
+}
