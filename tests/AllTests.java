@@ -142,7 +142,7 @@ int run(String classpath, String... names) throws IOException, InterruptedExcept
             "-XX:TieredStopAtLevel=" + (names.length == 0 ? 4 : 1), "-Xmx2g",
             "-Djdk.virtualThreadScheduler.parallelism=2", "-Djdk.trackAllThreads=false",
             "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages", "-XX:+UseSerialGC",
-            "-Dslf4j.internal.verbosity=ERROR"));
+            "-XX:-OmitStackTraceInFastThrow", "-Dslf4j.internal.verbosity=ERROR"));
     // On macOS the temporary folder is behind a link, and commands print the real paths of files in it.
     command.add("-Djava.io.tmpdir=" + Path.of(System.getProperty("java.io.tmpdir")).toRealPath());
     command.addAll(THRIFTY_COMPILER);
