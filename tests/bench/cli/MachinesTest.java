@@ -69,7 +69,7 @@ class MachinesTest {
     void theArchiveForAFastStartIsMadeOnlyWhereThereIsRoom(int freeMb, boolean isMade) throws IOException {
         Path launcher = launcher();
         Path jdk = machine.jdk("jdk", 26);
-        machine.program("jdk/bin/java", "for word; do case $word in -version) exit 0 ;; -XX:AOT*) echo \"$word\" >>'"
+        machine.program("jdk/bin/java", "for word; do case $word in -version) exit 0 ;; -X*) echo \"$word\" >>'"
                 + folder + "/started' ;; esac; done; exit 1");
         machine.program("bin/df", "echo Filesystem; echo /dev/small 999999 9 " + freeMb * 1024 + " 9% /");
         Shell here = shell.with("JAVA_HOME", jdk).with("XDG_CACHE_HOME", folder.resolve("cache"));
