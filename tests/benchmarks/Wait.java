@@ -34,8 +34,8 @@ void main(String... args) throws Exception {
     IO.println("| --- | --- | --- | --- | --- | --- | --- |");
     for (String level : chosen(LEVELS, args)) {
         for (String language : chosen(LANGUAGES, args)) {
-            measure(other, level, language, "--once"); // builds what is not built yet
-            measure(here, level, language, "--once");
+            measure(other, level, language, "--once", "--time-limit", "1"); // builds what is not built yet
+            measure(here, level, language, "--once", "--time-limit", "1");
             awaitStartupArchives();
             List<Pair> pairs = new ArrayList<>();
             while (pairs.size() < count) {

@@ -29,6 +29,8 @@ public final class ConsistencyModels {
 
     /** For each anomaly those that follow from it. */
     private static final Map<String, List<String>> IMPLIED = new LinkedHashMap<>();
+    /** For each anomaly those from which it follows. */
+    private static final Map<String, List<String>> IMPLYING = new HashMap<>();
 
     static {
         Resource.text("bench/check/models.txt").lines().filter(line -> !line.startsWith("#")).forEach(line -> {
@@ -64,6 +66,7 @@ public final class ConsistencyModels {
 
     private static void imply(String name, String implied) {
         IMPLIED.computeIfAbsent(name, _ -> new ArrayList<>()).add(implied);
+        IMPLYING.computeIfAbsent(implied, _ -> new ArrayList<>()).add(name);
     }
 
     private static Set<String> words(String text) {
@@ -92,8 +95,7 @@ public final class ConsistencyModels {
         Set<String> direct = new TreeSet<>();
         reached(asked, name -> MODELS.get(name).weaker())
                 .forEach(name -> direct.addAll(MODELS.get(name).forbidden()));
-        return reached(direct, name ->
-                IMPLIED.keySet().stream().filter(other -> IMPLIED.get(other).contains(name)).toList());
+        return reached(direct, name -> IMPLYING.getOrDefault(name, List.of()));
     }
 
     /** These anomalies, and all anomalies that follow from one of them. */

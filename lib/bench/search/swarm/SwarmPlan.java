@@ -22,7 +22,6 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, int early
 
     /** Whatever its bug is, a node that passes half of the official runs passes five of them once in 32 tries. */
     private static final int MORE_OFFICIAL_RUNS = 4;
-    private static final double MILLIS_OF_OFFICIAL_RUNS = 30_000;
     /** A larger official test is not repeated: the mix has denser runs, which find more for the same work. */
     private static final int MOST_REPEATED_OPERATIONS = 10_000;
 
@@ -43,7 +42,7 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, int early
                 .sorted(Comparator.comparingDouble(Slot::position)).map(Slot::test).toList();
         int affordable = countWithin(MOST_BUDGETS * costs.searchMillis(), ordered, costs);
         long officialRuns = official.rate() * official.timeLimitSeconds() > MOST_REPEATED_OPERATIONS ? 0
-                : Math.min(MORE_OFFICIAL_RUNS, (long) (MILLIS_OF_OFFICIAL_RUNS / costs.millis(official)));
+                : Math.min(MORE_OFFICIAL_RUNS, (long) (costs.searchMillis() / costs.millis(official)));
         List<TestOptions> tests = Stream.concat(ordered.stream().limit(Math.max(FEWEST_RUNS, affordable)),
                 Stream.generate(() -> official).limit(officialRuns)).toList();
         double earlyMillis = costs.millis(official) > LONG_RUN_MILLIS ? EARLY_SHARE * costs.millis(official) : 0;
