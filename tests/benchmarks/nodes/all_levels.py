@@ -1,3 +1,4 @@
+#!/usr/bin/env python3
 """A plain node for levels 2, 3d, 5 and 6, for the benchmarks."""
 import json
 import sys

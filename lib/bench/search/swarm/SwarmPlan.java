@@ -18,7 +18,7 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, int early
     /** An official run that costs more, like those of levels 2, 5 and 6, delays a failure that short runs show. */
     private static final double LONG_RUN_MILLIS = 3_000;
     /** What the runs before it may cost, as a share of it. So a failure that only it shows comes little later. */
-    private static final double EARLY_SHARE = 0.1;
+    private static final double EARLY_SHARE = 0.05;
 
     /** Whatever its bug is, a node that passes half of the official runs passes five of them once in 32 tries. */
     private static final int MORE_OFFICIAL_RUNS = 4;

@@ -20,12 +20,12 @@ class SwarmPlanTest {
 
     @ParameterizedTest
     @CsvSource({"1, false", "2, true", "3c, false", "4, false", "5a, true", "5b, true", "6a, true", "6c, true"})
-    void shortRunsWorthATenthOfALongOfficialRunComeBeforeIt(String level, boolean isLong) {
+    void shortRunsWorthATwentiethOfALongOfficialRunComeBeforeIt(String level, boolean isLong) {
         TestOptions official = official(level);
         TestOptions brief = official.stressed(1, 20, 1);
         CostModel costs = CostModel.IN_JVM;
         SwarmPlan plan = SwarmPlan.of(official, List.of(brief), costs);
-        assertEquals(isLong ? 0.1 : 0, plan.earlyRuns() * costs.millis(brief) / costs.millis(official), 0.01);
+        assertEquals(isLong ? 0.05 : 0, plan.earlyRuns() * costs.millis(brief) / costs.millis(official), 0.01);
         assertTrue(plan.earlyRuns() < plan.size());
     }
 
