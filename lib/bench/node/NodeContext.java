@@ -4,6 +4,7 @@ import module java.base;
 import bench.net.EventLoop;
 import bench.net.Node;
 import bench.net.nemesis.Fates.Dice;
+import bench.node.stack.StackListener;
 
 /**
  * What the simulation gives one node: the event loop, its name, its output, its random numbers and its disk.
@@ -13,19 +14,30 @@ import bench.net.nemesis.Fates.Dice;
  * @param wallLag  how far the node's wall clock is behind at the moment, in nanoseconds
  * @param stalls   whether goroutines may stall, as under {@code --stress}
  * @param patience how long the node may compute without a break
+ * @param stacks   where the node reports its stacks; empty, except in the replay of a failure
  */
 public record NodeContext(EventLoop loop, String id, Node.Output output, Consumer<String> log, Dice random,
-                          Supplier<Path> disk, LongSupplier wallLag, boolean stalls, Duration patience) {
+                          Supplier<Path> disk, LongSupplier wallLag, boolean stalls, Duration patience,
+                          Optional<StackListener> stacks) {
+
+    public NodeContext(EventLoop loop, String id, Node.Output output, Consumer<String> log, Dice random,
+                       Supplier<Path> disk, LongSupplier wallLag, boolean stalls, Duration patience) {
+        this(loop, id, output, log, random, disk, wallLag, stalls, patience, Optional.empty());
+    }
 
     public NodeContext with(Node.Output other) {
-        return new NodeContext(loop, id, other, log, random, disk, wallLag, stalls, patience);
+        return new NodeContext(loop, id, other, log, random, disk, wallLag, stalls, patience, stacks);
     }
 
     public NodeContext with(Dice other) {
-        return new NodeContext(loop, id, output, log, other, disk, wallLag, stalls, patience);
+        return new NodeContext(loop, id, output, log, other, disk, wallLag, stalls, patience, stacks);
     }
 
     public NodeContext withoutStalls() {
-        return new NodeContext(loop, id, output, log, random, disk, wallLag, false, patience);
+        return new NodeContext(loop, id, output, log, random, disk, wallLag, false, patience, stacks);
+    }
+
+    public NodeContext with(StackListener listener) {
+        return new NodeContext(loop, id, output, log, random, disk, wallLag, stalls, patience, Optional.of(listener));
     }
 }

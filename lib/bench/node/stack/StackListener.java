@@ -1,0 +1,29 @@
+package bench.node.stack;
+
+import module java.base;
+
+/**
+ * Receives the stacks of one node. Recording them must not change what the node does: the bench names a line only if
+ * a run with stacks has the same journal as the run without.
+ *
+ * <p>A node does not report which handler receives a message. The bench derives that from the stack of the reply, and
+ * from the source text.
+ */
+public interface StackListener {
+
+    /**
+     * Reports a write to stdout, at any time before the node is killed. The bytes may be part of a line or several
+     * lines. A line gets the stacks of the write that starts it.
+     *
+     * @param stack  the stack of the writing thread
+     * @param origin where the thread got its work: the stack of whoever queued it, followed by the statement that
+     *               started the thread. Either part may be missing
+     */
+    void wrote(byte[] bytes, List<Frame> stack, List<Frame> origin);
+
+    /**
+     * Reports all threads of the node, from within {@link bench.net.Node#kill}. Usually they all wait. If the node is
+     * stuck in a loop, {@code kill} is called by another thread during the node's turn.
+     */
+    void threadsAtEnd(List<ThreadState> threads);
+}
