@@ -66,16 +66,22 @@ record Specimen(Path file, List<String> options, String crime) {
     private Conviction convict() {
         Set<String> found = new TreeSet<>();
         for (int seed = 1; seed <= SEEDS_TO_CONVICT; seed++) {
-            List<Timed> events = new ArrayList<>();
-            TestOptions test = Scripts.parse(name(), options, seed);
-            Scripts.Run run = compiled().run(name(), test, (nanos, event) -> events.add(new Timed(nanos, event)));
-            Set<String> crimes = crimes(run.verdicts());
+            Conviction tried = run(seed);
+            Set<String> crimes = crimes(tried.run().verdicts());
             if (crimes.contains(crime)) {
-                return new Conviction(test, run, events);
+                return tried;
             }
             found.addAll(crimes);
         }
         throw new AssertionError(name() + " was not convicted of " + crime + ", but of " + found);
+    }
+
+    /** The run of this seed, whether or not it shows the bug. */
+    Conviction run(long seed) {
+        List<Timed> events = new ArrayList<>();
+        TestOptions test = Scripts.parse(name(), options, seed);
+        return new Conviction(test, compiled().run(name(), test, (nanos, event) -> events.add(new Timed(nanos, event))),
+                events);
     }
 
     static Scripts compiled() {

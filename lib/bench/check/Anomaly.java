@@ -12,7 +12,7 @@ import bench.history.format.Keyword;
  * @param name    as the checkers call it: Jepsen's name if there is one, such as {@code lost} or {@code G1c}
  * @param noun    a few words for a list of many runs, such as {@code a value lost}; often the name again
  * @param meaning what happened, where neither the name nor the checker says it; otherwise null
- * @param hint    what usually causes it, and which page explains it; may be empty
+ * @param hint    the rule that it breaks, and which page explains it; may be empty
  * @param causes  others that explain it completely, so that its own words would mislead; mostly none
  */
 public record Anomaly(String name, String noun, String meaning, List<String> hint, Set<String> causes) {
@@ -63,7 +63,7 @@ public record Anomaly(String name, String noun, String meaning, List<String> hin
         }
         return new Anomaly(name, name, known.meaning
                 + (name.endsWith(PROCESS) ? ", counting the order of each process" : ", counting real time"),
-                List.of("Usually a transaction is answered from an old copy: what it misses ended before it began.",
+                List.of("A transaction must take effect after those that ended before it began.",
                         "See jepsen.io/consistency/phenomena, " + name + "."), Set.of());
     }
 

@@ -45,7 +45,7 @@ public final class LivenessChecker {
         }
         List<String> lines = new ArrayList<>(share.isEmpty() ? List.of() : List.of(share));
         if (!hanging.isEmpty()) {
-            lines.add("At the end, %s answered nothing any more.".formatted(Nouns.list(List.copyOf(hanging))));
+            lines.add("At the end, %s no longer answered.".formatted(Nouns.list(List.copyOf(hanging))));
         }
         return Optional.of(new Violation("no-answers", List.of(), List.of(silent.getLast()), _ -> lines));
     }

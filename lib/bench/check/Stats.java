@@ -31,7 +31,7 @@ public record Stats(Set<String> exempt) implements Checker {
         Op first = ops.getFirst();
         return new Violation("never-succeeded", List.of(f), List.of(first), clients -> List.of(
                 "No %s ever succeeded; %d %s tried.".formatted(f, ops.size(), ops.size() == 1 ? "was" : "were"),
-                "The first was of %s%s.".formatted(clients.at(first), Phrases.because(first))));
+                "The first came from %s%s.".formatted(clients.at(first), Phrases.because(first))));
     }
 
     private static Map<Keyword, Object> counts(List<Op> ops) {
@@ -57,7 +57,7 @@ public record Stats(Set<String> exempt) implements Checker {
     private static Violation unavailable(History history, String claim) {
         List<Op> failures = history.clientOps().filter(op -> op.isFail() || op.isInfo()).limit(1).toList();
         return new Violation("unavailable", List.of(), failures, clients ->
-                Stream.concat(Stream.of(claim), failures.stream().map(op -> "The first that did not: %s of %s%s."
+                Stream.concat(Stream.of(claim), failures.stream().map(op -> "The first to fail was the %s of %s%s."
                         .formatted(op.f(), clients.at(op), Phrases.because(op)))).toList());
     }
 

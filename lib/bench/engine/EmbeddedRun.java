@@ -101,7 +101,7 @@ final class EmbeddedRun {
             FinishedRun run = new FinishedRun(options.workload(), test, EdnMap.NONE,
                     List.of(stories.tell(outcome.broken(), LastWords.of(log))));
             report(run, stories);
-            console.broken(outcome, log, stories.faults(), store.folder(), request.file());
+            console.broken(outcome, run.stories().getFirst(), log, stories.faults(), store.folder(), request.file());
             store.trouble().ifPresent(summary::note);
             return new Engine.Result(Status.BROKEN, Optional.of(run), Optional.of(store.folder()), Optional.of(result),
                     outcome.broken().isSimulators(), "", Optional.empty());

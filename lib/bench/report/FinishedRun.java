@@ -71,7 +71,7 @@ public record FinishedRun(String workload, Optional<StoredCommand> command, EdnM
         Figures figures = figures();
         if (figures.msgsPerOp() != null) {
             facts.add(new Fact("messages",
-                    Figures.digits(figures.msgsPerOp()) + " between servers for each operation"));
+                    Figures.digits(figures.msgsPerOp()) + " server messages per operation"));
         }
         if (figures.medianMillis() != null && figures.maxMillis() != null) {
             facts.add(new Fact("reads could be stale for", "median " + span(figures.medianMillis()) + ", at most "

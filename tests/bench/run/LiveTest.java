@@ -89,7 +89,7 @@ class LiveTest {
                         good),
                 Habit.of("misshapes", echo, 0, "Node n0 is deaf", "the field 'from'", "{\"from\": \"n0\"", log, good),
                 Habit.of("answers_nobody", echo, 1, "to 'n99', which does not exist", "✗ Invalid: never-succeeded",
-                        "Its node was deaf by then, because it sent a message to 'n99', which does not exist.", bad),
+                        "output by then, because it sent a message to 'n99', which does not exist.", bad),
                 Habit.of("tells_nobody", echo, 0, "Node n0 is deaf", "to 'n99', which does not exist",
                         "\"dest\": \"n99\"", log, good),
                 Habit.of("throws", echo, 0, "n0 logged: KeyError: 'text'",

@@ -80,8 +80,8 @@ public record Linearizable(long budget) implements Checker {
     }
 
     private static List<String> lines(Clients clients, History history, Object key, List<Op> ends, Finding finding) {
-        List<String> lines = new ArrayList<>(List.of("Key %s is not linearizable: no order explains these.".formatted(
-                Json.write(key))));
+        List<String> lines = new ArrayList<>(List.of(
+                "Key %s is not linearizable: no order explains these operations.".formatted(Json.write(key))));
         int skipped = Math.max(0, ends.size() - MOST_SHOWN);
         if (skipped > 0) {
             lines.add("… %s before …".formatted(Nouns.count(skipped, "operation")));

@@ -9,7 +9,10 @@ import bench.program.ShellWords;
 import bench.report.console.Summary;
 import bench.run.Plan;
 import bench.run.TestOptions;
+import bench.run.result.Figures;
+import bench.run.result.Judge;
 import bench.run.result.Reason;
+import bench.run.result.RunResult;
 import bench.run.result.StricterCheck;
 import bench.scenario.Scenario;
 import bench.search.shrink.CounterexampleSearch;
@@ -69,14 +72,36 @@ public final class CounterexamplePrinter implements CounterexampleSearch.Listene
 
     /** No replay can show what no seed decides. */
     public void notRepeated(Object before, Object now) {
-        out.printf("%nThis run does not repeat itself: it was %s, and is %s now. The node follows something that "
-                + "changes, such as a file. --check-determinism shows where two runs part.%n", before, now);
+        out.printf("%nThis run does not repeat itself: it was %s, and is %s now. The node depends on something "
+                + "that changes, such as a file. --check-determinism shows where two runs diverge.%n", before, now);
+    }
+
+    /**
+     * Prints all metrics of a shortened run beside the limits of the official run. Only the largest latency counts in
+     * such a run, but its author needs to know whether the other limits are in reach.
+     */
+    public void metrics(RunResult run, TestOptions.Limits official) {
+        Map<?, ?> latencies = Judge.stableLatencies(run.verdicts().get("workload"));
+        new Summary(context).figure("Limits", Stream.of(
+                Stream.of("the randomized run lasted %d s, so its averages only estimate those of the official run:"
+                        .formatted(run.test().timeLimitSeconds())),
+                metric("%s server messages per operation", run.outcome().stats().serverMessagesPerOp(run.operations()),
+                        official.maxMsgsPerOp()),
+                metric("%s ms median stable latency", latencies.get(0.5), official.maxMedianMillis()),
+                metric("%s ms largest stable latency", latencies.get(1), official.maxLatencyMillis()))
+                .flatMap(lines -> lines).toList());
+    }
+
+    private static Stream<String> metric(String text, Object reached, Double limit) {
+        return limit == null || !(reached instanceof Number number) ? Stream.empty()
+                : Stream.of("%s (limit %s%s)".formatted(text.formatted(Figures.digits(number.doubleValue())),
+                        Figures.digits(limit), number.doubleValue() >= limit ? ", exceeded" : ""));
     }
 
     public void race() {
         out.println("""
-                A race?     This run fails only because a goroutine stalls, as it may on a real machine. Look for
-                            data without a lock, or that one critical section reads and the next relies on.""");
+                A race?     This run fails when goroutines stall, as they may on a real machine, and passes when none
+                            does. Look for data without a lock, or data that is read under one lock and used later.""");
     }
 
     /** Prints the command that repeats a randomized run as it was. */

@@ -132,7 +132,7 @@ public final class WhyText {
 
     private static String cause(Event.Cause why, String dest) {
         return switch (why) {
-            case CUT -> " in the cut";
+            case CUT -> " in the partition";
             case LOSS -> "";
             case DEAD -> ", because " + dest + " was dead";
         };

@@ -77,6 +77,10 @@ record FailureDisplay(Context context, SimEngine engine, Request request, String
 
     private Shown finish(RecordedRun run, TestOptions test, Engine.Result shown, boolean mayBeSmaller) {
         CounterexamplePrinter printer = new CounterexamplePrinter(context);
+        TestOptions.Limits official = request.options().limits();
+        if (run.result().cause().isOnlyLimits() && !run.test().limits().equals(official)) {
+            printer.metrics(run.result(), official);
+        }
         if (RaceDiagnosis.isRace(engine, request.withOptions(test))) {
             printer.race();
         }

@@ -9,6 +9,8 @@ import bench.base.term.TerminalStream;
 import bench.net.Cluster;
 import bench.node.NodeFailure;
 import bench.program.Program;
+import bench.report.explain.Story;
+import bench.report.explain.log.CrashExplainer;
 import bench.report.explain.log.LastWords;
 import bench.report.explain.log.LoggedMistakes;
 import bench.run.TestRun;
@@ -66,7 +68,8 @@ public final class Console implements TestRun.Observer {
      *
      * @param log the end of the node's log
      */
-    public void broken(TestRun.Outcome outcome, String log, List<String> faults, Path folder, Path program) {
+    public void broken(TestRun.Outcome outcome, Story story, String log, List<String> faults, Path folder,
+                       Path program) {
         endLine();
         Summary summary = new Summary(context);
         NodeFailure broken = outcome.broken();
@@ -75,6 +78,7 @@ public final class Console implements TestRun.Observer {
         LastWords.of(log).forEach(line -> out.println("    | " + Printable.brief(line)));
         Program.whyNotHere(program, context).or(() -> LoggedMistakes.cause(log)).ifPresent(cause -> out.println("    "
                 + cause));
+        CrashExplainer.lastMessage(story).ifPresent(message -> out.println("    " + Printable.lines(message)));
         outcome.misconduct().forEach(kind -> out.println("\n" + Printable.lines(kind.describe())));
         out.print(faults.isEmpty() ? "" : "\n");
         faults.forEach(fault -> out.println("Fault       " + fault));

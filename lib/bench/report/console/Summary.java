@@ -22,7 +22,7 @@ import bench.run.result.RunResult;
 import bench.run.result.StricterCheck;
 import bench.run.storage.Store;
 
-/** Prints the result of a test for somebody who may have to fix a node: verdict, stories, figures, files. */
+/** Prints the result of a test for somebody who may have to fix a node: verdict, explanations, metrics, files. */
 public final class Summary {
 
     private static final int MOST_STORIES = 3;
@@ -66,7 +66,7 @@ public final class Summary {
         }
     }
 
-    /** Prints what the bench adds to the real Maelstrom's output: what went wrong, faults, messages, where to look. */
+    /** Prints what the bench adds to upstream Maelstrom's output: what went wrong, faults, messages, where to look. */
     public void add(Findings found) {
         findings(found);
         out.println();
@@ -79,7 +79,7 @@ public final class Summary {
         out.print(where(found.folder()));
     }
 
-    /** Prints why the real Maelstrom has given up: it buries that under a stack trace. */
+    /** Prints why upstream Maelstrom has given up: it buries that under a stack trace. */
     public void broken(Optional<String> reason, List<String> mistakes, Path folder) {
         reason.ifPresent(why -> out.println("\n" + out.bad("The test broke: ") + Printable.brief(why)));
         mistakes(mistakes);
@@ -97,7 +97,7 @@ public final class Summary {
         Set<List<String>> told = found.run().stories().stream().map(Story::hint).collect(Collectors.toSet());
         List<Story> advice = found.advice().stream().filter(story -> !told.contains(story.hint())).toList();
         if (!advice.isEmpty()) {
-            out.println("\n" + out.doubtful("!!! Maelstrom does not look for this:"));
+            out.println("\n" + out.doubtful("!!! Upstream Maelstrom does not check this:"));
             stories(advice);
         }
         mistakes(found.mistakes());
@@ -134,7 +134,7 @@ public final class Summary {
         }
         if (stories.size() > MOST_STORIES) {
             int more = stories.size() - MOST_STORIES;
-            out.printf("%n  %d more %s in the report.%n", more, more == 1 ? "story is" : "stories are");
+            out.printf("%n  %d more %s in the report.%n", more, more == 1 ? "explanation is" : "explanations are");
         }
     }
 
@@ -179,10 +179,10 @@ public final class Summary {
                 .filter(figure -> figure + perOperation > 0)
                 .map(figure -> " (before: " + Figures.digits(figure) + ")").orElse("");
         figure("Messages", Stream.concat(Stream.of(Figures.digits(perOperation)
-                + " between servers for each operation" + limit + before),
+                + " server messages per operation" + limit + before),
                 found.stories().excess(perOperation).stream()).toList());
         if (found.stories().bytesPerOperation() > 0) {
-            figure("Bytes", List.of(Figures.digits(found.stories().bytesPerOperation()) + " for each operation"));
+            figure("Bytes", List.of(Figures.digits(found.stories().bytesPerOperation()) + " per operation"));
         }
     }
 

@@ -9,8 +9,9 @@ import bench.history.FaultTarget;
 import bench.history.Partition;
 import bench.history.Skew;
 import bench.history.format.Keyword;
+import bench.report.explain.trace.Delivery;
 
-/** The faults of a run with their times: cuts, outages of nodes, and everything else that the nemesis did. */
+/** The faults of a run with their times: partitions, outages of nodes, and everything else that the nemesis did. */
 public final class FaultHistory {
 
     public final List<PastCut> cuts = new ArrayList<>();
@@ -31,7 +32,7 @@ public final class FaultHistory {
         /** Such as {@code n0 was killed at 3.2 s and started again at 3.7 s}. */
         public String describe() {
             return "%s was %s at %s%s".formatted(node, what(), Times.seconds(fromNanos), toNanos == Long.MAX_VALUE ? ""
-                    : " and %s at %s".formatted(isKill ? "started again" : "went on", Times.seconds(toNanos)));
+                    : " and %s at %s".formatted(isKill ? "started again" : "resumed", Times.seconds(toNanos)));
         }
 
         private String what() {
@@ -118,7 +119,7 @@ public final class FaultHistory {
         }
     }
 
-    /** The faults as the page shows them: in words, and the nodes that each hits, as the smaller sides of a cut. */
+    /** The faults for the report: in words, and the nodes that each hits, such as the smaller sides of a partition. */
     public List<Map<Keyword, Object>> shown(List<String> nodes) {
         return beginnings.stream().map(fault -> shown(fault, nodes)).toList();
     }
@@ -128,8 +129,8 @@ public final class FaultHistory {
             List<List<String>> sides = cut.sides(nodes);
             String words = sides.isEmpty() ? Phrases.plain(cut.shape()) + " (each node hears only some others)"
                     : cut.describe(nodes);
-            return Keyword.map("words", "cut: " + words, "nodes", sides.stream().limit(Math.max(0, sides.size() - 1))
-                    .flatMap(List::stream).toList());
+            return Keyword.map("words", "partition: " + words, "nodes",
+                    sides.stream().limit(Math.max(0, sides.size() - 1)).flatMap(List::stream).toList());
         }
         Collection<String> hit = fault.target().nodes();
         String words = switch (fault.target()) {
@@ -163,13 +164,20 @@ public final class FaultHistory {
                 && past.fromNanos() <= toNanos && fromNanos <= past.toNanos()).findFirst();
     }
 
+    /** The partition that dropped a message; empty if it was lost in another way, or not at all. */
+    public Optional<PastCut> partitionThatDropped(Delivery message) {
+        Delivery.Loss loss = message.loss();
+        return loss == null || loss.cause() != Event.Cause.CUT ? Optional.empty() : cuts.stream().filter(past ->
+                past.overlaps(loss.nanos(), loss.nanos()) && past.isBetween(message.src(), message.dest())).findFirst();
+    }
+
     boolean hasKills() {
         return outages.stream().anyMatch(Outage::isKill);
     }
 
     /** All faults, one line each. */
     List<String> lines(List<String> nodes) {
-        return Stream.of(cuts.stream().map(past -> "cut: %s, %s".formatted(past.cut().describe(nodes), past.span())),
+        return Stream.of(cuts.stream().map(past -> "partition: " + past.cut().describe(nodes) + ", " + past.span()),
                 outages.stream().map(Outage::line), others.stream(), clockSteps.stream().map(PastClockStep::line))
                 .flatMap(lines -> lines).toList();
     }

@@ -12,8 +12,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What the story of a run suggests, where it knows more than the anomaly's name: see {@link Anomaly#hint}. All words
- * are in {@code hints.txt}.
+ * The advice below an explanation, from {@code hints.txt}. Callers ask for an entry only if the run proves its premise.
+ * Otherwise an explanation ends with the rule that was broken: see {@link Anomaly#hint}.
  */
 public final class Hints {
 
@@ -35,6 +35,15 @@ public final class Hints {
         return BY_NAME.get(name).formatted(values).lines().map(String::strip).toList();
     }
 
+    /** Whether an explanation has traced its violation to a store that answered with an old value. */
+    public static boolean blamesStaleRead(Story story) {
+        return isOneOf(story, "stale", "two-replicas");
+    }
+
+    static boolean isOneOf(Story story, String... names) {
+        return Stream.of(names).map(Hints::named).anyMatch(story.hint()::equals);
+    }
+
     /** What to do about an id that was given out twice; empty if nobody can tell from the id. */
     static Optional<List<String>> ofId(Object id) {
         return id == null ? Optional.of(named("no-id"))
@@ -54,20 +63,20 @@ public final class Hints {
             return named(deafness.get().startsWith("it printed") ? "deaf-by-output" : "deaf", deafness.get());
         }
         return switch (end.error()) {
-            case OpError.Reply(int code, String text) -> ofError(code, text, workload);
+            case OpError.Reply(int code, String text) -> ofError(code, text, workload, !run.usesNoService());
             case OpError.Malformed _ -> named("messages", workload);
             case null, default -> run.log.late.contains(run.nodeOf(end)) ? named("too-late")
                     : ofMissingReply(end, run, workload);
         };
     }
 
-    private static List<String> ofError(int code, String text, String workload) {
+    private static List<String> ofError(int code, String text, String workload, boolean usesStore) {
         return switch (code) {
             case 10 -> named("no-handler");
             case 12 -> named("misfit", workload);
             case 13 -> named(text.contains(" has not answered within ") ? "unanswered"
                     : text.endsWith(LACKS_KEY) ? "no-key" : "exception");
-            case 20 -> named(workload.equals("lin-kv") ? "own-error" : "no-key");
+            case 20 -> named(workload.equals("lin-kv") || !usesStore ? "own-error" : "no-key");
             default -> named("own-error");
         };
     }
@@ -82,7 +91,7 @@ public final class Hints {
         String node = run.nodeOf(end);
         List<Event.Send> sent = run.exchange(end);
         if (sent.isEmpty()) {
-            return named("no-reply", workload);
+            return named("messages", workload);
         } else if (sent.size() == 1) {
             Run.Answer last = run.lastAnswers.get(node);
             OptionalLong lastReply = run.lastReply(node);

@@ -13,9 +13,12 @@ import bench.net.Message;
 import bench.net.Service;
 import bench.report.explain.log.LoggedMistakes;
 import bench.report.explain.trace.Carriers;
+import bench.report.explain.trace.LastSends;
 import bench.report.explain.trace.VersionTrace;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
-/** What stories need to know about a run: which client belongs to which node, and the faults with their times. */
+/** What explanations need to know about a run, such as which client belongs to which node, and the faults. */
 public final class Run {
 
     private static final String ERROR = "\"type\":\"error\"";
@@ -32,6 +35,9 @@ public final class Run {
     final Map<String, Deafness> deafness = new LinkedHashMap<>();
     public final VersionTrace copies = new VersionTrace(this);
     public final LoggedMistakes log = new LoggedMistakes();
+    public final LastSends lastSends = new LastSends();
+    /** The body of the topology request; empty if there was none. */
+    private String topologyRequest = "";
     /** By node: the first answer to its own request, if it did no more work. Usually its loop waits for it. */
     final Map<String, Answer> lastAnswers = new HashMap<>();
     /** The nodes that went on after such an answer, so their loops wait for none. */
@@ -101,6 +107,9 @@ public final class Run {
         String dest = send.dest();
         String body = send.body();
         if (Message.isClient(src)) {
+            if (additions.isEmpty() && body.contains("\"topology\":")) {
+                topologyRequest = body;
+            }
             return; // it is a request to a node
         }
         boolean toNode = nodes.contains(dest);
@@ -114,7 +123,11 @@ public final class Run {
         if (Service.NAMES.contains(dest)) {
             services.add(dest);
         }
-        boolean isReply = body.contains(REPLY);
+        int replyField = body.indexOf(REPLY);
+        boolean isReply = replyField >= 0 && !body.startsWith(":null", replyField + REPLY.length());
+        if (!isReply && toNode && !src.equals(dest)) {
+            lastSends.note(src, dest, send.id(), nanos);
+        }
         if ((isReply || Service.NAMES.contains(dest)) // what it tells other nodes may come from a timer
                 && lastAnswers.remove(src) != null) {
             listening.add(src);
@@ -144,6 +157,11 @@ public final class Run {
 
     public List<String> nodes() {
         return List.copyOf(nodes);
+    }
+
+    /** The neighbours that clients suggested to each node; a missing node if they suggested none. */
+    public JsonNode topology() {
+        return JsonMapper.shared().readTree(topologyRequest).path("topology");
     }
 
     /** In which fields messages carry the values of a set. */

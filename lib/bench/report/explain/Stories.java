@@ -15,9 +15,11 @@ import bench.history.Recording;
 import bench.history.format.Json;
 import bench.node.NodeFailure;
 import bench.report.explain.broadcast.LostValue;
+import bench.report.explain.broadcast.SlowValueExplainer;
 import bench.report.explain.counter.WrongTotal;
 import bench.report.explain.kafka.SlowPollExplainer;
 import bench.report.explain.log.CrashExplainer;
+import bench.report.explain.register.CasExplainer;
 import bench.report.explain.register.FailedWriteExplainer;
 import bench.report.explain.trace.Carriers;
 import bench.report.explain.trace.Delivery;
@@ -28,10 +30,10 @@ import bench.report.explain.txn.TxnAnomalyExplainer;
 import bench.run.result.Judge;
 import bench.run.storage.Store;
 
-/** Tells what went wrong in a run, based on its history and its journal. */
+/** Explains what went wrong in a run, based on its history and its journal. */
 public final class Stories {
 
-    /** Anomalies whose stories tell of cuts, kills and silence themselves. */
+    /** Anomalies whose explanations mention partitions, kills and silence themselves. */
     private static final Set<String> TELL_THEMSELVES = Set.of("lost", "duplicate-id");
 
     /** Anomalies whose first value stands in no message. That of all others is a key, an id or an element. */
@@ -59,6 +61,9 @@ public final class Stories {
 
     private static final int MOST_LINES_OF_AN_EFFECT = 3;
 
+    /** A run with at most this many operations has been shrunk, or nearly so: whatever nodes log in it may matter. */
+    private static final int FEW_OPERATIONS = 10;
+
     private final String workload;
     public final Run run;
 
@@ -76,10 +81,20 @@ public final class Stories {
         Set<Op> neverSucceeded = violations.stream().filter(violation -> violation.anomaly().equals("never-succeeded"))
                 .flatMap(violation -> violation.operations().stream()).collect(Collectors.toSet());
         violations.stream().filter(TxnAnomalyExplainer::areIn).flatMap(Stories::versionsIn).forEach(run.copies::expect);
-        return violations.stream().filter(violation -> !isToldBy(neverSucceeded, violation))
+        List<Violation> explained = violations.stream().filter(violation -> !isToldBy(neverSucceeded, violation))
                 .filter(violation -> found.size() == 1 || !violation.anomaly().equals(Violation.NOTHING_TO_JUDGE))
-                .filter(violation -> Collections.disjoint(Anomaly.named(violation.anomaly()).causes(), found))
-                .map(violation -> UnsupportedOpNote.in(tell(violation), violation, verdicts, run.history)).toList();
+                .filter(violation -> Collections.disjoint(Anomaly.named(violation.anomaly()).causes(), found)).toList();
+        Violation slowest = explained.reversed().stream().filter(Stories::isLatencyLimit).findFirst().orElse(null);
+        return explained.stream().map(violation -> {
+            Story story = tell(violation, violation == explained.getFirst());
+            return violation == slowest && run.isKnown && verdicts.containsKey("workload")
+                    ? SlowValueExplainer.explain(story, verdicts.get("workload"), run)
+                    : UnsupportedOpNote.in(story, violation, verdicts, run.history);
+        }).toList();
+    }
+
+    private static boolean isLatencyLimit(Violation violation) {
+        return violation.anomaly().equals(Judge.LIMITS) && !violation.values().contains(Judge.MSGS_PER_OP);
     }
 
     /** All stories of transactions share one search through the journal, which must know what they will ask. */
@@ -106,11 +121,11 @@ public final class Stories {
     /** What the reader of a run must know if not all of its events could be kept. */
     public static Optional<Story> incompleteness(Recording recording) {
         return recording.failure().map(failure -> new Story(List.of(
-                "The journal is incomplete: the report may lack messages, and stories may not tell of them.",
+                "The journal is incomplete: the report may lack messages, and explanations may miss them.",
                 "It could not be written: " + Store.reason(failure) + "."), List.of(), List.of()));
     }
 
-    /** All faults of a run with their times, one line each, such as {@code cut: n2 | n0 n1, 0 to 9.94 s}. */
+    /** All faults of a run with their times, one line each, such as {@code partition: n2 | n0 n1, 0 to 9.94 s}. */
     public List<String> faults() {
         return run.faults.lines(run.nodes());
     }
@@ -141,9 +156,24 @@ public final class Stories {
     }
 
     /** Tells no more than the most lines; the circumstances yield first, and never how much else is wrong. */
-    private Story tell(Violation violation) {
-        List<String> others = violation.others().lines();
-        return told(violation).shortened(Story.MOST_LINES - others.size()).and(others);
+    private Story tell(Violation violation, boolean quotesLog) {
+        Story story = told(violation);
+        List<String> last = new ArrayList<>(violation.others().lines());
+        if (quotesLog && !violation.anomaly().equals(Judge.LIMITS) && mistakes().isEmpty()) {
+            List<String> errors = run.log.rest.errors();
+            last.addAll(errors.isEmpty() && story.clues().messages().isEmpty() ? logOfSmallRun() : errors);
+            if (!errors.isEmpty() && Hints.isOneOf(story, "untold", "not-passed-on", "not-told")) {
+                story = story.withHint(Hints.named("logged-error"));
+            }
+        }
+        return story.shortened(Story.MOST_LINES - last.size()).and(last);
+    }
+
+    /** What nodes logged once clients had begun, if the run is small. */
+    private List<String> logOfSmallRun() {
+        List<Op> begun = run.history.invocations().limit(FEW_OPERATIONS + 1).toList();
+        return begun.isEmpty() || begun.size() > FEW_OPERATIONS ? List.of()
+                : run.log.rest.since(begun.getFirst().time());
     }
 
     private Story told(Violation violation) {
@@ -179,7 +209,8 @@ public final class Stories {
     /** Adds which change overtook another one, if that explains the violation. */
     private Story withOrder(Story told, Violation violation) {
         return !OF_AN_ORDER.contains(violation.anomaly()) ? told : ReorderingExplainer.of(violation, run)
-                .map(line -> told.and(List.of(line)).withHint(Hints.named("overtaken"))).orElse(told);
+                .map(cause -> told.and(cause.lines()).withHint(Hints.named(cause.hint()))
+                        .withClues(new Story.Clues(told.clues().value(), cause.messages(), List.of()))).orElse(told);
     }
 
     /** Adds what the run tells beyond the words of the checker and of {@link Anomaly}, which are the usual ones. */
@@ -191,9 +222,10 @@ public final class Stories {
             case "diverged-replicas" -> violation.values().isEmpty() ? usual
                     : new DivergedReplicasExplainer(violation, run).tell(withHintOfRun(usual, violation));
             case "not-linearizable" -> new FailedWriteExplainer(violation, run).tell(usual)
+                    .or(() -> run.sharesOnly("lww-kv") ? Optional.empty() : CasExplainer.explain(usual, violation, run))
                     .orElseGet(() -> withHintOfRun(usual, violation));
             case Judge.LIMITS -> usual.and(Traffic.behind(violation, run));
-            case "duplicate-id" -> usual.and(repeatedId(violation))
+            case "duplicate-id" -> repeatedId(usual, violation)
                     .withHint(Hints.ofId(violation.values().getFirst())
                             .or(() -> clockStepBefore(violation).map(_ -> Hints.named("clock-set-back")))
                             .orElse(usual.hint()));
@@ -219,14 +251,20 @@ public final class Stories {
         return Optional.ofNullable(switch (violation.anomaly()) {
             case "inconsistent-offsets" -> nodesOf("send", violation) > 1 ? "two-counts" : null;
             case "poll-skip", "int-poll-skip" -> hadIt(violation) ? "left-out" : null;
-            case "diverged-replicas" -> run.sharesOnly("lww-kv") ? "two-replicas" : null;
-            case "forgotten-key" -> run.faults.hasKills() ? null : "own-store";
-            case "not-linearizable" -> run.sharesOnly("lww-kv") ? "two-replicas"
-                    : violation.operations().getLast().f().equals("cas") ? "cas" : null;
-            case "stale-read", "stale-initial-read", "cyclic-causality", "divergent-order" ->
-                    run.silence().isPresent() && !run.usesNoService() ? "old-copy" : null;
+            case "diverged-replicas", "not-linearizable" -> run.sharesOnly("lww-kv") ? "two-replicas" : null;
+            case "forgotten-key" -> hintOfForgottenKey(violation.operations().getFirst(),
+                    violation.operations().getLast());
             default -> null;
         });
+    }
+
+    /** The name of the advice for a key that a later request did not find; null if none is proven. */
+    private String hintOfForgottenKey(Op write, Op miss) {
+        if (run.nodes().stream().anyMatch(node -> run.faults.kill(node, write.time(), miss.time()).isPresent())) {
+            return "killed-key";
+        }
+        boolean isElsewhere = !Objects.equals(run.nodeOf(write), run.nodeOf(miss));
+        return isElsewhere && !run.faults.hasKills() && run.usesNoService() ? "own-store" : null;
     }
 
     /** How many nodes handled the operations of this kind that prove a violation. */
@@ -239,8 +277,8 @@ public final class Stories {
         return run.history.clientOps()
                 .filter(op -> op.f().equals("poll") && op.error() != null && op.time() > send.time())
                 .reduce((_, last) -> last).stream()
-                .map(last -> "What failed polls returned does not count, such as that of " + run.clients().at(last)
-                        + Phrases.because(last) + ".").toList();
+                .map(last -> "Messages in a failed poll do not count. One such poll was that of "
+                        + run.clients().at(last) + Phrases.because(last) + ".").toList();
     }
 
     /** Whether the node of a poll had acknowledged the skipped message before the poll began. */
@@ -253,7 +291,8 @@ public final class Stories {
     }
 
     /** How an id could be given out twice: what happened to its node in between, or who told another node. */
-    private List<String> repeatedId(Violation violation) {
+    private Story repeatedId(Story usual, Violation violation) {
+        List<Long> messages = new ArrayList<>();
         List<String> lines = new ArrayList<>();
         Op first = violation.operations().get(0);
         Op second = violation.operations().get(1);
@@ -270,9 +309,12 @@ public final class Stories {
         violation.operations().stream().limit(2).forEach(op -> carriers.to(run.nodeOf(op)).stream()
                 .filter(Delivery::arrived).filter(carrier -> carrier.received() <= op.time())
                 .max(Comparator.comparing(Delivery::received))
-                .ifPresent(carrier -> lines.add("%s got it from %s, in a message of type %s at %s.".formatted(
-                        run.nodeOf(op), carrier.src(), carrier.type(), Times.seconds(carrier.received())))));
-        return lines;
+                .ifPresent(carrier -> {
+                    lines.add("%s got it from %s, in a message of type %s at %s.".formatted(run.nodeOf(op),
+                            carrier.src(), carrier.type(), Times.seconds(carrier.received())));
+                    messages.add(carrier.id());
+                }));
+        return usual.and(lines).withClues(new Story.Clues(usual.clues().value(), messages, List.of()));
     }
 
     /** How the wall clock was set back between the first two times that one node gave out an id. */
@@ -290,12 +332,12 @@ public final class Stories {
         return run.history.invocations()
                 .filter(other -> other.index() < index && other.value().equals(violation.values().getLast()))
                 .max(Comparator.comparing(Op::index)).stream()
-                .map(other -> "That is what %s had sent, in another request: does one variable serve both?"
+                .map(other -> "That is what %s had sent in another request."
                         .formatted(run.clients().at(other)))
                 .toList();
     }
 
-    /** What else happened between the operations that prove a violation: cuts, kills, and silence between nodes. */
+    /** What else happened between the operations that prove a violation: faults, and silence between nodes. */
     private List<String> circumstances(Violation violation) {
         if (TELL_THEMSELVES.contains(violation.anomaly()) || violation.operations().isEmpty()
                 || isRefusal(violation.operations().getFirst()) || isOfOneNode(violation)) {
@@ -305,10 +347,10 @@ public final class Stories {
                 .mapToLong(Op::time).min().orElseThrow();
         long to = violation.operations().stream().mapToLong(Op::time).max().orElseThrow();
         List<String> lines = new ArrayList<>();
-        run.faults.cuts.stream().filter(_ -> !run.sharesNothing()) // otherwise a cut takes nothing from them
+        run.faults.cuts.stream().filter(_ -> !run.sharesNothing()) // otherwise a partition takes nothing from them
                 .filter(past -> past.overlaps(from, to) && !past.cut().isEmpty())
                 .min(Comparator.comparingLong(FaultHistory.PastCut::fromNanos))
-                .ifPresent(past -> lines.add("Meanwhile the network was cut: %s, %s.".formatted(
+                .ifPresent(past -> lines.add("Meanwhile the network was partitioned: %s, %s.".formatted(
                         past.cut().describe(run.nodes()), past.span())));
         run.nodes().stream().flatMap(node -> run.faults.outages(node, from, to)).findFirst()
                 .ifPresent(outage -> lines.add("Meanwhile " + outage.describe() + "."));

@@ -61,8 +61,8 @@ public final class Traffic {
             int again = repeated.byType.getOrDefault(most.getKey(), 0);
             return "far too many: %,d of %,d have the type %s%s".formatted(most.getValue(),
                     all.byType.values().stream().mapToInt(count -> count).sum(), most.getKey(),
-                    again <= most.getValue() / 2 ? "" : ", and %,d of these are the same ones again. Do nodes forward "
-                            .formatted(again) + "what they have forwarded, or repeat what was answered?");
+                    again <= most.getValue() / 2 ? ""
+                            : ", and %,d of these repeat an earlier message".formatted(again));
         });
     }
 

@@ -24,7 +24,8 @@ final class UnsupportedOpNote {
                 || succeeded.isEmpty()) {
             return told;
         }
-        String right = !history.invocations().allMatch(op -> op.f().matches("read|write|cas")) ? "All else is right"
+        String right = !history.invocations().allMatch(op -> op.f().matches("read|write|cas"))
+                ? "All other operations are correct"
                 : succeeded.size() > 1 ? "Reads and writes are linearizable" : "All " + succeeded.getFirst()
                         + "s are linearizable";
         List<String> text = new ArrayList<>(told.text());

@@ -39,7 +39,7 @@ public final class Caveats {
             return "no partition cut any link, so the verdict says nothing about partitions; run it again, or with "
                     + "more nodes";
         }
-        return "the network was cut for %.1f s".formatted(cutNanos / 1e9)
+        return "the network was partitioned for %.1f s".formatted(cutNanos / 1e9)
                 + (effective.size() == partitions.size() ? ""
                         : ", by %d of %d partitions".formatted(effective.size(), partitions.size()));
     }

@@ -148,7 +148,7 @@ public final class Judge {
     public static Verdict limits(TestOptions.Limits limits, Double msgsPerOp, Double medianMillis, Double maxMillis) {
         Map<Keyword, Object> details = new LinkedHashMap<>();
         List<Violation> violations = new ArrayList<>();
-        compare(MSGS_PER_OP, "There were %s messages between servers for each operation; the limit is %s.",
+        compare(MSGS_PER_OP, "There were %s server messages per operation; the limit is %s.",
                 limits.maxMsgsPerOp(), msgsPerOp, details, violations);
         compare("median", "The median stable latency is %s ms; the limit is %s ms.",
                 limits.maxMedianMillis(), medianMillis, details, violations);
@@ -168,7 +168,7 @@ public final class Judge {
             if (reached == null || reached >= limit && reached > 0) {
                 String text = reached != null ? sentence.formatted(Figures.digits(reached, limit),
                         Figures.digits(limit, reached)) + (reached > limit ? "" : " A run must stay below it.")
-                        : "There is no figure to hold against the limit %s of %s.".formatted(
+                        : "The run has no result to compare with the limit %s of %s.".formatted(
                                 Figures.digits(limit), name);
                 violations.add(new Violation(LIMITS, List.of(name), List.of(), _ -> List.of(text)));
             }

@@ -28,7 +28,7 @@ class LineWrapperTest {
             String screen = terminal.await("A hint: maelstrom hint 3c");
             String story = screen.substring(screen.indexOf("✗ Invalid"), screen.indexOf("Report "));
             assertEquals(0, story.lines().filter(line -> line.length() > 60).count(), story);
-            assertTrue(story.contains("\n  Usually a node sends a value once and never retries:\n    repeat"),
+            assertTrue(story.contains("\n  The sender is not told when a message is lost. Repeat each\n    message"),
                     story);
             assertEquals(-1, terminal.colours().indexOf("\033[2m"), "faint");
         }

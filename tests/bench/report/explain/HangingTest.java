@@ -31,9 +31,9 @@ class HangingTest {
         assertEquals("requests without an answer", run.outcome().warning());
         Story story = new Stories("broadcast", run.outcome().history(), journal -> replay(events, journal))
                 .tell(run.outcome().advice()).getFirst();
-        assertTrue(story.text().contains("At the end, n0 answered nothing any more."), story.toString());
-        assertTrue(story.hint().getFirst().startsWith("n0 answered until ")
-                && story.hint().getFirst().contains("keeps a lock"), story.hint().toString());
+        assertTrue(story.text().contains("At the end, n0 no longer answered."), story.toString());
+        assertTrue(story.hint().getFirst().startsWith("n0 sent its last reply at ")
+                && story.hint().getFirst().contains("what its handlers wait for"), story.hint().toString());
     }
 
     private static void replay(List<Timed> events, Journal journal) {

@@ -55,16 +55,16 @@ class HintsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            return null;                                                        | n0 had not answered
+            return null;                                                        | n0 sent its client nothing
             node.sleep(4900); return new EchoOk(request.echo());                | after the client had given up
-            throw new IllegalStateException();                                  | The handler threw an exception
-            return new EchoOk(node.seqKv().read("x", Long.class));              | Nobody had written the key yet
+            throw new IllegalStateException();                                  | the handler failed
+            return new EchoOk(node.seqKv().read("x", Long.class));              | did not find the key
             throw new Maelstrom.RpcError(Maelstrom.Code.NOT_SUPPORTED, "TODO"); | There is no handler for the request
             throw new Maelstrom.RpcError(Maelstrom.Code.MALFORMED_REQUEST, ""); | The request does not fit
             throw new Maelstrom.RpcError(Maelstrom.Code.ABORT, "no leader");    | The node sent this error
             throw new Maelstrom.RpcError(Maelstrom.Code.MALFORMED_REQUEST, ""); | maelstrom help echo
             node.send("n9", request); return null;                              | a message to 'n9', which does not
-            node.send("n9", request); return null;                              | Maelstrom reads nothing after that.
+            node.send("n9", request); return null;                              | had stopped reading
             """)
     void whatToDoAboutRequestsThatNeverSucceedDependsOnTheirEnd(String handler, String hint) throws IOException {
         assertHint(hint, ECHO.formatted(handler), "-w", "echo", "--node-count", "1", "--time-limit", "1");
@@ -91,8 +91,8 @@ class HintsTest {
 
     /** The first is what JavaScript makes of the second. */
     @ParameterizedTest
-    @CsvSource({"1234567890123456800,send a string.", "1234567890123456789,can repeat.", "4096,can repeat.",
-        "-9007199254740994,send a string.", "null,Does the function that makes an id return it?"})
+    @CsvSource({"1234567890123456800,send a string.", "1234567890123456789,the whole run.", "4096,the whole run.",
+        "-9007199254740994,send a string.", "null,makes an id returns it."})
     void whatToDoAboutAnIdThatWasGivenOutTwiceDependsOnTheId(String id, String end) {
         List<Consumer<Journal>> events = new ArrayList<>();
         Scripts.Run run = FakeNode.run("-w unique-ids --node-count 1 --time-limit 1", record(events),
@@ -130,12 +130,12 @@ class HintsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                                                                                        | slow      | must tell the
-            node.peers().forEach(peer -> node.send(peer, new News(-1)));                | slow      | must pass it on
+                                                                                        | slow      | must send what
+            node.peers().forEach(peer -> node.send(peer, new News(-1)));                | slow      | sent to every node
             node.peers().forEach(peer -> node.send(peer, new News(request.message()))); | slow      | has arrived
             seen.clear();                                                               | slow      | has arrived
             if (request.message() > 5) throw new IllegalStateException();               | slow      | the log says where
-            node.peers().forEach(peer -> node.send(peer, new BroadcastOk()));           | slow      | Is there a
+            node.peers().forEach(peer -> node.send(peer, new BroadcastOk()));           | slow      | is a node.hear
             node.peers().forEach(peer -> node.rpc(peer, new Read(), ReadOk.class, 9));  | partition | answer first, and
             """)
     void whatToDoAboutALostValueDependsOnHowFarItCame(String telling, String nemesis, String hint)
@@ -145,25 +145,25 @@ class HintsTest {
     }
 
     @Test
-    void aValueThatTheCutSwallowedMustBeRepeated() throws IOException {
-        assertHint("repeat a", BROADCAST.replace("{ }", "seen.add(news.message())")
+    void aValueThatAPartitionDroppedMustBeRepeated() throws IOException {
+        assertHint("Repeat each", BROADCAST.replace("{ }", "seen.add(news.message())")
                 .formatted("node.peers().forEach(peer -> node.send(peer, new News(request.message())));"), "-w",
                 "broadcast", "--node-count", "5", "--time-limit", "1", "--rate", "50", "--nemesis", "partition");
     }
 
     @Test
     void aValueThatWasNeverSentToTheNodesThatLackItMustBePassedOn() throws IOException {
-        assertHint("must pass it on", BROADCAST.replace("{ }", "seen.add(news.message())")
+        assertHint("sent to every node", BROADCAST.replace("{ }", "seen.add(news.message())")
                 .formatted("node.send(node.peers().getLast(), new News(request.message()));"), "-w", "broadcast",
                 "--node-count", "5", "--time-limit", "1", "--rate", "50");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            node.id().equals("n1") ? 1 : 0 | so seq-kv has it
-            1                              | Usually nodes overwrite each other
+            node.id().equals("n1") ? 1 : 0 | must return the sum
+            1                              | must return the sum
             """)
-    void ifAnotherNodeReadTheRightSumNoAdditionIsLost(String missing, String hint) throws IOException {
+    void theStoreIsNotBlamedIfItsAnswersWereUpToDate(String missing, String hint) throws IOException {
         String counter = Files.readString(Shell.home().resolve("tests/broken/counter_read_stale.java"));
         String read = "_ -> new ReadOk(node.seqKv().readOr(\"total\", 0L))";
         assertTrue(counter.contains(read), counter);
@@ -176,8 +176,8 @@ class HintsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                                                                            | must tell the others
-            node.peers().forEach(peer -> node.send(peer, new News(total[0]))) | merge two totals by taking the larger
+                                                                            | must send what it learns
+            node.peers().forEach(peer -> node.send(peer, new News(total[0]))) | must return the sum
             """)
     void aSumWithoutAStoreIsWrongBecauseOfWhatNodesTellEachOther(String told, String hint) throws IOException {
         assertHint(hint, """
@@ -205,7 +205,7 @@ class HintsTest {
 
     @Test
     void whoCountsInLwwKvLearnsThatItsReplicasDoNotMeet() throws IOException {
-        assertHint("two replicas that do not meet", """
+        assertHint("two replicas that never synchronize", """
                 record Add(long delta) {}
                 record AddOk() {}
                 record Read() {}
@@ -228,8 +228,8 @@ class HintsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            linKv | node.linKv().write("all", after)               | causal-cerone       | its own copy back
-            seqKv | node.linKv().casOrCreate("all", before, after) | strict-serializable | answered from an old copy
+            linKv | node.linKv().write("all", after)               | causal-cerone       | that its writer had seen
+            seqKv | node.linKv().casOrCreate("all", before, after) | strict-serializable | that ended before it began
             """)
     void transactionsOnASharedStoreFailByWhatTheyReadOrByWhatTheyWrite(String reads, String write, String model,
             String hint) throws IOException {
@@ -264,7 +264,7 @@ class HintsTest {
     @Test
     void aValueOfAnotherTypeIsNotLookedForOnTheWay() throws IOException {
         String broadcast = BROADCAST.formatted("").replace("Set<Long> messages", "Object messages");
-        assertHint("must come back as it was sent",
+        assertHint("must come back with the JSON type",
                 broadcast.replace("ReadOk(seen)", "ReadOk(seen.stream().map(String::valueOf).toList())"),
                 "-w", "broadcast", "--node-count", "1", "--rate", "20", "--time-limit", "1");
     }
@@ -290,13 +290,13 @@ class HintsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             poll | super.poll(key, offset + 1)                        | poll-skip             | had acknowledged it
-            poll | super.poll(key, offset + 1)                        | lost-write            | polls leave it out
+            poll | super.poll(key, offset + 1)                        | lost-write            | every acknowledged
             poll | every(2, super.poll(key, offset))                  | int-poll-skip         | had acknowledged it
             poll | super.poll(key, offset).reversed()                 | int-nonmonotonic-poll | in the order of their
             poll | super.poll(key, 0)                                 | nonmonotonic-poll     | this one began below
-            send | store(count++, key, msg, count % 5 == 0 ? 200 : 0) | poll-skip             | before all lower ones
-            send | store(count++ % 50, key, msg, 0)                   | inconsistent-offsets  | two sends get the same
-            send | super.send(key, msg) + 1                           | duplicate             | another offset than its
+            send | store(count++, key, msg, count % 5 == 0 ? 200 : 0) | poll-skip             | all lower ones
+            send | store(count++ % 50, key, msg, 0)                   | inconsistent-offsets  | must hold one message
+            send | super.send(key, msg) + 1                           | duplicate             | the same offset in its
             send | store(1000 - count++, key, msg, 0)                 | nonmonotonic-send     | above all earlier ones
             """)
     void whatToDoAboutALogOnOneNodeDependsOnWhatItDoes(String method, String body, String anomaly, String hint)
@@ -329,14 +329,14 @@ class HintsTest {
                     }
                 });
         List<Story> stories = tell("lin-kv", run, events);
-        assertTrue(stories.getLast().hint().getFirst().startsWith("A cas must compare with the newest"),
+        assertTrue(stories.getLast().hint().getFirst().startsWith("A cas must "),
                 stories.toString());
     }
 
     @Test
     void aPollThatTheClientCouldNotReadSawNothing() throws IOException {
         assertTrue(tellOfLogs("poll", "List.of(List.of(7L))").stream().flatMap(story -> story.text().stream())
-                .anyMatch(line -> line.startsWith("What failed polls returned does not count, such as that of n0's ")
+                .anyMatch(line -> line.startsWith("Messages in a failed poll do not count.")
                         && line.contains("\"msgs\" must have pairs [offset, message]")));
     }
 

@@ -3,29 +3,28 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.history.Event;
 import bench.history.History;
-import bench.history.Op;
+import bench.report.explain.Hints;
 import bench.report.explain.Stories;
 import bench.report.explain.Story;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The story of a script with a known bug names the node, the message or the cut that the bug needs. */
+/** The explanation of a known bug names the node, message or fault behind it, and the journal proves what it says. */
 class StoriesTest {
 
     private static final int MOST_LINES = 8;
     private static final int MOST_HINTS = 2;
-    private static final Pattern CUT_OFF = Pattern.compile("cut off from (.* s),");
-    private static final Pattern NOT_SENT = Pattern.compile("No node sent (.*) a message with (.*) in it\\.");
-    private static final Pattern AT_THE_END =
-            Pattern.compile("At the end (.*) ha(?:s|ve) it; (.*?)(?:, which .*,)? do(?:es)? not\\.");
+
+    /** How many more seeds each script runs with. {@code EXPLAINED_SEEDS=50} searches longer. */
+    private static final int MORE_SEEDS = Integer.parseInt(System.getenv().getOrDefault("EXPLAINED_SEEDS", "2"));
 
     /** A regular expression that the story of each script must match: the node, the message, the operations. */
     private static final Map<String, Pattern> CULPRITS = """
-            broadcast_sent_once                sent to (n\\d), by n\\d at .* s \\(broadcast\\); it was lost to the cut
-            broadcast_that_gives_up            (n\\d), which was cut off from .*, does not
+            broadcast_sent_once                sent to (n\\d), by n\\d at .* s \\(broadcast\\); it was dropped by the
+            broadcast_that_gives_up            (n\\d), which was partitioned from .*, does not
             broadcast_to_itself                The nodes never sent each other a message
             broadcast_to_neighbours_only       No node sent n\\d, n\\d or n\\d a message with \\d+ in it
             broadcast_without_memory           (n\\d was not running|n\\d was killed at)
@@ -35,12 +34,12 @@ class StoriesTest {
             counter_read_stale                 seq-kv answered n\\d with an old value, \\d+
             counter_that_adds_twice            got the addition of \\d from n\\d \\(add\\) a second time
             counter_that_only_grows            It went wrong on n\\d
-            counter_without_minus              It is the sum without the negative additions
+            counter_without_minus              That equals the sum without the negative additions
             ids_after_a_restart                In between (n\\d) was killed at .* s and started again at
             ids_by_counting                    The nodes never sent each other a message
             ids_read_then_written              The nodes never sent each other a message; they share lin-kv
             ids_now_and_then                   generate of n\\d's client at .* s, which got error 11: not now
-            echo_of_another                    That is what n0's client at .* s had sent, in another request
+            echo_of_another                    That is what n0's client at .* s had sent in another request
             echo_in_upper_case                 got "PLEASE ECHO \\d+" back, but it had sent "Please echo \\d+"
             echo_without_answer                No echo ever succeeded
             kafka_lost_write                   lost-write: message \\d+ has offset \\d+ since the send of n0's client at
@@ -82,56 +81,41 @@ class StoriesTest {
         Stories all = new Stories(broken.options().get(1), history, told::replay);
         List<Story> stories = all.tell(told.run().verdicts());
         assertFalse(stories.isEmpty());
+        JournalClaims claims = new JournalClaims(told.events());
         for (Story story : stories) {
             assertTrue(story.text().size() <= MOST_LINES, () -> story.text().toString());
             assertTrue(story.hint().size() <= MOST_HINTS, () -> story.hint().toString());
             assertFalse(String.join("\n", story.text()).contains("process "), () -> story.text().toString());
             story.operations().forEach(index -> assertEquals(index, history.ops().get(index).index()));
-            story.text().forEach(line -> assertProved(line, story, all.faults(), told.events()));
+            claims.check(story);
         }
         Pattern culprit = CULPRITS.get(broken.name());
         String text = stories.stream().flatMap(story -> story.text().stream()).collect(Collectors.joining("\n"));
         assertTrue(culprit == null || culprit.matcher(text).find(), text);
     }
 
-    /** Compares a line's claims about cuts, unsent messages and the end with the run itself. */
-    private static void assertProved(String line, Story story, List<String> faults,
-                                     List<Specimen.Timed> events) {
-        Matcher cut = CUT_OFF.matcher(line);
-        if (cut.find()) {
-            assertTrue(faults.stream().anyMatch(
-                    fault -> fault.startsWith("cut: ") && fault.endsWith(", " + cut.group(1))), line);
-        }
-        Matcher notSent = NOT_SENT.matcher(line);
-        if (notSent.matches()) {
-            List<String> nodes = nodes(notSent.group(1));
-            Pattern value = Pattern.compile("(?<![\\w.\"])" + Pattern.quote(notSent.group(2)) + "(?![\\w.\"])");
-            assertTrue(events.stream().map(Specimen.Timed::event)
-                    .noneMatch(event -> event instanceof Event.Send(long _, String src, String dest, String body)
-                            && !src.startsWith("c") && nodes.contains(dest)
-                            && value.matcher(body.replaceAll("\"(msg_id|in_reply_to)\":\\d+", "")).find()), line);
-        }
-        Matcher end = AT_THE_END.matcher(line);
-        if (end.matches()) {
-            Map<String, Boolean> hasIt = lastReads(events, Long.parseLong(story.title().split(" ")[2]));
-            nodes(end.group(1)).forEach(node -> assertTrue(hasIt.get(node), line));
-            nodes(end.group(2)).forEach(node -> assertFalse(hasIt.get(node), line));
-        }
+    /** A failure that a stale read explains is not also called a race between goroutines. */
+    @ParameterizedTest
+    @CsvSource({"counter_read_stale,true", "counter_that_does_not_try_again,false"})
+    void aStaleReadIsToldApartFromOtherCauses(String script, boolean isStale) {
+        Specimen.Conviction told = broken().stream().filter(each -> each.name().equals(script)).findFirst()
+                .orElseThrow().conviction();
+        assertEquals(isStale, new Stories("g-counter", told.run().outcome().history(), told::replay)
+                .tell(told.run().verdicts()).stream().anyMatch(Hints::blamesStaleRead));
     }
 
-    private static List<String> nodes(String list) {
-        return List.of(list.split(", | and | or "));
+    /** The scripts whose explanations depend most on where the faults of a seed fall. */
+    static List<Specimen> replicated() {
+        return broken().stream().filter(each -> each.name().matches("(broadcast|counter)_.*")).toList();
     }
 
-    /** For each node, whether its last answered read contains a value. */
-    private static Map<String, Boolean> lastReads(List<Specimen.Timed> events, long value) {
-        Map<String, Boolean> hasIt = new TreeMap<>();
-        events.forEach(each -> {
-            if (each.event() instanceof Event.Operation(Op op, String node, String _)
-                    && op.isOk() && op.f().equals("read")) {
-                hasIt.put(node, ((List<?>) op.value()).contains(value));
-            }
-        });
-        return hasIt;
+    @ParameterizedTest
+    @MethodSource("replicated")
+    void theJournalProvesTheExplanationsOfOtherSeeds(Specimen broken) {
+        for (int i = 1; i <= MORE_SEEDS; i++) {
+            Specimen.Conviction other = broken.run(broken.conviction().options().seed() + i);
+            new Stories(broken.options().get(1), other.run().outcome().history(), other::replay)
+                    .tell(other.run().verdicts()).forEach(new JournalClaims(other.events())::check);
+        }
     }
 }

@@ -41,7 +41,7 @@ class TrafficTest {
 
     @Test
     void theTypesAndTheSendersOfTheMessagesAreCounted() {
-        assertEquals(List.of("There were 43.9 messages between servers for each operation; the limit is 30.",
+        assertEquals(List.of("There were 43.9 server messages per operation; the limit is 30.",
                 "4 messages in all; by type, 3 news, 1 news_ok.", "n0 sent the most, 3; n1 sent the fewest, 1."),
                 tell(limits(30.0, null, 43.90243902439025), messages("n0 n1 news", "n0 n2 news", "n0 n3 news",
                         "n1 n0 news_ok", "c1 n0 broadcast", "n0 c1 broadcast_ok")));
@@ -66,14 +66,14 @@ class TrafficTest {
 
     @Test
     void aJournalThatCouldNotBeKeptTellsNothing() {
-        assertEquals(List.of("There were 2 messages between servers for each operation; the limit is 1."),
+        assertEquals(List.of("There were 2 server messages per operation; the limit is 1."),
                 tell(limits(1.0, null, 2), List.of()));
     }
 
     /** Only its number tells the second message from the first. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            7 7 7 8 | 3 of 4 have the type news, and 2 of these are the same ones again. Do nodes
+            7 7 7 8 | 3 of 4 have the type news, and 2 of these repeat an earlier message
             5 6 7 8 | 3 of 4 have the type news
             """)
     void messagesBeyondAnyNeedAreNamed(String values, String said) {
@@ -81,9 +81,7 @@ class TrafficTest {
         Consumer<Journal> events = journal -> IntStream.range(0, each.length).forEach(i -> journal.record(i,
                 new Event.Send(i, "n0", "n1", "{\"type\":\"%s\",\"value\":%s,\"msg_id\":%d}"
                         .formatted(i < 3 ? "news" : "bye", each[i], i))));
-        String excess = Traffic.excess(400, events).orElseThrow();
-        assertEquals(said, excess.substring("far too many: ".length(), "far too many: ".length() + said.length()));
-        assertEquals(said.endsWith("nodes"), excess.endsWith("?"), excess);
+        assertEquals(Optional.of("far too many: " + said), Traffic.excess(400, events));
         assertEquals(Optional.empty(), Traffic.excess(30, events));
     }
 
@@ -103,7 +101,7 @@ class TrafficTest {
 
     @Test
     void figuresAreToldApartHoweverCloseTheyAre() {
-        assertEquals("There were 30.0004 messages between servers for each operation; the limit is 30.",
+        assertEquals("There were 30.0004 server messages per operation; the limit is 30.",
                 tell(limits(30.0, null, 30.0004), messages("n0 n1 news")).getFirst());
     }
 }

@@ -152,7 +152,7 @@ class ReportTest {
         }
         JsonNode head = headOf(page(Report.write(Optional.empty(), folder, ReportSample.run("0 is lost"))));
         assertEquals("[\"message\",\"value\"]", head.path("valueFields").toString());
-        assertEquals(List.of("cut: n0 | n1 n2 [\"n0\"]", "cut: ring (each node hears only some others) []",
+        assertEquals(List.of("partition: n0 | n1 n2 [\"n0\"]", "partition: ring (each node hears only some others) []",
                 "clock of n2 leaps 300 ms ahead and runs at 107 % [\"n2\"]", "kill n1 [\"n1\"]"),
                 head.path("faults").valueStream().map(fault -> fault.path("words").asString() + " "
                         + fault.path("nodes")).toList());
@@ -163,7 +163,7 @@ class ReportTest {
         FinishedRun run = new FinishedRun("broadcast", ReportSample.results(), List.of());
         assertEquals(Status.INVALID, run.ending());
         assertEquals(List.of(new FinishedRun.Fact("operations", "all 4 answered"),
-                new FinishedRun.Fact("messages", "0.873 between servers for each operation"),
+                new FinishedRun.Fact("messages", "0.873 server messages per operation"),
                 new FinishedRun.Fact("reads could be stale for", "median 12 ms, at most 400 ms")), run.facts());
     }
 

@@ -63,7 +63,7 @@ class CaveatsTest {
     @Test
     void someShapesOfAPartitionCutTwoNodes() {
         String note = notes(TXN + "--node-count 2" + CUTS, CaveatsTest::echo).getFirst();
-        assertTrue(note.matches("the network was cut for [1-9][.0-9]* s, by [1-9] of \\d+ partitions"), note);
+        assertTrue(note.matches("the network was partitioned for [1-9][.0-9]* s, by [1-9] of \\d+ partitions"), note);
     }
 
     @Test

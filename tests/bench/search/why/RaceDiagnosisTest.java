@@ -20,7 +20,7 @@ class RaceDiagnosisTest {
             "--time-limit", "1", "--rate", "400", "--key-count", "1");
     private static final List<String> BROADCAST = List.of("-w", "broadcast", "--node-count", "3", "--time-limit", "2",
             "--rate", "50", "--nemesis", "partition", "--nemesis-interval", "1");
-    private static final String RACE = "A race?     This run fails only because a goroutine stalls";
+    private static final String RACE = "A race?     This run fails when goroutines stall";
     private static final int SEEDS = 12;
 
     @BeforeAll

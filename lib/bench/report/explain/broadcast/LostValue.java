@@ -5,20 +5,21 @@ import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Phrases;
 import bench.check.Violation;
-import bench.history.Event;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
 import bench.report.explain.Hints;
+import bench.report.explain.RootCause;
 import bench.report.explain.Run;
 import bench.report.explain.Story;
 import bench.report.explain.trace.Carriers;
 import bench.report.explain.trace.Delivery;
+import bench.report.explain.trace.Retries;
 
 /** Tells why an acknowledged value was lost: which nodes have it at the end, and why the others do not. */
 public final class LostValue {
 
-    private static final int MOST_REASONS = 3;
+    private static final int MOST_REASONS = 2;
 
     private final Run run;
     private final Object value;
@@ -57,10 +58,16 @@ public final class LostValue {
                     lines.add(why(alike.getFirst(), alike));
                     decisive(alike.getFirst()).map(Delivery::id).ifPresent(decisive::add);
                 });
+        Optional<RootCause> sending = sending(untold);
+        sending.ifPresent(cause -> {
+            lines.addAll(cause.lines());
+            cause.messages().stream().filter(id -> !decisive.contains(id)).forEach(decisive::add);
+        });
         if (!untold.isEmpty()) {
             lines.add(run.silence().orElseGet(() -> whyUntold(untold)));
         }
-        return usual.withText(lines).withHint(run.log.hint().orElseGet(() -> hint(untold, usual)))
+        Optional<String> hint = hintOfReceivers().or(() -> sending.map(RootCause::hint)).or(() -> hintOfUntold(untold));
+        return usual.withText(lines).withHint(run.log.hint().or(() -> hint.map(Hints::named)).orElse(usual.hint()))
                 .withClues(new Story.Clues(usual.clues().value(), decisive, List.of()));
     }
 
@@ -77,25 +84,35 @@ public final class LostValue {
         return why.formatted(Nouns.oneOf(untold), Json.write(value));
     }
 
-    private List<String> hint(List<String> untold, Story usual) {
+    /** Advice about the nodes that got the value and lack it anyway. */
+    private Optional<String> hintOfReceivers() {
         if (!missing.isEmpty() && missing.stream().allMatch(this::learnedTooLate)) {
-            return Hints.named("late");
+            return Optional.of("late");
         } else if (having.isEmpty() && missing.stream().anyMatch(node -> hadIt(node) && lostInKill(node))) {
-            return Hints.named("kept-too-late");
+            return Optional.of("kept-too-late");
         } else if (!missing.isEmpty() && missing.stream().allMatch(this::lostInKill)) {
-            return Hints.named("forgotten");
-        } else if (hasArrived()) {
-            return Hints.named("arrived");
-        } else if (run.sharesNothing()) {
-            return Hints.named("untold");
+            return Optional.of("forgotten");
         }
-        return untold.equals(missing) ? Hints.named("not-passed-on")
-                : missing.stream().anyMatch(this::wasRepeatedTo) ? Hints.named("gave-up") : usual.hint();
+        return Optional.of("arrived").filter(_ -> hasArrived());
     }
 
-    private boolean wasRepeatedTo(String node) {
-        List<String> senders = carriers.to(node).stream().map(Delivery::src).toList();
-        return senders.size() > Set.copyOf(senders).size();
+    /** What the sender did after its messages were lost, or why the node that acknowledged the value sent none. */
+    private Optional<RootCause> sending(List<String> untold) {
+        Retries retries = new Retries(run);
+        return missing.stream().filter(node -> !hadIt(node) && !untold.contains(node) && firstArrival(node).isEmpty())
+                .flatMap(node -> retries.after(carriers.to(node)).stream()).findFirst()
+                .or(() -> untold.stream().flatMap(node -> retries.silence(run.nodeOf(known), node).stream())
+                        .findFirst());
+    }
+
+    /** Advice if no message carried the value. Nodes may encode values, such as in ranges, which proves nothing. */
+    private Optional<String> hintOfUntold(List<String> untold) {
+        if (run.sharesNothing()) {
+            return Optional.of("untold");
+        }
+        boolean areValuesVisible = !run.valueFields().ofNodes().isEmpty() || run.faults.cuts.isEmpty();
+        return Optional.of("not-passed-on").filter(_ -> !untold.isEmpty() && untold.equals(missing)
+                && areValuesVisible && run.usesNoService());
     }
 
     /** Whether a node had the value, and a kill then emptied its memory. */
@@ -137,9 +154,9 @@ public final class LostValue {
                     : "At the end %s %s it".formatted(Nouns.list(missing), missing.size() == 1 ? "lacks" : "lack"))
                     + stranger().map("; reads have %s, which nobody sent."::formatted).orElse(".");
         }
-        String cut = missing.size() == 1 ? cutOff(missing.getFirst()) : "";
+        String partition = missing.size() == 1 ? partitionOf(missing.getFirst()) : "";
         return "At the end %s %s it; %s%s %s not.".formatted(Nouns.list(having), having.size() == 1 ? "has" : "have",
-                Nouns.list(missing), cut, missing.size() == 1 ? "does" : "do");
+                Nouns.list(missing), partition, missing.size() == 1 ? "does" : "do");
     }
 
     /** A value that no client has sent. A node may return a part of what it keeps, such as the values of a map. */
@@ -149,14 +166,11 @@ public final class LostValue {
                 .filter(shown -> !sent.contains(shown)).map(Json::write).findFirst();
     }
 
-    /** Which cut swallowed a message with the value on its way to a node; empty if none did. */
-    private String cutOff(String node) {
-        return carriers.to(node).stream()
-                .filter(carrier -> carrier.loss() != null && carrier.loss().cause() == Event.Cause.CUT).findFirst()
-                .flatMap(carrier -> run.faults.cuts.stream()
-                        .filter(cut -> cut.overlaps(carrier.loss().nanos(), carrier.loss().nanos()))
-                        .filter(cut -> cut.isBetween(node, carrier.src())).findFirst())
-                .map(cut -> ", which was cut off from %s,".formatted(cut.span())).orElse("");
+    /** A clause about the partition that dropped the value on its way to a node; empty if none did. */
+    private String partitionOf(String node) {
+        return carriers.to(node).stream().flatMap(carrier -> run.faults.partitionThatDropped(carrier).stream()
+                .map(past -> ", which was partitioned from %s (%s),".formatted(carrier.src(), past.span())))
+                .findFirst().orElse("");
     }
 
     private boolean hadIt(String node) {
@@ -164,7 +178,7 @@ public final class LostValue {
     }
 
     private Optional<Delivery> firstArrival(String node) {
-        return carriers.to(node).stream().filter(Delivery::arrived).min(Comparator.comparing(Delivery::received));
+        return carriers.firstArrival(node);
     }
 
     /** Whether the value reached a node only after its last read, which therefore says nothing of the node itself. */
@@ -195,26 +209,13 @@ public final class LostValue {
         String by = "%s at %s (%s)".formatted(first.src(), Times.seconds(first.sentNanos()), first.type());
         String receivers = isOne ? nodes : "each of " + nodes;
         return sent.size() == 1 ? "One message with %s in it was sent to %s, by %s; %s was %s.".formatted(name,
-                        receivers, by, isOne ? "it" : "each", fate(first, node))
+                        receivers, by, isOne ? "it" : "each", first.fate())
                 : "%d messages with %s in them were sent to %s, the first by %s; none arrived, and the first was %s."
-                        .formatted(sent.size(), name, receivers, by, fate(first, node));
+                        .formatted(sent.size(), name, receivers, by, first.fate());
     }
 
     /** The end of a sentence: says when a node was killed, if that happened since. */
     private String killedSince(String node, long nanos) {
         return run.faults.kill(node, nanos, Long.MAX_VALUE).map(kill -> "; " + kill.describe() + ".").orElse(".");
-    }
-
-    public static String fate(Delivery carrier, String node) {
-        return carrier.loss() == null ? "under way when the run ended" : lostBy(carrier.loss().cause(), node);
-    }
-
-    /** How a message to this node was lost. */
-    public static String lostBy(Event.Cause cause, String node) {
-        return switch (cause) {
-            case CUT -> "lost to the cut";
-            case LOSS -> "lost by injected loss";
-            case DEAD -> "lost because %s was not running".formatted(node);
-        };
     }
 }

@@ -8,6 +8,7 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.net.Message;
 import bench.report.explain.trace.Carriers;
+import bench.report.explain.trace.Delivery;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -60,7 +61,12 @@ final class CausalIncrements implements Journal {
     record Arrival(long nanos, News news, Knowledge before) {
     }
 
-    record Loss(News news, Event.Cause why) {
+    record Loss(News news, Event.Cause why, long nanos) {
+
+        Delivery delivery() {
+            return new Delivery(news.id, news.src, news.dest, news.type, news.nanos, null,
+                    new Delivery.Loss(why, nanos));
+        }
     }
 
     record Reading(String node, Op read, Knowledge known) {
@@ -91,7 +97,8 @@ final class CausalIncrements implements Journal {
                 }
             }
             case Event.Lost(long id, String _, String _, Event.Cause why) ->
-                    Optional.ofNullable(underWay.remove(id)).ifPresent(news -> losses.add(new Loss(news, why)));
+                    Optional.ofNullable(underWay.remove(id))
+                            .ifPresent(news -> losses.add(new Loss(news, why, nanos)));
             case Event.Operation(Op op, String node, String client) when known.containsKey(node) -> {
                 if (op.f().equals("add")) {
                     add(op, node, client);

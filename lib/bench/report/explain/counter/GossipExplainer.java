@@ -4,26 +4,29 @@ import module java.base;
 import bench.base.text.Times;
 import bench.history.Op;
 import bench.report.explain.RootCause;
-import bench.report.explain.broadcast.LostValue;
 import bench.report.explain.counter.CausalIncrements.Addition;
 import bench.report.explain.counter.CausalIncrements.Arrival;
 import bench.report.explain.counter.CausalIncrements.Knowledge;
 import bench.report.explain.counter.CausalIncrements.Loss;
 import bench.report.explain.counter.CausalIncrements.News;
 import bench.report.explain.counter.CausalIncrements.Reading;
+import bench.report.explain.trace.Delivery;
+import bench.report.explain.trace.Retries;
 
 /** Finds where a counter without a store went wrong: an addition never reached a node, or a node lost or doubled it. */
 final class GossipExplainer {
 
     private final CausalIncrements run;
     private final Reading last;
+    private final Retries retries;
 
     /** What a node had for the sum, and what it could know by then. */
     private record State(String node, long value, Knowledge known) {
     }
 
-    private GossipExplainer(CausalIncrements run, Reading last) {
+    private GossipExplainer(CausalIncrements run, Reading last, Retries retries) {
         this.run = run;
+        this.retries = retries;
         this.last = last;
     }
 
@@ -32,9 +35,9 @@ final class GossipExplainer {
      *
      * @param difference how much it is above the sum; below it, if negative
      */
-    static Optional<RootCause> behind(Op wrong, long difference, CausalIncrements run) {
+    static Optional<RootCause> behind(Op wrong, long difference, CausalIncrements run, Retries retries) {
         return run.readings.stream().filter(reading -> reading.read().index() == wrong.index()).findFirst()
-                .map(reading -> new GossipExplainer(run, reading))
+                .map(reading -> new GossipExplainer(run, reading, retries))
                 .filter(lost -> lost.gap(lost.last) * difference >= 0) // otherwise the journal lacks messages
                 .flatMap(lost -> lost.gap(lost.last) == 0 ? lost.neverHeard() : lost.firstWrong());
     }
@@ -50,22 +53,29 @@ final class GossipExplainer {
                 .filter(addition -> addition.op.isOk() && addition.op.index() < last.read().index())
                 .min(Comparator.comparing(addition -> addition.op.index())).map(first -> {
                     List<Loss> lost = run.losses.stream().filter(loss -> loss.news().dest().equals(node)
+                            && loss.nanos() <= last.read().time()
                             && run.isKnown(first, loss.news().known().additions())).toList();
                     String what = "%s never heard of the %d that %s added at %s.".formatted(node, first.delta(),
                             first.node, Times.seconds(first.op.time()));
-                    return lost.isEmpty() ? new RootCause(List.of(what, "No message told it."), List.of(),
-                            List.of(first.op.index()), "not-told") : lost(first, what, lost);
+                    return !lost.isEmpty() ? lost(first, what, lost)
+                            : new RootCause(List.of(what, "No message that could have carried it reached %s."
+                                    .formatted(node)), List.of(), List.of(first.op.index()), "not-told")
+                                    .and(retries.silence(first.node, node));
                 });
     }
 
     private RootCause lost(Addition addition, String what, List<Loss> lost) {
         News news = lost.getFirst().news();
-        String how = LostValue.lostBy(lost.getFirst().why(), news.dest());
+        String how = lost.getFirst().delivery().fate();
+        List<Delivery> attempts = lost.stream().map(Loss::delivery).toList();
+        boolean isLastRound = run.between(run.none(), run.all()).stream()
+                .allMatch(each -> each.op.index() < last.read().index()); // otherwise more attempts may follow
         return new RootCause(List.of(what, lost.size() == 1
-                ? "Only one message could tell it, from %s, and that was %s.".formatted(news.describe(), how)
-                : "%d messages could tell it, the first from %s. That was %s, and none arrived.".formatted(lost.size(),
-                        news.describe(), how)),
-                List.of(news.id()), List.of(addition.op.index()), lost.size() == 1 ? "last-word" : "gave-up");
+                ? "Only one message could have carried it, from %s, and that was %s.".formatted(news.describe(), how)
+                : "%d messages could have carried it, and none arrived. The first, from %s, was %s.".formatted(
+                        lost.size(), news.describe(), how)),
+                List.of(news.id()), List.of(addition.op.index()), null)
+                .and(isLastRound ? retries.after(attempts) : Optional.empty());
     }
 
     /** The first read that is wrong in the same way, on a node that was never right again. */
@@ -140,10 +150,10 @@ final class GossipExplainer {
         Arrival arrival = wrong.known().last();
         boolean isNew = arrival != null && (right == null || arrival != right.known().last());
         if (isNew) {
-            lines.add("Just before, at %s, it had got news from %s (%s).".formatted(Times.seconds(arrival.nanos()),
-                    arrival.news().src(), arrival.news().type()));
+            lines.add("Just before, at %s, it had received a message from %s (%s).".formatted(
+                    Times.seconds(arrival.nanos()), arrival.news().src(), arrival.news().type()));
         }
         return new RootCause(lines, isNew ? List.of(arrival.news().id()) : List.of(), List.of(wrong.read().index()),
-                "merged");
+                null);
     }
 }

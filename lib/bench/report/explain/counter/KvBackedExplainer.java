@@ -25,6 +25,9 @@ final class KvBackedExplainer implements Journal {
     /** So much the clocks of Maelstrom's journal and of its history may differ. */
     private static final long CLOCKS_DIFFER_NANOS = 20_000_000;
 
+    /** The stores that may answer with an old value, and the advice for each. */
+    private static final Map<String, String> STALE_STORES = Map.of("seq-kv", "stale", "lww-kv", "two-replicas");
+
     private final Run run;
     private final Op read;
     private final String reader;
@@ -100,7 +103,7 @@ final class KvBackedExplainer implements Journal {
             return;
         }
         attempts.computeIfAbsent(request.node, _ -> new TreeMap<>())
-                .put(nanos, new Attempt(id, place.store, request.type, error));
+                .put(nanos, new Attempt(request.id, place.store, request.type, error));
         boolean isCas = request.type.equals("cas");
         if (error == 0 && !(isCas && request.body.path("from").equals(request.body.path("to")))) {
             change(place, isCas, new Change(nanos, request.node, request.id,
@@ -175,7 +178,8 @@ final class KvBackedExplainer implements Journal {
     private Optional<RootCause> oldAnswer() {
         return answers.keySet().stream().filter(newest::containsKey)
                 .filter(place -> !newest.get(place).value.equals(last(place).value))
-                .findFirst().map(place -> oldAnswer(place, last(place), newest.get(place)));
+                .max(Comparator.comparingLong(place -> last(place).nanos))
+                .map(place -> oldAnswer(place, last(place), newest.get(place)));
     }
 
     /** The last answer before the read ended. If none came while it lasted, it may have come a little later. */
@@ -187,14 +191,16 @@ final class KvBackedExplainer implements Journal {
 
     private RootCause oldAnswer(Place place, Answer answer, Change change) {
         boolean isAsked = answer.nanos >= run.history.invocationOf(read).time() - CLOCKS_DIFFER_NANOS;
-        String since = "The newest was %s, which %s had written at %s.".formatted(brief(change.value), change.node,
-                Times.seconds(change.nanos));
+        String since = "The newest value was %s, which %s had written at %s.".formatted(brief(change.value),
+                change.node, Times.seconds(change.nanos));
+        List<Long> messages = List.of(answer.id, change.id);
         return isAsked && change.nanos < answer.nanos
                 ? new RootCause(List.of("At %s %s answered %s with an old value, %s.".formatted(
                         Times.seconds(answer.nanos), place.store, reader, brief(answer.value)), since),
-                        List.of(answer.id), place.store.equals("lww-kv") ? "two-replicas" : "stale")
+                        messages, STALE_STORES.get(place.store))
                 : new RootCause(List.of("%s had last asked %s at %s, and got %s.".formatted(reader, place.store,
-                        Times.seconds(answer.nanos), brief(answer.value)), since), List.of(answer.id), "not-asked");
+                        Times.seconds(answer.nanos), brief(answer.value)), since), messages,
+                        isAsked ? null : "not-asked");
     }
 
     private static String brief(JsonNode value) {

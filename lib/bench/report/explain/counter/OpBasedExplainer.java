@@ -8,8 +8,8 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.report.explain.RootCause;
 import bench.report.explain.Run;
-import bench.report.explain.broadcast.LostValue;
 import bench.report.explain.trace.Carriers;
+import bench.report.explain.trace.Delivery;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -159,17 +159,17 @@ final class OpBasedExplainer implements Journal {
         String again = "At %s %s got the addition of %d from %s (%s) a second time, and counted it again.".formatted(
                 Times.seconds(arrival), second.dest, delta, second.src, Phrases.plain(second.type));
         String why = first == second ? "The network had duplicated the message."
-                : "%s had sent it at %s, and again at %s, because the answer %s.".formatted(first.src,
-                        Times.seconds(first.nanos), Times.seconds(second.nanos), first.lossOfAnswer == null
-                                ? "came too late" : "was " + LostValue.lostBy(first.lossOfAnswer, first.src));
+                : "%s had sent it at %s, and again at %s%s.".formatted(first.src, Times.seconds(first.nanos),
+                        Times.seconds(second.nanos), first.lossOfAnswer == null ? ""
+                                : "; the answer to the first was " + Delivery.lostBy(first.lossOfAnswer, first.src));
         return new RootCause(List.of(again, why), first == second ? List.of(first.id) : List.of(second.id, first.id),
                 "counted-twice");
     }
 
     private static RootCause lost(Telling telling, long delta) {
         return new RootCause(
-                List.of("%s told %s of an addition of %d at %s (%s). That message was %s, and not repeated."
+                List.of("%s told %s of an addition of %d at %s (%s). That message was %s, and was not repeated."
                 .formatted(telling.src, telling.dest, delta, Times.seconds(telling.nanos), Phrases.plain(telling.type),
-                        LostValue.lostBy(telling.loss, telling.dest))), List.of(telling.id), "told-once");
+                        Delivery.lostBy(telling.loss, telling.dest))), List.of(telling.id), "told-once");
     }
 }

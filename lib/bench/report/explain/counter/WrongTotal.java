@@ -10,6 +10,7 @@ import bench.report.explain.Hints;
 import bench.report.explain.RootCause;
 import bench.report.explain.Run;
 import bench.report.explain.Story;
+import bench.report.explain.trace.Retries;
 
 /** Tells of a final read that is not the sum: where an addition went missing, or what explains the number. */
 public final class WrongTotal {
@@ -25,6 +26,8 @@ public final class WrongTotal {
     private final long difference;
     /** By node, what it acknowledged before that read. */
     private final Map<String, List<Op>> additions = new LinkedHashMap<>();
+    /** The position of the first addition after that read. A stressed run has several rounds of final reads. */
+    private final int nextRound;
     private final Map<String, Object> finalReads;
     /** Additions that may be missing. */
     private final List<Integer> suspects = new ArrayList<>();
@@ -38,16 +41,18 @@ public final class WrongTotal {
         run.nodes().forEach(node -> additions.put(node, run.history.clientOps()
                 .filter(op -> op.isOk() && op.f().equals("add") && op.index() < read.index())
                 .filter(op -> node.equals(run.nodeOf(op))).toList()));
+        this.nextRound = additionsBegun().filter(index -> index > read.index()).min().orElse(Integer.MAX_VALUE);
         this.finalReads = finalReads();
     }
 
     public Story tell(Story usual) {
         String off = "The counter is %d too %s".formatted(Math.abs(difference), difference < 0 ? "low" : "high");
         List<String> lines = new ArrayList<>(usual.text());
-        lines.set(0, "%s: at the end %s read %d instead of %d.".formatted(off, run.nodeOf(read), total, sum));
+        lines.set(0, "%s: %s %s read %d instead of %d.".formatted(off, isLastRound() ? "at the end"
+                : "at " + Times.seconds(read.time()) + ", after a quiet period,", run.nodeOf(read), total, sum));
         Optional<RootCause> cause = cause();
         cause.ifPresentOrElse(found -> lines.addAll(found.lines()), () -> lines.addAll(sums()));
-        if (run.nodes().size() > 1) {
+        if (finalReads.size() > 1) {
             lines.add(cause.isPresent() ? lines.size() : 1, end());
         }
         List<Integer> operations = new ArrayList<>(usual.operations());
@@ -68,27 +73,32 @@ public final class WrongTotal {
         OpBasedExplainer told = new OpBasedExplainer(run, additions);
         CausalIncrements known = new CausalIncrements(run.nodes());
         run.replay(Journal.all(List.of(told, known)));
-        return told.cause(total).or(() -> GossipExplainer.behind(read, difference, known));
+        return told.cause(total).or(() -> GossipExplainer.behind(read, difference, known, new Retries(run)));
     }
 
+    private boolean isLastRound() {
+        return nextRound == Integer.MAX_VALUE;
+    }
+
+    /** What the nodes read in the same round as the wrong read. */
     private String end() {
-        if (Set.copyOf(finalReads.values().stream().map(String::valueOf).toList()).size() == 1) {
-            return "At the end every node has %d.".formatted(total);
+        String when = isLastRound() ? "At the end" : "In that quiet period";
+        if (finalReads.size() == run.nodes().size() && finalReads.values().stream().distinct().count() == 1) {
+            return "%s every node read %d.".formatted(when, total);
         }
-        return run.nodes().size() > MOST_NODES ? "At the end %d of %d nodes read the right sum.".formatted(
-                finalReads.values().stream().filter(sum::equals).count(), run.nodes().size())
-                : "At the end %s.".formatted(finalReads.entrySet().stream()
-                        .map(each -> each.getKey()
-                                + (each.getValue() == null ? " was not read" : " has " + each.getValue()))
-                        .collect(Collectors.joining(", ")));
+        return finalReads.size() > MOST_NODES ? "%s %d of %d nodes read the correct sum.".formatted(when,
+                finalReads.values().stream().filter(sum::equals).count(), finalReads.size())
+                : "%s %s.".formatted(when, Nouns.list(finalReads.entrySet().stream()
+                        .map(each -> each.getKey() + " read " + each.getValue()).toList()));
     }
 
     /** What may explain the number if the journal proves nothing. */
     private List<String> sums() {
         List<String> lines = new ArrayList<>();
         if (run.nodes().size() > 1 && run.nodes().size() <= MOST_NODES) {
-            lines.add("Acknowledged additions, sum and number: %s.".formatted(additions.entrySet().stream()
-                    .map(each -> "%s %d (%d)".formatted(each.getKey(), sum(each.getValue()), each.getValue().size()))
+            lines.add("The nodes acknowledged these sums: %s.".formatted(additions.entrySet().stream()
+                    .map(each -> "%s %d in %s".formatted(each.getKey(), sum(each.getValue()),
+                            Nouns.count(each.getValue().size(), "addition")))
                     .collect(Collectors.joining(", "))));
         }
         explanation().ifPresent(lines::add);
@@ -98,19 +108,22 @@ public final class WrongTotal {
 
     /** The name of a hint that fits how the nodes share the total. */
     private Optional<String> hint() {
-        return Optional.ofNullable(run.sharesNothing() ? "untold"
-                : run.usesNoService() && run.nodes().size() > 1 ? "merged"
-                : run.sharesOnly("lww-kv") ? "two-replicas"
-                : run.sharesOnly("seq-kv") && finalReads.containsValue(sum) ? "stale" : null);
+        return Optional.ofNullable(run.sharesNothing() ? "untold" : run.sharesOnly("lww-kv") ? "two-replicas" : null);
     }
 
-    /** What each node read last; null for a node that was not read. */
+    private IntStream additionsBegun() {
+        return run.history.invocations().filter(op -> op.f().equals("add")).mapToInt(Op::index);
+    }
+
+    /** What each node read in the round of the wrong read. Nodes that were not read are left out. */
     private Map<String, Object> finalReads() {
-        Map<String, Object> last = new LinkedHashMap<>();
-        run.nodes().forEach(node -> last.put(node, null));
-        run.history.clientOps().filter(op -> op.isFinal() && op.isOk())
-                .forEach(op -> last.put(run.nodeOf(op), op.value()));
-        return last;
+        int lastAddition = additionsBegun().filter(index -> index < read.index()).max().orElse(-1);
+        Map<String, Object> values = new TreeMap<>(Comparator.comparingInt(run.nodes()::indexOf));
+        run.history.clientOps()
+                .filter(op -> op.isFinal() && op.isOk() && lastAddition < op.index() && op.index() < nextRound)
+                .forEach(op -> values.put(run.nodeOf(op), op.value()));
+        values.put(run.nodeOf(read), total);
+        return values;
     }
 
     static long sum(List<Op> additions) {
@@ -126,16 +139,18 @@ public final class WrongTotal {
         List<Op> all = additions.values().stream().flatMap(List::stream).toList();
         long negative = all.stream().mapToLong(WrongTotal::delta).filter(delta -> delta < 0).sum();
         if (negative != 0 && difference == -negative) {
-            return Optional.of("It is the sum without the negative additions, which add up to %d.".formatted(negative));
+            return Optional.of("That equals the sum without the negative additions, which add up to %d."
+                    .formatted(negative));
         }
         if (negative != 0 && difference == -2 * negative) {
-            return Optional.of("It is the sum if every negative addition counts as a positive one.");
+            return Optional.of("That equals the sum if every negative addition counts as a positive one.");
         }
         return nodesThatMakeTheTotal().map(nodes ->
-                "It is the sum of what %s acknowledged, without the others' additions.".formatted(Nouns.list(nodes)))
+                "That equals the sum of what %s acknowledged, without the others' additions."
+                        .formatted(Nouns.list(nodes)))
                 .or(() -> difference < 0 ? latestThatAreMissing()
                         : all.stream().filter(op -> delta(op) == difference).findFirst().map(op ->
-                        "It would be right if an addition of %d, such as that of %s, had counted twice.".formatted(
+                        "It would be correct if an addition of %d, such as that of %s, had counted twice.".formatted(
                                 difference, run.clients().at(op))));
     }
 
@@ -161,7 +176,7 @@ public final class WrongTotal {
                     List<Op> last = ofNode.subList(ofNode.size() - count, ofNode.size());
                     if (sum(last) == -difference) {
                         last.forEach(op -> suspects.add(op.index()));
-                        return Optional.of("It would be right with the last %s of %s: %s.".formatted(
+                        return Optional.of("It would be correct with the last %s of %s: %s.".formatted(
                                 count == 1 ? "addition" : count + " additions", each.getKey(),
                                 last.stream().map(op -> "%d at %s".formatted(delta(op), Times.seconds(op.time())))
                                         .collect(Collectors.joining(", "))));

@@ -33,8 +33,8 @@ public final class SlowPollExplainer {
         List<Op> ends = last.stream().filter(op -> op.f().equals("poll") && !op.isInvoke()).toList();
         boolean areLate = !ends.isEmpty() && ends.stream().allMatch(op -> op.error() instanceof OpError.Timeout)
                 && history.clientOps().anyMatch(op -> op.f().equals("poll") && hasMessages(op));
-        return Optional.of("It may only be slow: earlier polls worked, but the last ones ask for every log from its "
-                + "beginning, and none got an answer in time.").filter(_ -> areLate);
+        return Optional.of("The node may only be slow: earlier polls worked, but the last ones ask for every log from "
+                + "its beginning, and none got an answer in time.").filter(_ -> areLate);
     }
 
     private static Optional<String> stillReading(History history, List<Op> last) {
@@ -46,7 +46,7 @@ public final class SlowPollExplainer {
         }
         double seconds = polls.stream().mapToLong(op -> op.time() - history.invocationOf(op).time()).average()
                 .orElseThrow() / 1e9;
-        return Optional.of(("It may only be slow: the last polls took %.1f s each, and still found messages when their "
-                + "10 s were over.").formatted(seconds));
+        return Optional.of(("The node may only be slow: the last polls took %.1f s each, and still found messages "
+                + "when their 10 s were over.").formatted(seconds));
     }
 }

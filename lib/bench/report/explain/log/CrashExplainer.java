@@ -10,13 +10,17 @@ import bench.node.NodeFailure;
 import bench.report.explain.Hints;
 import bench.report.explain.Run;
 import bench.report.explain.Story;
-import bench.report.html.Excerpt;
 
 /** Tells why a node broke the test: the exception in its log, and the last message that it got before. */
 public final class CrashExplainer implements Journal {
 
     /** What the simulator says of a script that threw an exception. */
     private static final Pattern WITH_CAUSE = Pattern.compile("exited with status \\d+: (.+)", Pattern.DOTALL);
+
+    /** How a program reports an error that is no exception, as Rust does when main returns one. */
+    private static final Pattern ERROR = Pattern.compile("\\S+ s {2}((?i:error|fatal): .*)");
+
+    private static final String BEFORE_THE_CRASH = "The last message before the crash";
 
     private final NodeFailure broken;
     private final Optional<LoggedMistakes.Thrown> thrown;
@@ -35,6 +39,11 @@ public final class CrashExplainer implements Journal {
     /** @param log the last lines of the node's log */
     public static Story tell(NodeFailure broken, Run run, List<String> log) {
         return new CrashExplainer(broken, run).tell(log);
+    }
+
+    /** The line of an explanation that quotes the last message before a crash; empty if the node did not crash. */
+    public static Optional<String> lastMessage(Story story) {
+        return story.lines().stream().filter(line -> line.startsWith(BEFORE_THE_CRASH)).findFirst();
     }
 
     @Override
@@ -61,10 +70,15 @@ public final class CrashExplainer implements Journal {
         return ended.isEmpty() && (thrown.isEmpty() || nanos <= thrown.get().nanos());
     }
 
+    private static Optional<String> errorIn(List<String> log) {
+        return log.reversed().stream().map(ERROR::matcher).filter(Matcher::matches).findFirst()
+                .map(error -> Phrases.plain(error.group(1)));
+    }
+
     private Story tell(List<String> log) {
         Matcher withCause = WITH_CAUSE.matcher(broken.reason());
         Optional<String> cause = withCause.matches() ? Optional.of(withCause.group(1))
-                : thrown.map(exception -> Phrases.plain(exception.text()));
+                : thrown.map(exception -> Phrases.plain(exception.text())).or(() -> errorIn(log));
         List<String> lines = new ArrayList<>();
         if (ended.isPresent() && cause.isPresent()) {
             lines.add("%s crashed: %s".formatted(broken.node(), cause.get()));
@@ -75,8 +89,9 @@ public final class CrashExplainer implements Journal {
             cause.ifPresent(exception -> lines.add("It had logged: " + exception));
         }
         if (last != null) {
-            lines.add("Its last message (%s) came from %s at %s.".formatted(
-                    Phrases.plain(Excerpt.type(last)), last.src(), Times.seconds(lastNanos)));
+            lines.add("%s came from %s at %s: %s".formatted(
+                    ended.isPresent() ? BEFORE_THE_CRASH : "The last message that it received", last.src(),
+                    Times.seconds(lastNanos), Phrases.plain(last.body())));
         }
         if (!others.isEmpty()) {
             lines.add("%s crashed, too.".formatted(Nouns.list(others, 2)));

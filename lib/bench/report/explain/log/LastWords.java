@@ -25,9 +25,9 @@ public final class LastWords {
             + "|\\S{0,99}lua[\\d.]*: \\S{1,999}:\\d+: ).*");
 
     /** A line of a stack trace in any other language: it is indented, has a number, or says that one follows. */
-    private static final Pattern TRACE = Pattern.compile("\\S+ s {2}(?:\\s.*|#\\d.*|\\[\\d+].*|(?:Called|Raised"
-            + "|Re-raised|in expression|CallStack|Stack ?trace|Backtrace|stack backtrace|note: |Last message|State: "
-            + "|Node\\.js v).*|)");
+    private static final Pattern TRACE = Pattern.compile("\\S+ s {2}(?:\\s.*|#\\d.*|\\[\\d+].*|\\d+: .*|(?:Called"
+            + "|Raised|Re-raised|in expression|CallStack|(?i:stack ?trace|(?:stack )?backtrace)|note: |Last message"
+            + "|State: |Run with |Node\\.js v).*|Caused by:|Location:|)");
 
     private LastWords() {
     }

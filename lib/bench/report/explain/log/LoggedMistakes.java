@@ -48,6 +48,8 @@ public final class LoggedMistakes implements Journal {
     private final Set<String> unhandled = new TreeSet<>();
     /** Those that have answered after their client had given up. */
     public final Set<String> late = new HashSet<>();
+    /** The lines that are none of these mistakes. */
+    public final LogExcerpt rest = new LogExcerpt();
 
     @Override
     public void record(long nanos, Event event) {
@@ -70,6 +72,8 @@ public final class LoggedMistakes implements Journal {
             } else if (exception.isPresent()) {
                 last.put(node, new Thrown(nanos, exception.get()));
                 note(node, Phrases.withoutValues(exception.get()), " logged: " + Phrases.plain(exception.get()));
+            } else {
+                rest.note(nanos, node, line);
             }
         }
     }

@@ -79,6 +79,11 @@ public final class Carriers {
         return byId.values().stream().filter(carrier -> carrier.dest().equals(node)).toList();
     }
 
+    /** The message that was the first to bring the value to a node. */
+    public Optional<Delivery> firstArrival(String node) {
+        return to(node).stream().filter(Delivery::arrived).min(Comparator.comparing(Delivery::received));
+    }
+
     /** Whether any message to a node mentions the value, perhaps as something else, such as a count. */
     public boolean mentionTo(String node) {
         return mentionedTo.contains(node);

@@ -24,6 +24,20 @@ public record Delivery(long id, String src, String dest, String type, long sentN
         return received != null;
     }
 
+    /** What became of a message that did not arrive, as words to follow "was". */
+    public String fate() {
+        return loss == null ? "still under way when the run ended" : lostBy(loss.cause(), dest);
+    }
+
+    /** How a message to this node was lost, as words to follow "was". */
+    public static String lostBy(Event.Cause cause, String node) {
+        return switch (cause) {
+            case CUT -> "dropped by the partition";
+            case LOSS -> "dropped by injected message loss";
+            case DEAD -> "lost because %s was not running".formatted(node);
+        };
+    }
+
     /** Notes the fate of messages among these. */
     static void follow(Map<Long, Delivery> byId, long nanos, Event event) {
         switch (event) {

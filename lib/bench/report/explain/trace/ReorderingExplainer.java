@@ -7,6 +7,7 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.format.Json;
 import bench.net.Service;
+import bench.report.explain.RootCause;
 import bench.report.explain.Run;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -52,14 +53,14 @@ public final class ReorderingExplainer implements Journal {
                 .map(access -> Json.write(access.value())).collect(Collectors.toSet());
     }
 
-    /** A line that names both, if one of them is a value of the violation; empty if copies came in their order. */
-    public static Optional<String> of(Violation violation, Run run) {
+    /** Names both, if one of them is a value of the violation; empty if copies came in their order. */
+    public static Optional<RootCause> of(Violation violation, Run run) {
         if (violation.values().isEmpty()) {
             return Optional.empty();
         }
         ReorderingExplainer search = new ReorderingExplainer(violation, run);
         run.replay(search);
-        return search.line();
+        return search.cause();
     }
 
     @Override
@@ -81,18 +82,19 @@ public final class ReorderingExplainer implements Journal {
         }
     }
 
-    private Optional<String> line() {
+    private Optional<RootCause> cause() {
         Map<List<String>, List<Copy>> ways = copies.values().stream().collect(Collectors.groupingBy(Copy::way));
         return copies.values().stream().filter(copy -> !Collections.disjoint(copy.fields.values(), values))
                 .flatMap(copy -> ways.get(copy.way()).stream().flatMap(other ->
-                        other.overtook(copy) ? line(copy, other)
-                                : copy.overtook(other) ? line(other, copy) : Stream.empty()))
+                        other.overtook(copy) ? cause(copy, other)
+                                : copy.overtook(other) ? cause(other, copy) : Stream.empty()))
                 .findFirst();
     }
 
-    private static Stream<String> line(Copy first, Copy second) {
-        return first.difference(second).stream().map(field ->
-                "%s sent %s first %s and then %s, and they arrived in the other order.".formatted(first.src,
-                        first.dest, first.fields.get(field), second.fields.get(field)));
+    private static Stream<RootCause> cause(Copy first, Copy second) {
+        return first.difference(second).stream().map(field -> new RootCause(List.of(
+                "%s sent %s first %s and then %s, and they arrived in the opposite order.".formatted(first.src,
+                        first.dest, first.fields.get(field), second.fields.get(field))),
+                List.of(first.id, second.id), "overtaken"));
     }
 }

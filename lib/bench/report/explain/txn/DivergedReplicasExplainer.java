@@ -13,8 +13,8 @@ import bench.report.explain.Hints;
 import bench.report.explain.RootCause;
 import bench.report.explain.Run;
 import bench.report.explain.Story;
-import bench.report.explain.broadcast.LostValue;
 import bench.report.explain.trace.Delivery;
+import bench.report.explain.trace.Retries;
 import bench.report.explain.trace.VersionTrace.Version;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -87,7 +87,8 @@ public final class DivergedReplicasExplainer {
         nodes.keySet().retainAll(List.of(most, other)); // the story is about these
         Story story = usual.withText(List.of(title(nodes))).withOperations(txns).and(words.sentences());
         return cause(nodes.get(most).getFirst(), most, nodes.get(other).getFirst(), other)
-                .map(cause -> story.and(cause.lines()).withHint(Hints.named(cause.hint()))
+                .map(cause -> story.and(cause.lines())
+                        .withHint(cause.hint() == null ? usual.hint() : Hints.named(cause.hint()))
                         .withClues(new Story.Clues(usual.clues().value(), cause.messages(), List.of())))
                 .orElse(story);
     }
@@ -128,15 +129,16 @@ public final class DivergedReplicasExplainer {
             return Optional.empty();
         }
         List<Delivery> lost = run.copies.to(node, version(value));
+        Retries retries = new Retries(run);
         if (lost.isEmpty()) {
-            return Optional.of(new RootCause(List.of("It seems that no message took %s to %s.".formatted(value, node)),
-                    List.of(), "not-passed-on"));
+            return Optional.of(new RootCause(List.of("It seems that no message carried %s to %s.".formatted(value,
+                    node)), List.of(), null).and(retries.silence(run.nodeOf(writer(value)), node)));
         }
         Delivery first = lost.getFirst();
         return Optional.of(new RootCause(List.of("%s never got %s: %s from %s at %s (%s) was %s.".formatted(node, value,
                 lost.size() == 1 ? "the only message" : "the first of %d messages".formatted(lost.size()),
-                first.src(), Times.seconds(first.sentNanos()), first.type(), LostValue.fate(first, node))),
-                List.of(first.id()), lost.size() == 1 ? "told-once" : "gave-up"));
+                first.src(), Times.seconds(first.sentNanos()), first.type(), first.fate())),
+                List.of(first.id()), null).and(retries.after(lost)));
     }
 
     /** When a write reached a node, the first and the last time. */

@@ -6,7 +6,6 @@ import bench.check.elle.Mop;
 import bench.history.Op;
 import bench.report.explain.RootCause;
 import bench.report.explain.Run;
-import bench.report.explain.broadcast.LostValue;
 import bench.report.explain.trace.Delivery;
 import bench.report.explain.trace.VersionTrace.Version;
 
@@ -96,7 +95,7 @@ record MissedWrite(Op writer, Op reader, Object key, Object seen) {
                                     missed.describe(), copy.src(), Times.seconds(copy.received()), copy.type())
                             : "%s never got %s: a message from %s at %s (%s) was %s.".formatted(node,
                                     missed.describe(), copy.src(), Times.seconds(copy.sentNanos()), copy.type(),
-                                    LostValue.fate(copy, node))), List.of(copy.id()), null));
+                                    copy.fate())), List.of(copy.id()), null));
         }
         return run.copies.first(node, version(seen))
                 .filter(copy -> copy.arrived() && copy.received() <= reader.time())
@@ -110,7 +109,7 @@ record MissedWrite(Op writer, Op reader, Object key, Object seen) {
                 ? new RootCause(List.of(got + missed.describe() + " in the same message."), List.of(early.id()),
                         "apply-at-once")
                 : new RootCause(List.of(got + (!late.arrived()
-                        ? "the message with %s was %s.".formatted(missed.describe(), LostValue.fate(late, node))
+                        ? "the message with %s was %s.".formatted(missed.describe(), late.fate())
                         : "%s %sat %s.".formatted(missed.describe(), late.received() > early.received() ? "only " : "",
                                 Times.seconds(late.received())))), List.of(late.id(), early.id()), "in-pieces");
     }

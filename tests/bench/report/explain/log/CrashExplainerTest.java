@@ -43,7 +43,8 @@ class CrashExplainerTest {
         Story story = story("exited with status 1", "Traceback (most recent call last):",
                 "  File \"node.py\", line 20, in <module>", "KeyError: 'value'");
         assertEquals(List.of("n1 crashed: KeyError: 'value'", "It exited with status 1 at 0.002 s.",
-                "Its last message (news) came from n0 at 0.001 s.", "n2 crashed, too."), story.text());
+                "The last message before the crash came from n0 at 0.001 s: {\"type\":\"news\"}",
+                "n2 crashed, too."), story.text());
         assertEquals(new Story.Clues("", List.of(0L), LOG), story.clues());
     }
 
@@ -73,6 +74,12 @@ class CrashExplainerTest {
                 .tell(new NodeFailure("n1", "exited with status 1"), log.lines().toList());
         assertTrue(story.hint().getLast().matches("Begin with line 20 of node\\.\\S+: that is where it failed\\."),
                 story.hint().toString());
+    }
+
+    @Test
+    void anErrorThatIsNoExceptionIsTheTitleToo() {
+        assertEquals("n1 crashed: Error: bad input", new Stories("broadcast", Histories.of(), journal -> play(journal))
+                .tell(new NodeFailure("n1", "exited with status 1"), List.of("0.002 s  Error: bad input")).title());
     }
 
     @Test

@@ -5,6 +5,7 @@ import bench.report.explain.log.LastWords;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Why a node ended stands first, also above a long stack trace. */
 @Tag("quick")
@@ -28,6 +29,16 @@ class LastWordsTest {
         List<String> shown = LastWords.of(log);
         assertEquals("0.007 s  " + reason, shown.getFirst());
         assertEquals(12, shown.size());
+    }
+
+    /** Rust's error crates put headings between the reason and the frames. */
+    @ParameterizedTest
+    @ValueSource(strings = {"\nStack backtrace:", "\nCaused by:\n    bad digit\n\nStack backtrace:",
+        "\nLocation:\n    src/main.rs:3:5", "stack backtrace:"})
+    void headingsBelongToTheTrace(String headings) {
+        String log = ("ready\nError: boom\n" + headings + "\n  1: node::f\n      at ./src/main.rs:3:5".repeat(20))
+                .lines().map(line -> "0.007 s  " + line + "\n").collect(Collectors.joining());
+        assertEquals("0.007 s  Error: boom", LastWords.of(log).getFirst());
     }
 
     @ParameterizedTest

@@ -1,0 +1,53 @@
+package bench.report.explain.log;
+
+import module java.base;
+import bench.base.text.Times;
+import bench.check.Phrases;
+
+/** Picks the few lines of the nodes' logs that an explanation quotes. */
+public final class LogExcerpt {
+
+    private static final int MOST_QUOTED = 2;
+
+    /** Bounds the memory that a node can fill by logging: later lines are not searched. */
+    private static final int MOST_KEPT = 10_000;
+    private static final int MOST_CHARACTERS = 300;
+
+    private static final Pattern ERROR = Pattern.compile(
+            "(?i)error|\\berr\\b|\\bfail|exception|\\bfatal|\\bcannot|\\bcan't|\\bcould(?: not|n't)|\\bunable to");
+
+    /** Maelstrom's libraries log each message that they send or receive, and the journal already has those. */
+    private static final Pattern ECHO = Pattern.compile("(?i)[^{]*\\b(?:received|sent|sending|recv|got)\\b:? *\\{.*");
+
+    private record Line(long nanos, String node, String text) {
+
+        String quote() {
+            return "%s logged at %s: %s".formatted(node, Times.seconds(nanos), Phrases.plain(text.strip()));
+        }
+    }
+
+    private final List<Line> lines = new ArrayList<>();
+
+    void note(long nanos, String node, String text) {
+        if (lines.size() < MOST_KEPT && !text.isBlank()) {
+            lines.add(new Line(nanos, node, text.substring(0, Math.min(text.length(), MOST_CHARACTERS))));
+        }
+    }
+
+    /** The first different lines that report an error. */
+    public List<String> errors() {
+        return quote(line -> ERROR.matcher(line.text).find());
+    }
+
+    /** The first different lines from this moment on, whatever they say. */
+    public List<String> since(long nanos) {
+        return quote(line -> line.nanos >= nanos);
+    }
+
+    private List<String> quote(Predicate<Line> wanted) {
+        Set<String> seen = new HashSet<>();
+        return lines.stream().filter(wanted).filter(line -> !ECHO.matcher(line.text).matches())
+                .filter(line -> seen.add(Phrases.withoutValues(line.text))).limit(MOST_QUOTED).map(Line::quote)
+                .toList();
+    }
+}
