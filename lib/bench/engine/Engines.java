@@ -84,7 +84,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
             if (sim.sharesJvm(request)) {
                 return sim.refusalInJvm(request).flatMap(_ -> sim.whyNoProcesses(request));
             }
-            return sim.programs.silence(request).map(why -> "%s %s in virtual time.".formatted(
+            return sim.programs.silence(request).map(why -> "In virtual time, %s %s.".formatted(
                     request.file().getFileName(), SimulationProbe.firstClause(why)));
         } catch (NotSimulatableException e) {
             return Optional.of(describe(request, e));

@@ -4,6 +4,7 @@ import module java.base;
 import bench.net.EventLoop;
 import bench.net.Message;
 import bench.net.Node;
+import bench.node.stack.Frame;
 
 /**
  * A node in virtual time: an instance of a script, or a process. Node and simulator take turns. A node that has its
@@ -42,6 +43,15 @@ public abstract class SimulatedNode implements Node {
 
     /** What the node is doing at the moment; null if it is not its turn. Called by another thread. */
     public abstract Activity activity();
+
+    /**
+     * Stops a node that is stuck in its turn, to find out where. Called by another thread, which must then kill it.
+     *
+     * @return the frames in the user's source, innermost first; empty if they are unknown, or in its {@link #activity}
+     */
+    public List<Frame> interrupt() throws InterruptedException {
+        return List.of();
+    }
 
     /** Where such a node may wait, for the author of one that waits elsewhere. */
     public abstract String placesToWait();

@@ -13,6 +13,7 @@ import bench.node.NodeFactory;
 import bench.node.NodeFailure;
 import bench.node.SimulatedNode;
 import bench.node.SimulationAbortedException;
+import bench.node.stack.Frame;
 import bench.run.stress.Stress;
 import java.lang.management.ManagementFactory;
 import jdk.management.VirtualThreadSchedulerMXBean;
@@ -147,6 +148,8 @@ public final class Simulator {
     private static final class Watchdog {
 
         private static final Duration LONGEST_TICK = Duration.ofSeconds(1);
+        /** The innermost frame is often in a small function that the loop calls. */
+        private static final int SHOWN_FRAMES = 3;
 
         private final EventLoop loop;
         private final Duration patience;
@@ -182,8 +185,7 @@ public final class Simulator {
                 if (now == null || !now.continues(first)) {
                     first = now;
                 } else if (now.time.minus(first.time).compareTo(patience) >= 0) {
-                    nodes.get(now.node).kill(); // if it returns after all, it does nothing more
-                    return Optional.of(new NodeFailure(now.node, reason(now), true, Optional.empty()));
+                    return Optional.of(new NodeFailure(now.node, reason(now, stop(now.node)), true, Optional.empty()));
                 } else {
                     observer.progress("waiting for " + now.node, TimeUnit.NANOSECONDS.toSeconds(loop.now()), 0);
                 }
@@ -203,13 +205,24 @@ public final class Simulator {
             return null;
         }
 
-        private String reason(Sight sight) {
+        /** Kills a node, so that it does nothing more if it returns after all. Returns where it was. */
+        private List<Frame> stop(String node) throws InterruptedException {
+            try {
+                return nodes.get(node).interrupt();
+            } finally {
+                nodes.get(node).kill();
+            }
+        }
+
+        private String reason(Sight sight, List<Frame> stack) {
             SimulatedNode.Activity activity = sight.activity;
+            String what = stack.isEmpty() ? activity.what() : stack.stream().limit(SHOWN_FRAMES)
+                    .map(frame -> Path.of(frame.file()).getFileName() + ":" + frame.line())
+                    .collect(Collectors.joining(", called from ", "at ", ", " + activity.what()));
             return activity.waits()
-                    ? "waits for something that never comes, " + activity.what() + ": "
-                            + nodes.get(sight.node).placesToWait()
+                    ? "waits for something that never comes, " + what + ": " + nodes.get(sight.node).placesToWait()
                     : "has computed for more than %d s of processor time without a break, %s: does it loop?"
-                            .formatted(patience.toSeconds(), activity.what());
+                            .formatted(patience.toSeconds(), what);
         }
     }
 }

@@ -40,9 +40,13 @@ public final class SimulationProbe {
 
     /**
      * How long a node in Go may compute before its first answer. One that loops until another goroutine has done its
-     * part waits for ever if a clock is inside, because one goroutine runs at a time; but a library suits it.
+     * part waits for ever if a clock is inside, because one goroutine runs at a time; but a library suits it. A loop
+     * that has not ended with the library after the same time waits for a later message, which it would never get.
      */
     private static final Duration CLOCK_PATIENCE = Duration.ofSeconds(3);
+
+    /** How the reason for not using the patched runtime begins if the node loops with it. */
+    private static final String LOOPS_WITH_CLOCK = "with that runtime, it has computed";
 
     private static final Plan NOTHING = new Plan(List.of(), List.of(), List.of(), null);
 
@@ -125,8 +129,8 @@ public final class SimulationProbe {
      */
     public Optional<String> silence(Request request) {
         Fit fit = fit(request);
-        if (fit.silence != null) {
-            known.values().remove(fit); // somebody may fix the program before the next test
+        if (fit.silence != null && !(request.program() instanceof Program.GoPackage)) {
+            known.values().remove(fit); // somebody may fix it before the next test. A Go build then has a newer file
         }
         return Optional.ofNullable(fit.silence);
     }
@@ -142,9 +146,14 @@ public final class SimulationProbe {
         } catch (GoPatchException e) { // an error in the source ends the command here, in the ordinary build
             return remember(request.launch(builder), launch -> fit(launch, options, e.getMessage()));
         }
-        try { // what keeps a clock inside from working may not matter to a library
-            return withClock.answers() ? withClock
-                    : remember(request.launch(builder), launch -> fit(launch, options, whySilent(withClock)));
+        return withClock.answers() ? withClock
+                : remember(request.launch(builder), launch -> fitWithLibraryInstead(withClock, launch, options));
+    }
+
+    /** What keeps a clock inside from working may not matter to a library. If it does, the first reason stands. */
+    private Fit fitWithLibraryInstead(Fit withClock, LaunchSpec launch, TestOptions options) {
+        try {
+            return fit(launch, options, whySilent(withClock));
         } catch (NotSimulatableException e) {
             return withClock;
         }
@@ -205,7 +214,8 @@ public final class SimulationProbe {
             } catch (NotSimulatableException e) {
                 throw misfit(subject, whyUnpatched, e.getMessage());
             }
-            Trial trial = new Trial(launch, library);
+            boolean loops = whyUnpatched != null && whyUnpatched.startsWith(LOOPS_WITH_CLOCK);
+            Trial trial = new Trial(launch, library, loops);
             NodeFailure broken = trial.run(options, 1).broken();
             if (broken == null) {
                 LaunchSpec direct = trial.answering.orElse(launch);
@@ -324,17 +334,26 @@ public final class SimulationProbe {
 
         private final NodeFactory factory;
         private final Duration patience;
+        private final String activity;
         private Optional<LaunchSpec> answering = Optional.empty();
 
         private Trial(LaunchSpec launch, Path library) {
+            this(launch, library, false);
+        }
+
+        /** @param hasLooped whether it is a Go program that has looped with a clock inside */
+        private Trial(LaunchSpec launch, Path library, boolean hasLooped) {
             this.factory = ExternalSimNode.factory(launch, library);
-            this.patience = library == null ? CLOCK_PATIENCE : builder.context().patience();
+            Duration usual = builder.context().patience();
+            this.patience = library == null || hasLooped ? Collections.min(List.of(CLOCK_PATIENCE, usual)) : usual;
+            this.activity = hasLooped ? "trying the looping node with the preloaded library"
+                    : "waiting for a first answer of the node";
         }
 
         private TestRun.Outcome run(TestOptions options, int nodes) {
             TestOptions idle = options.withNodes(options.settings().nodes().subList(0, nodes)).withPlan(NOTHING);
             try (NodeDisks disks = NodeDisks.temporary();
-                    WaitNotice _ = WaitNotice.of(builder.context().err(), "waiting for a first answer of the node")) {
+                    WaitNotice _ = WaitNotice.of(builder.context().err(), activity)) {
                 return Simulator.run(idle, factory.madeBy(this::overheard), disks::of, Journal.NOBODY,
                         TestRun.Observer.NOBODY, patience);
             }

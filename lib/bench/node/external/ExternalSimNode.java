@@ -14,6 +14,7 @@ import bench.node.go.GoRuntimeProcess;
 import bench.node.live.ProcessNode;
 import bench.node.preload.PreloadProcess.Question;
 import bench.node.preload.PreloadProcess;
+import bench.node.stack.Frame;
 
 /** A node that is a process in virtual time: any program in any language. */
 public final class ExternalSimNode extends SimulatedNode {
@@ -226,6 +227,11 @@ public final class ExternalSimNode extends SimulatedNode {
         return new Activity(handling.isEmpty() ? "before its first message"
                 : "while it handles " + Printable.brief(handling), !computes,
                 watchdogsLooks.processorTime(program));
+    }
+
+    @Override
+    public List<Frame> interrupt() throws InterruptedException {
+        return process.interrupt();
     }
 
     @Override

@@ -4,6 +4,7 @@ import module java.base;
 import bench.node.LaunchSpec;
 import bench.node.preload.PreloadProcess.Question;
 import bench.node.preload.PreloadProcess;
+import bench.node.stack.Frame;
 
 /** A process that lives in the simulation's time. Whenever it waits, it asks what time it is, and until then waits. */
 public interface SteppedProcess {
@@ -41,6 +42,11 @@ public interface SteppedProcess {
     /** How to start the program that asks, if that is another than the one that was started. */
     default Optional<LaunchSpec> answering() {
         return Optional.empty();
+    }
+
+    /** See {@link bench.node.SimulatedNode#interrupt}. */
+    default List<Frame> interrupt() throws InterruptedException {
+        return List.of();
     }
 
     /** @param isAlone whether it surely has started no other program: then this is much faster */

@@ -14,11 +14,13 @@ public final class GoOverlay {
 
     private static final String CHANGES = Resource.text("bench/node/go/go_changes.txt");
     private static final String CLOCK = Resource.text("bench/node/go/virtual_time.go");
+    private static final String TRACE = Resource.text("bench/node/go/virtual_trace.go");
     /** Everything that decides what the patch does. */
-    static final List<String> TEXTS = List.of(CHANGES, CLOCK);
+    static final List<String> TEXTS = List.of(CHANGES, CLOCK, TRACE);
 
     /** The file of the runtime that {@code virtual_time.go} replaces. */
     private static final String CLOCK_FILE = "time_fake.go";
+    private static final String TRACE_FILE = "virtual_trace.go";
     private static final String DECLARATIONS_FILE = "zz_virtual.go";
     private static final Pattern STEP = Pattern.compile("(?m)^(prepend|replace|edit|require|declare) ([\\w/]+)"
             + "(?:\\.(\\S+))?\n((?:- .*\n)*)((?:\\+ .*\n)*)");
@@ -49,9 +51,10 @@ public final class GoOverlay {
         return new GoOverlay(CHANGES);
     }
 
-    /** The runtime's new clock, by its path. */
+    /** The runtime's new clock and the code that reports stacks, by their paths. */
     static Map<Path, String> clock(Path library) {
-        return Map.of(library.resolve("runtime").resolve(CLOCK_FILE), CLOCK);
+        Path runtime = library.resolve("runtime");
+        return Map.of(runtime.resolve(CLOCK_FILE), CLOCK, runtime.resolve(TRACE_FILE), TRACE);
     }
 
     private static List<Step> steps(String variant) {

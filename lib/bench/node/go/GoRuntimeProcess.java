@@ -8,6 +8,7 @@ import bench.node.SimulationAbortedException;
 import bench.node.external.ByteQueue;
 import bench.node.external.SteppedProcess;
 import bench.node.preload.PreloadProcess;
+import bench.node.stack.Frame;
 
 /**
  * A program in Go with the simulator's clock inside: {@code virtual_time.go} is the other side. What we write
@@ -28,7 +29,16 @@ public final class GoRuntimeProcess implements SteppedProcess {
     private static final int ASKS = 0x80;
     private static final int SPEAKS = 0x81;
     private static final int LOGS = 0x82;
+    private static final int TRACES = 0x83;
     private static final int SIZE = (1 << 24) - 1;
+
+    /** The byte before the first answer, and before every answer if the program reports events. */
+    private static final int STAY_QUIET = 0;
+    private static final int REPORT_EVENTS = 1;
+    private static final int LIST_GOROUTINES = 2;
+
+    /** A program prints its stacks within milliseconds of SIGQUIT, unless it handles that signal itself. */
+    private static final Duration TRACEBACK_PATIENCE = Duration.ofSeconds(5);
 
     /** What the program finds out, in the order of its numbers. */
     private static final List<String> MISFITS = List.of(
@@ -49,16 +59,27 @@ public final class GoRuntimeProcess implements SteppedProcess {
     private final ByteBuffer answer = ByteBuffer.allocate(ANSWER_BYTES + MOST_BYTES).order(ByteOrder.nativeOrder());
     /** What was read last. */
     private final ByteBuffer heard = ByteBuffer.allocate(MOST_BYTES).order(ByteOrder.nativeOrder());
+    private final Optional<GoTrace> trace;
+    /** What the program has logged since SIGQUIT, and all of that once it has ended. */
+    private final ByteArrayOutputStream lastWords = new ByteArrayOutputStream();
+    private final CompletableFuture<String> traceback = new CompletableFuture<>();
+    private final CountDownLatch killed = new CountDownLatch(1);
+    private volatile boolean isQuitting;
+    private volatile boolean awaitsAnswer;
 
     /** Starts it at some moment of its clock. */
     public GoRuntimeProcess(NodeContext around, LaunchSpec launch, long nanos) throws IOException {
         node = around.id();
         stalls = around.stalls();
         wallLag = around.wallLag();
+        trace = around.stacks().map(GoTrace::new);
         ProcessBuilder builder = launch.builder(around.disk().get());
         PreloadProcess.calmGo(builder.environment());
         process = Children.start(builder);
         questions = process.getInputStream();
+        if (trace.isEmpty()) {
+            process.getOutputStream().write(STAY_QUIET); // into a buffer, which the answer flushes
+        }
         answer.position(ANSWER_BYTES);
         answer(nanos, around.random().seed());
     }
@@ -94,7 +115,11 @@ public final class GoRuntimeProcess implements SteppedProcess {
         answer.putLong(0, nanos).putLong(Long.BYTES, seed).putLong(2 * Long.BYTES, size - ANSWER_BYTES)
                 .putLong(3 * Long.BYTES, stalls ? 1 : 0)
                 .putLong(4 * Long.BYTES, WALL_EPOCH_NANOS - wallLag.getAsLong());
+        awaitsAnswer = false;
         try {
+            if (trace.isPresent()) {
+                process.getOutputStream().write(REPORT_EVENTS);
+            }
             process.getOutputStream().write(answer.array(), 0, size);
             process.getOutputStream().flush();
         } catch (IOException e) {
@@ -113,11 +138,18 @@ public final class GoRuntimeProcess implements SteppedProcess {
             int size = mark & SIZE;
             if (kind == ASKS) {
                 return hears(QUESTION_BYTES) ? question(hasSpoken, hasLogged) : end();
+            } else if (kind == TRACES && trace.isPresent()) {
+                trace.get().read(questions);
+                continue;
             } else if (kind != SPEAKS && kind != LOGS || size > MOST_BYTES) {
                 throw new SimulationAbortedException(node, "writes to stdout in another way than programs in Go mostly "
                         + "do, or lets another program do so", null);
             } else if (!hears(size)) {
                 return end();
+            }
+            if (isQuitting && kind == LOGS) {
+                lastWords.write(heard.array(), 0, size);
+                continue;
             }
             (kind == SPEAKS ? spoken : logged).add(heard.array(), 0, size);
             hasSpoken |= kind == SPEAKS;
@@ -143,12 +175,17 @@ public final class GoRuntimeProcess implements SteppedProcess {
         if (misfit != 0) {
             throw new SimulationAbortedException(node, MISFITS.get(misfit - 1), null);
         }
+        awaitsAnswer = true;
         boolean childrenLog = children > 0 && takeRest();
         return new PreloadProcess.Question(until, unread, children > 0, children > 1, hasSpoken,
                 hasLogged || childrenLog, hasSpoken);
     }
 
     private PreloadProcess.Question end() throws IOException, InterruptedException {
+        if (isQuitting) {
+            traceback.complete(lastWords.toString(StandardCharsets.UTF_8));
+            killed.await(); // its end is our doing, and must not look like a crash
+        }
         process.waitFor();
         takeRest();
         return null;
@@ -172,11 +209,40 @@ public final class GoRuntimeProcess implements SteppedProcess {
     }
 
     @Override
+    public List<Frame> interrupt() throws InterruptedException {
+        isQuitting = true;
+        try {
+            Children.complaint(new ProcessBuilder("/bin/sh", "-c", "kill -s QUIT " + process.pid()));
+            return GoTraceback.running(traceback.get(TRACEBACK_PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (IOException | ExecutionException | TimeoutException e) {
+            return List.of(); // the failure is then reported without a line
+        }
+    }
+
+    /** Has the program report all its goroutines, which ends it. */
+    private void listGoroutines(GoTrace reader) {
+        try {
+            process.getOutputStream().write(LIST_GOROUTINES);
+            process.getOutputStream().flush();
+            for (boolean hasMore = true; hasMore; ) {
+                hasMore = hears(Integer.BYTES) && heard.getInt(0) >>> 24 == TRACES && reader.read(questions);
+            }
+        } catch (IOException e) {
+            // Somebody else has ended it, so it has no goroutines.
+        }
+    }
+
+    @Override
     public void kill(boolean isAlone) {
+        if (awaitsAnswer) {
+            awaitsAnswer = false;
+            trace.ifPresent(this::listGoroutines);
+        }
         if (isAlone) {
             Children.killAlone(process);
         } else {
             Children.kill(process);
         }
+        killed.countDown();
     }
 }

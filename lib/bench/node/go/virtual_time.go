@@ -11,7 +11,7 @@
 //
 // Where a goroutine stalls depends on addresses in the program, so released seeds repeat only while the machine code of
 // this file keeps its size. After any change, even of the order of statements, compare the address of main.main
-// (go tool nm) before and after, with each version of Go.
+// (go tool nm) before and after, with each version of Go. virtual_trace.go shows how code can be added.
 
 package runtime
 
@@ -104,7 +104,7 @@ var virtual struct {
 // virtualStart waits for the first answer, and fills in the first random numbers.
 func virtualStart(random []byte) {
 	if !virtual.isStarted {
-		virtualHear()
+		virtualTraceHear()
 		virtual.isStarted = true
 	}
 	x := virtual.seed
@@ -164,7 +164,7 @@ func virtualAsk(until int64) {
 	}
 	virtualPut(unsafe.Pointer(&q), int(unsafe.Sizeof(q)))
 	virtualFlush()
-	virtualHear()
+	virtualTraceHear()
 	v.isAsking = false
 }
 
@@ -310,13 +310,15 @@ func virtualTry() {
 //go:linkname virtualStall sync.virtualStall
 func virtualStall() {
 	v := &virtual
-	if !virtualMayStall(v.locksPaid) {
-		return
+	if virtualMayStall(v.locksPaid) {
+		var place [1]uintptr
+		callers(2, place[:])
+		if chance := virtualMix(v.seed + uint64(place[0]-virtualTrace.text)); chance%2 == 0 {
+			virtualSleep(chance, virtualLockStall, &v.locksPaid)
+		}
 	}
-	var place [1]uintptr
-	callers(2, place[:])
-	if chance := virtualMix(v.seed + uint64(place[0]-firstmoduledata.text)); chance%2 == 0 {
-		virtualSleep(chance, virtualLockStall, &v.locksPaid)
+	if virtualTrace.isOn {
+		virtualTraceLock(false)
 	}
 }
 

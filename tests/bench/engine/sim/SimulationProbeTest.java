@@ -273,6 +273,37 @@ class SimulationProbeTest {
         assertTrue(valid("./node", brief(2)).out().startsWith("Engine: sim "));
     }
 
+    /** Neither a clock inside nor the library lets this node get the message that would end its loop. */
+    @Test
+    void theLineOfALoopInGoIsNamedAfterOneTrialOfEachKind() throws IOException {
+        Shell.assumeThereIs("go");
+        Shell.assumeThereIs("gcc");
+        Path starts = folder.resolve("starts");
+        goModule("node", """
+                package main
+
+                import ("encoding/json"; "os"; "sync/atomic")
+
+                func main() {
+                    log, _ := os.OpenFile("%s", os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0600)
+                    log.WriteString("started\\n")
+                    var hasEchoed atomic.Bool
+                    go func() { for !hasEchoed.Load() {} }()
+                    var m struct { Src, Dest string; Body map[string]any }
+                    for in := json.NewDecoder(os.Stdin); in.Decode(&m) == nil; {
+                        hasEchoed.Store(m.Body["type"] == "echo")
+                        body := map[string]any{"type": m.Body["type"].(string) + "_ok",
+                            "in_reply_to": m.Body["msg_id"], "echo": m.Body["echo"]}
+                        json.NewEncoder(os.Stdout).Encode(map[string]any{"src": m.Dest, "dest": m.Src, "body": body})
+                    }
+                }
+                """.formatted(starts));
+        String out = valid("./node", ECHO).out();
+        assertTrue(out.contains("In virtual time, node has computed for more than 2 s of processor time without a "
+                + "break, at main.go:9, before its first message."), out);
+        assertEquals(3, Files.readAllLines(starts).size(), "two trials, and the run in real time");
+    }
+
     @Test
     void aMistakeInGoIsShownWithTheFileAsSeenFromHere() throws IOException {
         Shell.assumeThereIs("go");

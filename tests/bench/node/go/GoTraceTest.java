@@ -1,0 +1,135 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.base.os.CpuActivityProbe;
+import bench.net.nemesis.Fates.Dice;
+import bench.node.LaunchSpec;
+import bench.node.NodeContext;
+import bench.node.go.GoRuntimeProcess;
+import bench.node.go.PatchedGoBuild;
+import bench.node.preload.PreloadProcess.Question;
+import bench.node.stack.Frame;
+import bench.node.stack.StackListener;
+import bench.node.stack.ThreadState;
+import bench.program.Program;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The patched Go runtime reports who writes a line and where goroutines wait, without changing the run. */
+class GoTraceTest implements StackListener {
+
+    private static final Path SOURCE = Shell.home().resolve("tests/programs/stacks.go");
+    private static final long END_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** In processor time. The program takes about 3 ms to start. */
+    private static final Duration SURELY_LOOPING = Duration.ofMillis(100);
+
+    @TempDir
+    static Path folder;
+
+    private static LaunchSpec launch;
+    private static List<String> lines;
+
+    private final List<String> writes = new ArrayList<>();
+    private final List<String> threads = new ArrayList<>();
+
+    @BeforeAll
+    static void build() throws IOException {
+        Shell.assumeThereIs("go");
+        lines = Files.readAllLines(Files.copy(SOURCE, folder.resolve("stacks.go")));
+        Program.GoPackage source = new Program.GoPackage(folder, List.of(), folder, List.of("stacks.go"), List.of());
+        Path program = PatchedGoBuild.onPath(Contexts.in(folder), Contexts.cache(folder.resolve("cache")))
+                .build(source, folder.resolve("node"));
+        launch = new LaunchSpec(List.of(program.toString()), folder, Map.of());
+    }
+
+    /** The comments at the ends of the program's lines in a stack. */
+    private static List<String> labels(List<Frame> stack) {
+        return stack.stream().filter(frame -> frame.file().endsWith("/stacks.go"))
+                .map(frame -> lines.get(frame.line() - 1).split(" // ")).filter(parts -> parts.length > 1)
+                .map(parts -> parts[1]).toList();
+    }
+
+    @Override
+    public void wrote(byte[] bytes, List<Frame> stack, List<Frame> origin) {
+        writes.add(new String(bytes, StandardCharsets.UTF_8).strip() + " " + labels(stack) + " " + labels(origin));
+    }
+
+    @Override
+    public void threadsAtEnd(List<ThreadState> all) {
+        all.forEach(thread -> threads.add(thread.kind() + " " + labels(thread.stack())
+                + thread.holder().map(holder -> " " + holder.status() + " " + labels(holder.lockedAt())).orElse("")));
+    }
+
+    private static NodeContext context(boolean stalls) {
+        return new NodeContext(null, "n0", null, null, Dice.of(1, "n0"), () -> folder, () -> 0, stalls, null);
+    }
+
+    private static GoRuntimeProcess start(String task, NodeContext context) throws Exception {
+        GoRuntimeProcess process = new GoRuntimeProcess(context, launch, 0);
+        process.listen();
+        process.stdin().write((task + "\n").getBytes(StandardCharsets.UTF_8));
+        process.answer(0, 1);
+        return process;
+    }
+
+    /** Runs a task until nothing is left to do, and returns the output. */
+    private static String run(String task, NodeContext context) throws Exception {
+        GoRuntimeProcess process = start(task, context);
+        try {
+            for (Question next = process.listen(); next.untilNanos() < END_NANOS; next = process.listen()) {
+                process.answer(next.untilNanos(), 1);
+            }
+            process.stdout().goOn();
+            byte[] output = new byte[1 << 16];
+            return new String(output, 0, process.stdout().read(output), StandardCharsets.UTF_8);
+        } finally {
+            process.kill(true);
+        }
+    }
+
+    @Test
+    void aWriteNamesWhoQueuedItAndWhoStartedTheWriter() throws Exception {
+        run("queues", context(false).with(this));
+        assertEquals(Map.of("first [write] [first, start]", 16L, "second [write] [second, start]", 16L,
+                        "third [write] [third, start]", 16L),
+                writes.stream().collect(Collectors.groupingBy(write -> write, Collectors.counting())));
+    }
+
+    @Test
+    void goroutinesAreListedWithTheHoldersOfTheirLocks() throws Exception {
+        run("locks", context(false).with(this));
+        assertEquals(List.of("INPUT [input]",
+                "LOCK [finds abandoned] ENDED [abandons]",
+                "LOCK [finds overtaken] ALIVE [overtaken]",
+                "LOCK [finds reader]",
+                "LOCK [finds writer] ENDED [leaves writing]",
+                "LOCK [twice] SAME_THREAD [once]",
+                "PUT [sends]",
+                "SLEEP [sleeps]",
+                "TAKE [receives]"), threads.stream().sorted().toList());
+    }
+
+    @Test
+    void reportsDoNotChangeTheRun() throws Exception {
+        String plain = run("chance", context(true));
+        assertEquals(300, plain.lines().count());
+        assertTrue(plain.contains("heads") && plain.contains("tails"), plain);
+        assertEquals(plain, run("chance", context(true).with(this)));
+    }
+
+    @Test
+    void aLoopThatNeverWaitsIsLocated() throws Exception {
+        GoRuntimeProcess process = start("loop", context(false));
+        Thread.ofPlatform().start(new FutureTask<>(process::listen));
+        try {
+            while (new CpuActivityProbe().processorTime(process.program()).compareTo(SURELY_LOOPING) < 0) {
+                Thread.sleep(10);
+            }
+            assertEquals(List.of("spins", "calls"), labels(process.interrupt()));
+        } finally {
+            process.kill(false);
+        }
+    }
+}
