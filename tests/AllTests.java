@@ -150,6 +150,7 @@ int run(String classpath, String... names) throws IOException, InterruptedExcept
     command.addAll(List.of(names));
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
     builder.environment().put("MAELSTROM_OTHER_RUNS", OTHER_RUNS);
+    builder.environment().put("MAELSTROM_RACES", "off"); // only RaceSearchTest pays for a race build
     builder.environment().put("CI", "true"); // searches have a fixed seed
     builder.environment().put("MAELSTROM_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1"); // workers end before C2 pays off
     Process tests = builder.start();

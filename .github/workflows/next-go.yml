@@ -34,4 +34,4 @@ jobs:
           go-version: ${{ steps.newest.outputs.version }}
           cache: false
       - run: lib/bin/maelstrom version
-      - run: lib/bin/jbang tests/AllTests.java PatchedGoBuildTest GoProgramsTest
+      - run: lib/bin/jbang tests/AllTests.java PatchedGoBuildTest GoProgramsTest RaceSearchTest

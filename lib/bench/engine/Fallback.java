@@ -12,6 +12,8 @@ public record Fallback(String reason, String loss) {
 
     /** What a Go program loses with the preloaded library in place of the patched runtime. */
     public static final String WITHOUT_GO_RUNTIME = "races between goroutines are not explored";
+    /** What a Go program loses if there is no race build of it. */
+    public static final String WITHOUT_RACE_DETECTOR = "a data race is found only if it makes a run fail";
     /** What a program loses in real time. */
     public static final String WITHOUT_SIMULATOR =
             "seeds do not repeat a run, there are no randomized runs, and a test takes its full time limit";
@@ -35,7 +37,7 @@ public record Fallback(String reason, String loss) {
 
     static Fallback toPreloadedLibrary(String program, String whyUnpatched) {
         return new Fallback("%s runs with the preloaded library, because it cannot use the patched Go runtime: %s"
-                .formatted(program, whyUnpatched), WITHOUT_GO_RUNTIME);
+                .formatted(program, whyUnpatched), WITHOUT_GO_RUNTIME + ", and data races were not checked");
     }
 
     /** @param obstacles what the script does that does not work in a shared JVM */

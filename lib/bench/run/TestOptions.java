@@ -69,6 +69,10 @@ public record TestOptions(String workload, Settings settings, long timeLimitSeco
                 settings.latency()), seed, plan);
     }
 
+    public TestOptions withClients(int count) {
+        return with(settings.with(settings.nodes(), count, settings.latency()), seed, plan);
+    }
+
     public TestOptions withKeys(int count) {
         return with(new Settings(settings.nodes(), settings.concurrency(), settings.latency(),
                 settings.topology(), count, settings.maxTxnLength(), settings.maxWritesPerKey(),

@@ -73,6 +73,13 @@ public final class Children {
         }
     }
 
+    /** Starts the exception: a process that may outlive the bench. It holds none of our streams open. */
+    public static Process startDetached(ProcessBuilder builder) throws IOException {
+        builder.environment().remove(MARK); // this bench may be the child of another one
+        return builder.redirectInput(new File("/dev/null")).redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.DISCARD).start();
+    }
+
     /** Waits for the end of a process, and returns its status; an interrupt kills it. */
     public static int await(Process process) throws InterruptedException {
         return await(process, FOREVER).orElseThrow();

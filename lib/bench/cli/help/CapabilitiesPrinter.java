@@ -7,6 +7,7 @@ import bench.engine.Fallback;
 import bench.engine.jepsen.RealMaelstrom;
 import bench.node.go.GoPatchException;
 import bench.node.go.PatchedGoBuild;
+import bench.node.go.RaceBuild;
 import bench.node.preload.ShimBuild;
 import bench.program.Builder;
 import bench.program.NotSimulatableException;
@@ -58,10 +59,22 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
         try {
             String version = PatchedGoBuild.onPath(context(), builder.cache()).check(context().absoluteFolder());
             works("Go", version + ", simulated with the patched runtime");
+            races();
         } catch (GoPatchException e) {
             String unpatched = hasLibrary ? Fallback.WITHOUT_GO_RUNTIME : Fallback.WITHOUT_SIMULATOR;
             limited("Go", "no patched runtime, because " + e.getMessage(),
                     context().onPath("go").isPresent() ? unpatched : "Go source cannot be built");
+        }
+    }
+
+    private void races() {
+        String name = "Data races in Go";
+        try {
+            boolean isCompiled = new RaceBuild(context(), builder.cache()).check(context().absoluteFolder());
+            works(name, isCompiled ? "checked with Go's race detector"
+                    : "checked once the first search, or maelstrom prefetch, has compiled Go's library for that");
+        } catch (GoPatchException | IOException e) {
+            limited(name, "not checked: " + e.getMessage(), Fallback.WITHOUT_RACE_DETECTOR);
         }
     }
 

@@ -4,6 +4,7 @@ import module java.base;
 import bench.engine.jepsen.RealMaelstrom;
 import bench.node.go.GoPatchException;
 import bench.node.go.PatchedGoBuild;
+import bench.node.go.RaceBuild;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.InstallException;
@@ -34,6 +35,8 @@ public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
         if (builder.context().onPath("go").isPresent()) {
             out.println("compiling Go's own library for virtual time");
             prepareGo(home);
+            out.println("compiling it for the race detector");
+            prepareRaceDetector(home);
         }
         out.println("building the tests");
         builder.prepare(home.resolve("tests/AllTests.java"));
@@ -55,6 +58,14 @@ public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
             PatchedGoBuild.onPath(builder.context(), builder.cache()).prepare(folder);
         } catch (GoPatchException e) {
             builder.context().out().println("Go programs cannot use the patched runtime: " + e.getMessage());
+        }
+    }
+
+    private void prepareRaceDetector(Path folder) throws IOException {
+        try {
+            new RaceBuild(builder.context(), builder.cache()).prepare(folder);
+        } catch (GoPatchException e) {
+            builder.context().out().println("Races will not be checked: " + e.getMessage());
         }
     }
 }

@@ -6,6 +6,7 @@ import bench.base.term.StatusLine.ProgressBar;
 import bench.base.term.WaitNotice;
 import bench.check.Status;
 import bench.cli.print.CounterexamplePrinter;
+import bench.cli.print.RacePrinter;
 import bench.cli.print.SwarmPrinter;
 import bench.cli.print.TestResult;
 import bench.cli.test.FailureDisplay.Shown;
@@ -19,13 +20,14 @@ import bench.search.CostModel;
 import bench.search.RecordedRun;
 import bench.search.SearchProgress;
 import bench.search.pool.SimulationPool;
+import bench.search.races.RaceResult;
 import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
 
 /**
- * Judges a node in the simulator: by its remembered failure, the official run, and a {@link SwarmSearch}. The first
- * failure ends the test. The seed of the official run is the seed of the search.
+ * Judges a node in the simulator: by its remembered failure, the official run, a {@link SwarmSearch}, and in Go a
+ * {@link RaceCheck}. The first failure ends the test. The seed of the official run is the seed of the search.
  */
 final class SwarmPhase {
 
@@ -36,6 +38,7 @@ final class SwarmPhase {
     private final OptionalInt wanted;
     private final Optional<FailureMemory> memory;
     private final boolean isSeedGiven;
+    private final boolean isSeedFixed;
     private Request request;
     private int cores;
     private int played;
@@ -50,8 +53,10 @@ final class SwarmPhase {
     /**
      * @param wanted      how many randomized runs; empty for as many as the plan has
      * @param isSeedGiven whether somebody wants to repeat a search, which then comes before a remembered failure
+     * @param isSeedFixed whether the verdict must be the same everywhere, as in a class: then it waits for a race build
      */
-    SwarmPhase(FailureDisplay display, OptionalInt wanted, Optional<FailureMemory> memory, boolean isSeedGiven) {
+    SwarmPhase(FailureDisplay display, OptionalInt wanted, Optional<FailureMemory> memory, boolean isSeedGiven,
+               boolean isSeedFixed) {
         this.context = display.context();
         this.engine = display.engine();
         this.display = display;
@@ -59,6 +64,7 @@ final class SwarmPhase {
         this.wanted = wanted;
         this.memory = memory;
         this.isSeedGiven = isSeedGiven;
+        this.isSeedFixed = isSeedFixed;
         this.request = display.request();
         this.cores = context.processors();
     }
@@ -171,7 +177,10 @@ final class SwarmPhase {
         if (official.isPresent() && official.get().ending() != Status.VALID) {
             return official.get();
         }
-        Optional<Engine.Result> verdict = judge(play(search::playUntil, count), official);
+        Optional<RaceCheck> raceCheck = failsEarly ? Optional.empty() : RaceCheck.begin(engine, request, isSeedFixed);
+        SwarmResult others = play(search::playUntil, count);
+        Optional<Engine.Result> verdict = others.showsBug() ? fail(others, official) : Optional.of(
+                judge(others, raceCheck.isPresent() ? raceCheck.get().play(cores) : Optional.empty(), official));
 
         if (verdict.isEmpty()) {
             printer.beginsAgainAlone();
@@ -218,17 +227,29 @@ final class SwarmPhase {
         }
     }
 
-    /** Prints the verdict. Empty if the failure does not happen without other runs beside it. */
-    private Optional<Engine.Result> judge(SwarmResult others, Optional<Engine.Result> official) throws IOException {
-        Optional<String> evidence = SwarmPrinter.evidence(others);
-        if (!others.showsBug()) {
-            printer.seed(summary());
-            others.suspect().ifPresent(suspect ->
-                    new CounterexamplePrinter(context).repeat(display.command(suspect.run().test()), false, false));
-            printer.passed(others, official.isPresent());
-            Engine.Result valid = official.orElseGet(() -> new Engine.Result(Status.VALID));
-            return Optional.of(evidence.map(valid::withWarning).orElse(valid));
+    /** Prints the verdict if the randomized runs show no bug. A data race is a warning, unless it is on a map. */
+    private Engine.Result judge(SwarmResult others, Optional<RaceResult> races, Optional<Engine.Result> official) {
+        RacePrinter racePrinter = new RacePrinter(context);
+        Optional<String> race = races.flatMap(racePrinter::summary);
+        printer.seed(summary());
+        if (races.filter(RaceResult::isFatal).isPresent()) {
+            printer.failed(race.orElseThrow(), official.isPresent());
+            racePrinter.print(races.get());
+            printer.lastWord(Status.INVALID);
+            Engine.Result before = official.orElseGet(() -> new Engine.Result(Status.UNKNOWN));
+            return before.refuted(race.get()).after(before);
         }
+        others.suspect().ifPresent(suspect ->
+                new CounterexamplePrinter(context).repeat(display.command(suspect.run().test()), false, false));
+        printer.passed(others, official.isPresent());
+        races.ifPresent(racePrinter::print);
+        Engine.Result valid = official.orElseGet(() -> new Engine.Result(Status.VALID));
+        return SwarmPrinter.evidence(others).or(() -> race).map(valid::withWarning).orElse(valid);
+    }
+
+    /** Prints the bug that the randomized runs show. Empty if it does not happen without other runs beside it. */
+    private Optional<Engine.Result> fail(SwarmResult others, Optional<Engine.Result> official) throws IOException {
+        Optional<String> evidence = SwarmPrinter.evidence(others);
         Engine.Result before = official.orElseGet(() -> new Engine.Result(Status.UNKNOWN));
         Runnable headline = () -> {
             printer.seed(summary());

@@ -76,12 +76,21 @@ public final class SimulationProbe {
      * @param library      what gives it virtual time; null if it has a clock for that inside
      * @param silence      why it has not answered; null if it has. It may be wrong, or the simulator may
      * @param whyUnpatched why a Go program has the library in place of the patched runtime; null for all others
+     * @param source       what was built with the patched runtime; null for all other programs
      */
-    private record Fit(LaunchSpec launch, Path library, String silence, String whyUnpatched) {
+    private record Fit(LaunchSpec launch, Path library, String silence, String whyUnpatched, Program.GoPackage source) {
+
+        private Fit(LaunchSpec launch, Path library, String silence, String whyUnpatched) {
+            this(launch, library, silence, whyUnpatched, null);
+        }
 
         private boolean answers() {
             return silence == null;
         }
+    }
+
+    /** A Go program that was built with the patched runtime, and how it is started. */
+    public record PatchedGo(Program.GoPackage source, LaunchSpec launch) {
     }
 
     public SimulationProbe(Builder builder) {
@@ -101,6 +110,12 @@ public final class SimulationProbe {
     /** Whether it is a program in Go with the simulator's clock inside. */
     public boolean hasClockInside(Request request) {
         return fit(request).library == null;
+    }
+
+    /** Empty unless the nodes run with the patched Go runtime. */
+    public Optional<PatchedGo> patchedGo(Request request) {
+        Fit fit = fit(request);
+        return Optional.ofNullable(fit.source).map(source -> new PatchedGo(source, fit.launch));
     }
 
     /** Why a program cannot live in virtual time on this machine; empty if it can. */
@@ -137,12 +152,12 @@ public final class SimulationProbe {
 
     private synchronized Fit fit(Request request) {
         TestOptions options = request.options();
-        if (!(request.program() instanceof Program.GoPackage)) {
+        if (!(request.program() instanceof Program.GoPackage source)) {
             return remember(request.launch(builder), launch -> fit(launch, options, null));
         }
         Fit withClock;
         try {
-            withClock = fitWithClock(request.launchWithClock(builder.context()), options);
+            withClock = fitWithClock(request.launchWithClock(builder.context()), source, options);
         } catch (GoPatchException e) { // an error in the source ends the command here, in the ordinary build
             return remember(request.launch(builder), launch -> fit(launch, options, e.getMessage()));
         }
@@ -179,10 +194,10 @@ public final class SimulationProbe {
     }
 
     /** Tries a program with a clock inside. */
-    private Fit fitWithClock(LaunchSpec built, TestOptions options) {
+    private Fit fitWithClock(LaunchSpec built, Program.GoPackage source, TestOptions options) {
         return remember(built, launch -> {
             NodeFailure broken = new Trial(launch, null).run(options, 1).broken();
-            return new Fit(launch, null, silence(broken, launch, null, options), null);
+            return new Fit(launch, null, silence(broken, launch, null, options), null, source);
         });
     }
 
@@ -272,7 +287,7 @@ public final class SimulationProbe {
             throw new GoPatchException(program.whyNotCurrent(builder.context()));
         }
         Path patched = PatchedGoBuild.onPath(builder.context(), builder.cache()).build(program.program());
-        Fit fit = fitWithClock(launch.of(patched), options);
+        Fit fit = fitWithClock(launch.of(patched), program.program(), options);
         if (!fit.answers()) {
             throw new GoPatchException(whySilent(fit));
         }

@@ -69,7 +69,7 @@ record GoToolchain(GoCommand go, String version, String system, String flags, Pa
         return Files.isSymbolicLink(link) ? link : Files.createSymbolicLink(link, target);
     }
 
-    private static String output(GoCommand go, List<String> arguments) throws IOException {
+    static String output(GoCommand go, List<String> arguments) throws IOException {
         GoCommand.Result result = go.run(arguments);
         if (!result.isSuccess()) {
             throw new GoPatchException("go %s failed: %s".formatted(arguments.getFirst(), result.firstError()));

@@ -30,7 +30,7 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     private static final String HAS_C = "{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}{{end}}";
 
     /** What nodes mostly include, directly or through others. */
-    private static final List<String> USUAL = List.of("container/heap", "crypto/sha256", "encoding/json", "flag",
+    static final List<String> USUAL = List.of("container/heap", "crypto/sha256", "encoding/json", "flag",
             "hash/fnv", "log/slog", "math/rand", "net/http", "os/exec", "os/signal", "slices", "text/template");
 
     /** Files beside the overlay: the patched library has compiled, or the error with which it last failed to. */
@@ -144,7 +144,7 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     }
 
     /** The user's flags and ours. Of some, Go heeds only the last. */
-    private static List<String> flags(Program.GoPackage source, GoToolchain toolchain, Path joined)
+    static List<String> flags(Program.GoPackage source, GoToolchain toolchain, Path joined)
             throws IOException {
         List<String> given = new ArrayList<>(List.of(toolchain.flags().strip().split("\\s+")));
         given.addAll(source.flags());

@@ -30,16 +30,24 @@ public record GoCommand(Context context, Path go, Map<String, String> environmen
         return new GoCommand(context, go, more);
     }
 
-    public Result run(List<String> arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(go.toAbsolutePath().toString()));
-        command.addAll(arguments);
+    /** The command line with these arguments. */
+    public List<String> words(List<String> arguments) {
+        return Stream.concat(Stream.of(go.toAbsolutePath().toString()), arguments.stream()).toList();
+    }
+
+    /** Prepares a process with the folder and the environment of this command. */
+    public ProcessBuilder process(List<String> command) {
         ProcessBuilder builder = context.process(command);
         builder.environment().putAll(environment);
         // Go prefers $PWD if it leads to the same folder. Through a link, paths in an overlay would then not match.
         builder.environment().put("PWD", context.absoluteFolder().toString());
+        return builder;
+    }
+
+    public Result run(List<String> arguments) throws IOException {
         Process process;
         try {
-            process = Children.start(builder);
+            process = Children.start(process(words(arguments)));
         } catch (IOException e) {
             return new Result(false, "", e.getMessage());
         }

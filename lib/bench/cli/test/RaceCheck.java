@@ -1,0 +1,68 @@
+package bench.cli.test;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.term.WaitNotice;
+import bench.engine.Engine.Request;
+import bench.engine.Engines.SimEngine;
+import bench.engine.Fallback;
+import bench.engine.sim.SimulationProbe.PatchedGo;
+import bench.node.go.GoPatchException;
+import bench.node.go.RaceBuild;
+import bench.program.Builder;
+import bench.search.pool.SimulationPool;
+import bench.search.races.RaceResult;
+import bench.search.races.RaceSearch;
+
+/** The last part of the search for a Go node: makes a race build beside the randomized runs, and then runs it. */
+final class RaceCheck {
+
+    private final Context context;
+    private final SimEngine engine;
+    private final Request request;
+    private final PatchedGo program;
+    private final FutureTask<RaceBuild.Binary> build;
+
+    private RaceCheck(SimEngine engine, Request request, PatchedGo program, boolean waitsForLibrary) {
+        Builder builder = engine.programs().builder();
+        this.context = builder.context();
+        this.engine = engine;
+        this.request = request;
+        this.program = program;
+        this.build = new FutureTask<>(
+                () -> new RaceBuild(context, builder.cache()).build(program.source(), waitsForLibrary));
+    }
+
+    /**
+     * Starts the build. Empty unless the node runs with the patched Go runtime.
+     *
+     * @param waitsForLibrary whether to wait if Go's library has not been compiled for the race detector yet
+     */
+    static Optional<RaceCheck> begin(SimEngine engine, Request request, boolean waitsForLibrary) {
+        Optional<RaceCheck> check = request.usesHelper() ? Optional.empty() : engine.programs().patchedGo(request)
+                .map(program -> new RaceCheck(engine, request, program, waitsForLibrary));
+        check.ifPresent(begun -> Thread.ofPlatform().daemon().name("race-build").start(begun.build));
+        return check;
+    }
+
+    /** Plays the runs. If that is not possible, it prints why, and returns nothing. */
+    Optional<RaceResult> play(int cores) throws InterruptedException {
+        RaceResult result;
+        try (WaitNotice _ = WaitNotice.of(context.err(), "building and running with the race detector");
+                SimulationPool pool = new SimulationPool(cores, () -> engine.player(request))) {
+            result = new RaceSearch(program.launch(), SimulationPool.await(build), context.patience())
+                    .play(request.options(), pool);
+        } catch (GoPatchException e) {
+            return notChecked(e.getMessage());
+        }
+        return result.whyNoRun().isEmpty() ? Optional.of(result) : notChecked(
+                "with the race detector, %s\nCheck that the program runs when it is built with go build -race"
+                        .formatted(result.whyNoRun().get()));
+    }
+
+    private Optional<RaceResult> notChecked(String reason) {
+        engine.fallbacks().print(new Fallback("races were not checked: " + reason, Fallback.WITHOUT_RACE_DETECTOR),
+                context.out());
+        return Optional.empty();
+    }
+}

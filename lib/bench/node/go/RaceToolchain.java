@@ -1,0 +1,81 @@
+package bench.node.go;
+
+import static bench.node.go.GoToolchain.output;
+
+import module java.base;
+import bench.base.io.AtomicFile;
+import bench.base.io.Resource;
+import bench.program.Cache;
+import bench.program.go.GoCommand;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Derives the toolchain for race builds from the patched one. It has cgo where the race detector needs that, and an
+ * overlay that also contains {@code race_changes.txt}. Ordinary builds see none of this.
+ */
+final class RaceToolchain {
+
+    private static final String CHANGES = Resource.text("bench/node/go/race_changes.txt");
+    private static final String HOOKS = Resource.text("bench/node/go/race_hooks.go");
+    private static final List<String> COMPILERS = List.of("cc", "gcc", "clang");
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private RaceToolchain() {
+    }
+
+    /** @throws GoPatchException if this Go, or this machine, cannot make race builds */
+    static GoToolchain of(GoToolchain patched) throws IOException {
+        GoCommand go = patched.system().equals("linux")
+                ? patched.go().with("CGO_ENABLED", "1").with("CC", compiler(patched.go())) : patched.go();
+        Path folder = Files.createDirectories(
+                patched.overlay().resolveSibling("race-" + Cache.key(List.of(CHANGES, HOOKS))));
+        GoToolchain race = new GoToolchain(go, patched.version(), patched.system(), patched.flags(),
+                folder.resolve("overlay.json"));
+        if (!Files.exists(race.overlay())) {
+            writeOverlay(race, patched.overlay());
+        }
+        return race;
+    }
+
+    /** The folder with the source of the standard library, as stack traces name it. */
+    static Path library(GoToolchain toolchain) throws IOException {
+        return Path.of(output(toolchain.go(), List.of("env", "GOROOT")).strip(), "src");
+    }
+
+    /** The C compiler that Go is set up for, or else any that is installed. */
+    private static String compiler(GoCommand go) throws IOException {
+        return Stream.concat(Stream.of(output(go, List.of("env", "CC")).strip()), COMPILERS.stream())
+                .filter(command -> go.context().onPath(command.split(" ")[0]).isPresent()).findFirst()
+                .orElseThrow(() -> new GoPatchException(
+                        "Go's race detector needs a C compiler, and there is none on the PATH. Install gcc or clang"));
+    }
+
+    private static void writeOverlay(GoToolchain race, Path ordinary) throws IOException {
+        ObjectNode overlay = (ObjectNode) JSON.readTree(Files.readString(ordinary));
+        ObjectNode replace = overlay.withObject(GoToolchain.REPLACE);
+        GoOverlay patch = new GoOverlay(CHANGES);
+        Path library = library(race);
+
+        List<String> arguments = new ArrayList<>(List.of("list", "-race", "-tags", GoToolchain.TAG, "-overlay",
+                ordinary.toString(), "-f", "{{range .GoFiles}}{{$.ImportPath}}/{{println .}}{{end}}"));
+        arguments.addAll(patch.packages());
+        Map<Path, String> sources = new HashMap<>();
+        for (String name : output(race.go(), arguments).lines().filter(line -> !line.isBlank()).toList()) {
+            String file = library.resolve(name).toString();
+            sources.put(Path.of(file), Files.readString(Path.of(replace.path(file).asString(file))));
+        }
+
+        Map<Path, String> files = new TreeMap<>(Map.of(library.resolve("runtime/zz_race_hooks.go"), HOOKS));
+        try {
+            files.putAll(patch.apply(library, sources));
+        } catch (GoPatchException e) {
+            throw race.unsupported("apply to", e.getMessage());
+        }
+        for (Map.Entry<Path, String> file : files.entrySet()) {
+            Path copy = race.overlay().resolveSibling(library.relativize(file.getKey()).toString().replace('/', '_'));
+            replace.put(file.getKey().toString(), Files.writeString(copy, file.getValue()).toString());
+        }
+        AtomicFile.write(race.overlay(), overlay.toString());
+    }
+}
