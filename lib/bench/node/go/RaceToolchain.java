@@ -57,7 +57,7 @@ final class RaceToolchain {
         GoOverlay patch = new GoOverlay(CHANGES);
         Path library = library(race);
 
-        List<String> arguments = new ArrayList<>(List.of("list", "-race", "-tags", GoToolchain.TAG, "-overlay",
+        List<String> arguments = new ArrayList<>(List.of("list", "-e", "-race", "-tags", GoToolchain.TAG, "-overlay",
                 ordinary.toString(), "-f", "{{range .GoFiles}}{{$.ImportPath}}/{{println .}}{{end}}"));
         arguments.addAll(patch.packages());
         Map<Path, String> sources = new HashMap<>();
