@@ -318,7 +318,7 @@ func virtualStall() {
 		}
 	}
 	if virtualTrace.isOn {
-		virtualTraceLock(false)
+		virtualTraceNote(virtualEventLock, getg(), 0, "")
 	}
 }
 

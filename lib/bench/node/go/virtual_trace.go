@@ -7,12 +7,14 @@
 // done on the system's stack, which never grows.
 //
 // A run must also be the same as in releases without this file, and depends on addresses in the program (see
-// virtual_time.go). Three rules keep it so:
+// virtual_time.go). Four rules keep it so:
 //
 //   - Existing code only calls one of these functions in place of another one with the same signature. So its size
 //     stays the same. None of them waits, because the garbage collector would see its frame.
 //   - Their names begin with "virtualTrace", so virtualTraceMeasure knows how far they move the code after them.
 //   - They call only functions that each program contains anyway.
+//   - The compiler does not see those calls, because they lie behind virtualTraceNote and virtualTraceObey, which have
+//     no body. New edges in its call graph would change what it inlines elsewhere.
 
 package runtime
 
@@ -70,6 +72,17 @@ var virtualTrace struct {
 	places   [virtualPlaces]uintptr
 }
 
+// virtualTraceNote reports an event.
+//
+//go:linkname virtualTraceNote runtime.virtualTraceNoteBody
+//go:noescape
+func virtualTraceNote(kind int32, gp *g, key uintptr, text string)
+
+// virtualTraceObey reads the byte before an answer.
+//
+//go:linkname virtualTraceObey runtime.virtualTraceObeyBody
+func virtualTraceObey()
+
 // virtualReleasedStall is never called. It is virtualStall as it was released, and takes up as much room.
 func virtualReleasedStall() {
 	v := &virtual
@@ -102,17 +115,16 @@ func virtualTraceMeasure() {
 //
 //go:noinline
 func virtualTraceHear() {
-	if !virtual.isStarted {
-		virtualTraceMeasure()
-	}
 	if !virtual.isStarted || virtualTrace.isOn {
-		systemstack(virtualTraceObey)
+		systemstack(func() { virtualTraceObey() })
 	}
 	virtualHear()
 }
 
-// virtualTraceObey reads the byte before an answer.
-func virtualTraceObey() {
+func virtualTraceObeyBody() {
+	if !virtual.isStarted {
+		virtualTraceMeasure()
+	}
 	var command byte
 	for read(0, noescape(unsafe.Pointer(&command)), 1) == -4 /* EINTR */ {
 	}
@@ -214,45 +226,39 @@ func virtualTraceReceive(c *hchan, sender *sudog, value unsafe.Pointer, unlock f
 //go:nosplit
 func virtualTraceWake(waiter *sudog) {
 	if virtualTrace.isOn {
-		virtualTraceLock(true)
+		virtualTraceNote(virtualEventWake, getg(), 0, "")
 	}
 	releaseSudog(waiter)
 }
 
-// virtualTraceLock reports that the goroutine tries to take a lock, if that is what it does. The lock's address is not
-// passed here, but is the first argument in the frame of the locking method.
-//
-//go:noinline
 //go:nosplit
-func virtualTraceLock(hasWaited bool) {
-	gp := getg()
+func virtualTraceNoteBody(kind int32, gp *g, key uintptr, text string) {
 	systemstack(func() {
 		virtualTraceQuietly(func() {
-			var u unwinder
-			for u.init(gp, unwindSilentErrors); u.valid(); u.next() {
-				name := funcname(u.frame.fn)
-				isReader := name == "sync.(*RWMutex).RLock"
-				if isReader || name == "sync.(*Mutex).Lock" || name == "sync.(*RWMutex).Lock" {
-					kind := int32(virtualEventLock)
-					if hasWaited {
-						kind = virtualEventWake
-					} else if isReader {
-						kind = virtualEventReadLock
-					}
-					virtualTraceReport(kind, gp, *(*uintptr)(unsafe.Pointer(u.frame.argp)), "")
-					return
-				}
+			if kind == virtualEventLock || kind == virtualEventWake {
+				virtualTraceLock(kind, gp)
+			} else {
+				virtualTraceReport(kind, gp, key, text)
 			}
 		})
 	})
 }
 
-//go:noinline
-//go:nosplit
-func virtualTraceNote(kind int32, gp *g, key uintptr, text string) {
-	systemstack(func() {
-		virtualTraceQuietly(func() { virtualTraceReport(kind, gp, key, text) })
-	})
+// virtualTraceLock reports that the goroutine tries to take a lock, if that is what it does. No caller passes the
+// lock's address, but it is the first argument in the frame of the locking method.
+func virtualTraceLock(kind int32, gp *g) {
+	var u unwinder
+	for u.init(gp, unwindSilentErrors); u.valid(); u.next() {
+		name := funcname(u.frame.fn)
+		isReader := name == "sync.(*RWMutex).RLock"
+		if isReader && kind == virtualEventLock {
+			kind = virtualEventReadLock
+		}
+		if isReader || name == "sync.(*Mutex).Lock" || name == "sync.(*RWMutex).Lock" {
+			virtualTraceReport(kind, gp, *(*uintptr)(unsafe.Pointer(u.frame.argp)), "")
+			return
+		}
+	}
 }
 
 // virtualTraceReport writes an event with the stack of a goroutine, and before it the lines of new addresses.
