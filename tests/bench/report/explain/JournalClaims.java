@@ -47,13 +47,10 @@ final class JournalClaims {
             return JsonMapper.shared().readTree(send.body());
         }
 
-        private boolean goes(String src, String dest) {
-            return send.src().matches(src) && send.dest().matches(dest);
-        }
-
         private boolean mentions(String value) {
-            return Pattern.compile("(?<![\\w.\"])" + Pattern.quote(value) + "(?![\\w.\"])")
-                    .matcher(send.body().replaceAll("\"(msg_id|in_reply_to)\":\\d+", "")).find();
+            return send.body().contains(value)
+                    && Pattern.compile("(?<![\\w.\"])" + Pattern.quote(value) + "(?![\\w.\"])")
+                            .matcher(send.body().replaceAll("\"(msg_id|in_reply_to)\":\\d+", "")).find();
         }
     }
 
@@ -176,7 +173,10 @@ final class JournalClaims {
     }
 
     private Stream<Message> between(String src, String dest) {
-        return messages.values().stream().filter(message -> message.goes(src, dest));
+        Predicate<String> isSender = Pattern.compile(src).asMatchPredicate();
+        Predicate<String> isReceiver = Pattern.compile(dest).asMatchPredicate();
+        return messages.values().stream()
+                .filter(message -> isReceiver.test(message.send.dest()) && isSender.test(message.send.src()));
     }
 
     private static Stream<String> nodes(String list) {
@@ -208,7 +208,7 @@ final class JournalClaims {
 
     /** Whether seq-kv answered with another value than the one that it had accepted before. */
     private static boolean isOutdated(Message answer, Message change) {
-        return answer.goes("seq-kv", ".*") && change.arrivals.getFirst() <= answer.nanos
+        return answer.send.src().equals("seq-kv") && change.arrivals.getFirst() <= answer.nanos
                 && !answer.body().path("value").equals(written(change));
     }
 

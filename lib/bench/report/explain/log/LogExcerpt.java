@@ -16,8 +16,9 @@ public final class LogExcerpt {
     private static final Pattern ERROR = Pattern.compile(
             "(?i)error|\\berr\\b|\\bfail|exception|\\bfatal|\\bcannot|\\bcan't|\\bcould(?: not|n't)|\\bunable to");
 
-    /** Maelstrom's libraries log each message that they send or receive, and the journal already has those. */
-    private static final Pattern ECHO = Pattern.compile("(?i)[^{]*\\b(?:received|sent|sending|recv|got)\\b:? *\\{.*");
+    /** Maelstrom's libraries log each message, and the helper logs its errors to clients. The journal has both. */
+    private static final Pattern ECHO = Pattern.compile("(?i)[^{]*\\b(?:received|sent|sending|recv|got)\\b:? *\\{.*"
+            + "|A message of c\\d+ ends with error .*");
 
     private record Line(long nanos, String node, String text) {
 
