@@ -17,6 +17,8 @@
 //FILES bench/node/go/=node/go/*.txt
 //FILES bench/node/jvm/=node/jvm/*.txt
 //FILES bench/node/preload/=node/preload/*.c
+//FILES bench/node/preload/hook/=node/preload/hook/*.c
+//FILES bench/node/preload/hook/=node/preload/hook/*.py
 //FILES bench/node/preload/virtual_time/=node/preload/virtual_time/*
 //FILES bench/program/=program/*.txt
 //FILES bench/report/explain/=report/explain/*.txt

@@ -8,10 +8,13 @@ import bench.base.term.WaitNotice;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.engine.Engine.Request;
+import bench.history.History;
 import bench.history.Journal;
+import bench.history.OpError;
 import bench.history.Recording;
 import bench.history.format.EdnMap;
 import bench.node.NodeDisks;
+import bench.node.NodeFailure;
 import bench.report.FinishedRun;
 import bench.report.StoredRun;
 import bench.report.console.Console;
@@ -98,10 +101,10 @@ final class EmbeddedRun {
         }
         if (outcome.broken() != null) {
             String log = LastWords.end(Store.nodeLog(store.folder(), outcome.broken().node()));
-            FinishedRun run = new FinishedRun(options.workload(), test, EdnMap.NONE,
-                    List.of(stories.tell(outcome.broken(), LastWords.of(log))));
+            Story story = withLoop(stories.tell(outcome.broken(), LastWords.of(log)), outcome.broken());
+            FinishedRun run = new FinishedRun(options.workload(), test, EdnMap.NONE, List.of(story));
             report(run, stories);
-            console.broken(outcome, run.stories().getFirst(), log, stories.faults(), store.folder(), request.file());
+            console.broken(outcome, story, log, stories.faults(), store.folder(), request.file());
             store.trouble().ifPresent(summary::note);
             return new Engine.Result(Status.BROKEN, Optional.of(run), Optional.of(store.folder()), Optional.of(result),
                     outcome.broken().isSimulators(), "", Optional.empty());
@@ -117,8 +120,10 @@ final class EmbeddedRun {
         Optional<String> trouble = store.trouble();
         trouble.ifPresent(summary::note);
         Stories.incompleteness(recording).map(Story::title).ifPresent(summary::note);
-        FinishedRun run = new FinishedRun(options.workload(), test, results, stories.tell(verdicts));
-        summary.print(result, new Summary.Findings(run, stories, stories.tell(outcome.advice()),
+        List<Story> violations = stories.tell(verdicts);
+        List<Story> all = withSource(violations, stories.tell(outcome.advice()), outcome.history());
+        FinishedRun run = new FinishedRun(options.workload(), test, results, all.subList(0, violations.size()));
+        summary.print(result, new Summary.Findings(run, stories, all.subList(violations.size(), all.size()),
                 stories.mistakes(), store.folder()), request.prints().goesOn());
         out.close(); // from now on, an interrupted run has a verdict
         report(run, stories); // last, so that the verdict does not wait for it
@@ -127,6 +132,26 @@ final class EmbeddedRun {
         }
         return new Engine.Result(run.ending(), Optional.of(run), Optional.of(store.folder()), Optional.of(result),
                 false, warning, Optional.empty());
+    }
+
+    /** Adds source lines to explanations and advice. A valid run is replayed only if it left requests unanswered. */
+    private List<Story> withSource(List<Story> violations, List<Story> advice, History history) {
+        List<Story> all = Stream.concat(violations.stream(), advice.stream()).toList();
+        boolean hasUnanswered = advice.stream().flatMap(story -> story.operations().stream())
+                .anyMatch(index -> history.ops().get(index).error() instanceof OpError.Timeout);
+        if (!(engine instanceof Engines.SimEngine sim) || violations.isEmpty() && !hasUnanswered) {
+            return all;
+        }
+        SourceLocator.Located located = new SourceLocator(sim, request).locate(all, recording::replay);
+        located.note().ifPresent(summary::note);
+        return located.stories();
+    }
+
+    /** Adds the line at which a node loops. */
+    private Story withLoop(Story story, NodeFailure broken) {
+        return engine instanceof Engines.SimEngine sim
+                ? new SourceLocator(sim, request).locateLoop(story, broken, recording::replay).stories().getFirst()
+                : story;
     }
 
     /** Completes the journal, too. */

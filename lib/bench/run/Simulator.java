@@ -24,6 +24,8 @@ public final class Simulator {
     /** No event of a simulation takes so long, unless a node loops. */
     private static final Duration CARRIER_PATIENCE = Duration.ofMillis(500);
 
+    private static final String LOOPS = "without a break";
+
     /** The carriers that the JVM began with, plus the reserved ones; 0 until the first reservation. */
     private static int carriers;
 
@@ -104,6 +106,12 @@ public final class Simulator {
             cancel(simulator);
             throw new CancellationException("interrupted");
         }
+    }
+
+    /** If a run ended because a node loops: that node, and the message that it was handling. */
+    public static Optional<String> loopingTurn(NodeFailure failure) {
+        int start = failure.reason().indexOf(LOOPS);
+        return start < 0 ? Optional.empty() : Optional.of(failure.node() + failure.reason().substring(start));
     }
 
     /** Waits until the nodes are gone, unless one is stuck: those of the next run may need their files or ports. */
@@ -221,8 +229,8 @@ public final class Simulator {
                     .collect(Collectors.joining(", called from ", "at ", ", " + activity.what()));
             return activity.waits()
                     ? "waits for something that never comes, " + what + ": " + nodes.get(sight.node).placesToWait()
-                    : "has computed for more than %d s of processor time without a break, %s: does it loop?"
-                            .formatted(patience.toSeconds(), what);
+                    : "has computed for more than %d s of processor time %s, %s: does it loop?"
+                            .formatted(patience.toSeconds(), LOOPS, what);
         }
     }
 }

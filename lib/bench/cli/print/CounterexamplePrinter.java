@@ -6,7 +6,9 @@ import bench.base.term.StatusLine;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.program.ShellWords;
+import bench.report.console.SourcePrinter;
 import bench.report.console.Summary;
+import bench.report.explain.Story;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.result.Figures;
@@ -68,6 +70,16 @@ public final class CounterexamplePrinter implements CounterexampleSearch.Listene
         }
         out.println();
         StricterCheck.notes(actual).forEach(new Summary(context)::note);
+    }
+
+    /** Prints the source lines of the first explanation that has any. */
+    public void source(List<Story> stories) {
+        stories.stream().map(story -> story.clues().source()).filter(source -> !source.isEmpty()).findFirst()
+                .ifPresent(source -> {
+                    out.println("In the source:");
+                    new SourcePrinter(out).print(source);
+                    out.println();
+                });
     }
 
     /** No replay can show what no seed decides. */

@@ -10,6 +10,7 @@ import bench.cli.print.WhyText;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.Engines.SimEngine;
+import bench.engine.SourceLocator;
 import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.report.StoredRun;
@@ -76,6 +77,7 @@ final class Investigation {
         }
         TestOptions small = smallest(run);
         Scenario scenario = tell(small, cause);
+        showSource(small, cause);
         if (RaceDiagnosis.isRace(engine, request.withOptions(small))) {
             printer.race();
         }
@@ -135,6 +137,7 @@ final class Investigation {
         }
         WhyText.print(out, answer, steps);
         Engine.Result last = engine.silently(request.withOptions(options));
+        last.run().ifPresent(shown -> printer.source(shown.stories()));
         Path folder = last.store().orElseThrow();
         WhyText.write(folder, answer, steps);
         keep(scenario, folder, SHRUNK);
@@ -166,6 +169,16 @@ final class Investigation {
         Scenario scenario = new Scenario(title, options, args, run.reason().toString());
         printer.scenario(scenario, reason, run.reason());
         return scenario;
+    }
+
+    /** Prints the source lines behind the failure of a scenario. */
+    private void showSource(TestOptions options, Reason reason) {
+        Steps steps = new Steps();
+        RunResult run = player.play(options, steps);
+        List<Story> stories = new Stories(options.workload(), run.history(), steps::replay)
+                .tell(reason.shownBy(run.verdicts()));
+        printer.source(new SourceLocator(engine, request.withOptions(options)).locate(stories, steps::replay)
+                .stories());
     }
 
     private static String broken(TestRun.Outcome outcome) {

@@ -15,6 +15,7 @@ import bench.node.external.ExternalSimNode;
 import bench.node.go.GoPatchException;
 import bench.node.go.PatchedGoBuild;
 import bench.node.preload.ShimBuild;
+import bench.node.preload.hook.StackHook;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.NotSimulatableException;
@@ -105,6 +106,17 @@ public final class SimulationProbe {
     public NodeFactory nodes(Request request) {
         Fit fit = fit(request);
         return ExternalSimNode.factory(fit.launch, fit.library);
+    }
+
+    /** Nodes of a program with a {@link #preloadedLaunch} that also load this hook. */
+    public NodeFactory nodes(Request request, StackHook hook) {
+        Fit fit = fit(request);
+        return ExternalSimNode.factory(fit.launch, fit.library, Optional.of(hook));
+    }
+
+    /** How a node is started with the preloaded library; empty if it has the patched Go runtime. */
+    public Optional<LaunchSpec> preloadedLaunch(Request request) {
+        return Optional.of(fit(request)).filter(fit -> fit.library != null).map(Fit::launch);
     }
 
     /** Whether it is a program in Go with the simulator's clock inside. */

@@ -14,6 +14,7 @@ import bench.node.go.GoRuntimeProcess;
 import bench.node.live.ProcessNode;
 import bench.node.preload.PreloadProcess.Question;
 import bench.node.preload.PreloadProcess;
+import bench.node.preload.hook.StackHook;
 import bench.node.stack.Frame;
 
 /** A node that is a process in virtual time: any program in any language. */
@@ -38,12 +39,14 @@ public final class ExternalSimNode extends SimulatedNode {
 
     private final LaunchSpec launch;
     private final Path library;
+    private final Optional<StackHook> hook;
     private final NodeContext around;
     private final LivelockGuard overload;
     private final StdinWriter input = new StdinWriter();
     private OutputReader output;
     private ChildProcessWaiter offspring;
     private SteppedProcess process;
+    private Optional<StackHook.Trace> trace = Optional.empty();
     /** Why the program waits now; null once it has ended. */
     private Question question = Question.UNASKED;
     private long startNanos;
@@ -54,10 +57,11 @@ public final class ExternalSimNode extends SimulatedNode {
     private volatile boolean isRunning;
     private volatile String handling = "";
 
-    private ExternalSimNode(LaunchSpec launch, Path library, NodeContext around) {
+    private ExternalSimNode(LaunchSpec launch, Path library, Optional<StackHook> hook, NodeContext around) {
         super(around.loop());
         this.launch = launch;
         this.library = library;
+        this.hook = hook;
         this.around = around;
         this.overload = new LivelockGuard(around.id(), around.loop(), around.patience());
     }
@@ -69,8 +73,13 @@ public final class ExternalSimNode extends SimulatedNode {
      *                that inside
      */
     public static NodeFactory factory(LaunchSpec launch, Path library) {
+        return factory(launch, library, Optional.empty());
+    }
+
+    /** @param hook records the stacks of a program with a library; its nodes must then have a stack listener */
+    public static NodeFactory factory(LaunchSpec launch, Path library, Optional<StackHook> hook) {
         // A virtual thread would need another one to wait for a socket.
-        return NodeFactory.of(around -> new ExternalSimNode(launch, library, around), Thread::ofPlatform);
+        return NodeFactory.of(around -> new ExternalSimNode(launch, library, hook, around), Thread::ofPlatform);
     }
 
     /** Only starts the process. It has its first turn when it gets its first message, so all nodes start together. */
@@ -81,8 +90,12 @@ public final class ExternalSimNode extends SimulatedNode {
         startNanos = clock.now();
         offspring = new ChildProcessWaiter();
         try {
+            if (hook.isPresent()) {
+                trace = Optional.of(hook.get().newTrace(around.stacks().orElseThrow()));
+            }
             process = library == null ? new GoRuntimeProcess(around, launch, startNanos)
-                    : new PreloadProcess(around, launch, library, startNanos);
+                    : new PreloadProcess(around, launch, library, startNanos,
+                            environment -> trace.ifPresent(own -> own.install(environment)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -211,6 +224,7 @@ public final class ExternalSimNode extends SimulatedNode {
     @Override
     public void kill() {
         super.kill();
+        trace.ifPresent(own -> own.reportThreads(process.program(), isRunning));
         process.kill(!isRunning && question != null && !question.hasChildren());
     }
 

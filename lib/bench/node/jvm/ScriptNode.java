@@ -19,6 +19,7 @@ final class ScriptNode extends SimulatedNode {
 
     private final Script script;
     private final NodeContext around;
+    private final Optional<ScriptStacks> stacks;
     private final Semaphore scriptsTurn = new Semaphore(0);
     private final Semaphore simulatorsTurn = new Semaphore(0);
     /** All threads that have run the node's loop. One of them is awake when it is the script's turn. */
@@ -39,6 +40,7 @@ final class ScriptNode extends SimulatedNode {
         super(around.loop());
         this.script = script;
         this.around = around;
+        this.stacks = around.stacks().map(ScriptStacks::new);
     }
 
     // ---- the simulator's side ----
@@ -74,6 +76,14 @@ final class ScriptNode extends SimulatedNode {
         scriptsTurn.release();
         simulatorsTurn.acquireUninterruptibly();
         return deadlineNanos;
+    }
+
+    @Override
+    public void kill() {
+        super.kill();
+        if (stacks.isPresent() && !isScriptsTurn) {
+            stacks.get().waiting(List.copyOf(threads));
+        }
     }
 
     @Override
@@ -130,6 +140,9 @@ final class ScriptNode extends SimulatedNode {
             case "random" -> around.random();
             case "disk" -> disk();
             case "send" -> {
+                if (stacks.isPresent()) {
+                    stacks.get().sent((String) args[0]);
+                }
                 around.output().line(console.takeUnfinished() + args[0]);
                 yield null;
             }

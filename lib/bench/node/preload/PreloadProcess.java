@@ -65,8 +65,12 @@ public final class PreloadProcess implements SteppedProcess {
         public static final Question UNASKED = new Question(0, 0, true, false, false, false, false);
     }
 
-    /** @param startNanos what its clock shows while it starts */
-    public PreloadProcess(NodeContext around, LaunchSpec launch, Path library, long startNanos) throws IOException {
+    /**
+     * @param startNanos what its clock shows while it starts
+     * @param hook       makes the last changes to its environment
+     */
+    public PreloadProcess(NodeContext around, LaunchSpec launch, Path library, long startNanos,
+                          Consumer<Map<String, String>> hook) throws IOException {
         this.node = around.id();
         this.startNanos = startNanos;
         this.wallLag = around.wallLag();
@@ -82,6 +86,7 @@ public final class PreloadProcess implements SteppedProcess {
         environment.put("VIRTUAL_TIME_SEED", "%20s".formatted(Long.toUnsignedString(around.random().seed())));
         environment.put("VIRTUAL_TIME_PID", " ".repeat(10));
         calmGo(environment);
+        hook.accept(environment);
         synchronized (connections) { // the program may connect before we know its process
             process = Children.start(builder);
         }

@@ -28,6 +28,8 @@ public record ShimBuild(Context context, Cache cache) {
     private static final List<String> OPTIONS = List.of("-Os", "-shared", "-fPIC",
             "-Wl,-z,initfirst,-z,noseparate-code,-z,norelro,--as-needed", "-ldl", "-lpthread");
 
+    private static final List<String> COMPANION = List.of("-Os", "-shared", "-fPIC", "-Wl,--as-needed", "-ldl");
+
     /** The kinds of processors that it knows, by Java's names, with the compilers that make it for another machine. */
     private static final Map<String, String> CROSS_COMPILERS = Map.of("amd64", "x86_64-linux-gnu-gcc",
             "aarch64", "aarch64-linux-gnu-gcc");
@@ -87,11 +89,25 @@ public record ShimBuild(Context context, Cache cache) {
                 : failures.getFirst();
     }
 
+    /** Builds another library from C source, to be preloaded beside this one. */
+    public Path companion(String source) throws IOException {
+        Path compiler = compilers(processor()).stream().findFirst()
+                .orElseThrow(() -> new IOException("there is no C compiler (install gcc)"));
+        try {
+            return cache.exclusively(() -> compiled(compiler, source.getBytes(StandardCharsets.UTF_8), COMPANION));
+        } catch (NotSimulatableException e) {
+            throw new IOException(compiler + " cannot build a library", e);
+        }
+    }
+
     private Path compiled(Path compiler) throws IOException {
-        byte[] source = source();
+        return compiled(compiler, source(), OPTIONS);
+    }
+
+    private Path compiled(Path compiler, byte[] source, List<String> options) throws IOException {
         Path real = compiler.toRealPath();
-        return cached(List.of(source, OPTIONS, compiler, real, Files.size(real), Files.getLastModifiedTime(real)),
-                file -> compile(Files.write(file.resolveSibling(SOURCE), source), file, compiler));
+        return cached(List.of(source, options, compiler, real, Files.size(real), Files.getLastModifiedTime(real)),
+                file -> compile(Files.write(file.resolveSibling(SOURCE), source), file, compiler, options));
     }
 
     private interface LibraryWriter {
@@ -189,10 +205,10 @@ public record ShimBuild(Context context, Cache cache) {
                 .flatMap(name -> context.onPath(name).stream()).toList();
     }
 
-    private void compile(Path source, Path library, Path compiler) throws IOException {
+    private void compile(Path source, Path library, Path compiler, List<String> options) throws IOException {
         List<String> command = new ArrayList<>(List.of(compiler.toString(), "-o", library.toString(),
                 source.toString()));
-        command.addAll(OPTIONS);
+        command.addAll(options);
         Children.complaint(context.process(command)).ifPresent(said -> {
             throw new NotSimulatableException("cannot run in virtual time, because %s failed: %s".formatted(
                     compiler.getFileName(),

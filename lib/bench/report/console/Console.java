@@ -79,6 +79,7 @@ public final class Console implements TestRun.Observer {
         Program.whyNotHere(program, context).or(() -> LoggedMistakes.cause(log)).ifPresent(cause -> out.println("    "
                 + cause));
         CrashExplainer.lastMessage(story).ifPresent(message -> out.println("    " + Printable.lines(message)));
+        new SourcePrinter(out).print(story.clues().source());
         outcome.misconduct().forEach(kind -> out.println("\n" + Printable.lines(kind.describe())));
         out.print(faults.isEmpty() ? "" : "\n");
         faults.forEach(fault -> out.println("Fault       " + fault));

@@ -131,6 +131,7 @@ public final class Summary {
             if (!story.hint().isEmpty()) {
                 out.println(out.paragraph(String.join("\n", story.hint()).indent(2).stripTrailing(), 4));
             }
+            new SourcePrinter(out).print(story.clues().source());
         }
         if (stories.size() > MOST_STORIES) {
             int more = stories.size() - MOST_STORIES;

@@ -26,20 +26,27 @@ public record Story(List<String> text, List<String> hint, List<Integer> operatio
      * @param value    what all of it is about, as a filter takes it; mostly empty
      * @param messages the numbers of those that decided it, such as a lost one
      * @param log      what a node logged before it ended
+     * @param source   the lines of the program behind it
      */
-    public record Clues(String value, List<Long> messages, List<String> log) {
+    public record Clues(String value, List<Long> messages, List<String> log, List<SourceExcerpt> source) {
 
         static final Clues NONE = new Clues("", List.of(), List.of());
 
+        public Clues(String value, List<Long> messages, List<String> log) {
+            this(value, messages, log, List.of());
+        }
+
         private Map<Keyword, Object> toMap() {
-            Map<Keyword, Object> map = Keyword.map("value", value, "messages", messages, "log", log);
+            Map<Keyword, Object> map = Keyword.map("value", value, "messages", messages, "log", log,
+                    "source", source.stream().map(SourceExcerpt::toMap).toList());
             map.values().removeIf(clue -> clue.equals("") || clue.equals(List.of()));
             return map;
         }
 
         private static Clues of(EdnMap story) {
             return new Clues(story.get("value", String.class).orElse(""), story.list("messages", Long.class),
-                    story.list("log", String.class));
+                    story.list("log", String.class),
+                    story.list("source", Object.class).stream().map(EdnMap::of).map(SourceExcerpt::of).toList());
         }
     }
 
@@ -122,6 +129,10 @@ public record Story(List<String> text, List<String> hint, List<Integer> operatio
 
     public Story withClues(Clues found) {
         return new Story(text, hint, operations, found);
+    }
+
+    public Story withSource(List<SourceExcerpt> source) {
+        return withClues(new Clues(clues.value, clues.messages, clues.log, source));
     }
 
     /** The same without the last lines, if there are more than these. */

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.report.FinishedRun;
 import bench.report.StoredRun;
+import bench.report.explain.SourceExcerpt;
+import bench.report.explain.Story;
 import bench.report.html.Report;
 import bench.run.storage.Store.StoredCommand;
 import java.awt.Color;
@@ -115,6 +117,22 @@ class ReportBrowserTest {
     void theFirstStepIsWhatTheStorySuggests() {
         assertEquals("Send it again.", text("#advice"));
         assertEquals(0, browser.findElements(By.cssSelector(".hint")).size());
+    }
+
+    @Test
+    void theSourceStandsBesideTheMarkedMessageAndStaysText() throws IOException {
+        String code = "send(peer, \"</script><img src=x onerror=document.title='taken'>\")";
+        Story story = new Story(List.of("7 is lost", "n0 sent it once."), List.of(), List.of(),
+                new Story.Clues("", List.of(1L), List.of(), List.of(new SourceExcerpt("n0 sent it at a.py:10.", "a.py",
+                        10, 9, List.of("for peer in peers:", code), List.of(1L), List.of()))));
+        open("hello", new FinishedRun("broadcast", ReportSample.results(), List.of(story)));
+        assertEquals("n0 sent it at a.py:10.", text(".story .source figcaption span"));
+        assertEquals("10" + code, text(".story .source mark").replaceFirst("\\s*send", "send").strip());
+        element(".story .source button.mark").click();
+        assertTrue(text("#now-source mark").contains(code), text("#now"));
+        assertEquals(0, browser.findElements(By.tagName("img")).size());
+        browser.executeScript("page.choose(page.run.events[0])");
+        assertEquals("", text("#now-source"));
     }
 
     /** An operation from 926 to 943 ms, and a message that arrives at 994 ms. */

@@ -91,6 +91,8 @@ class Page {
     const json = this.run.raw(event.kind === "receive" || event.kind === "lose" ? event.of.line : event.line);
     byId("now-json").hidden = false;
     byId("now-json").replaceChildren(...breakable(shorten(json, 5_000)));
+    byId("now-source").replaceChildren(...HEAD.stories.flatMap(story => story.source ?? [])
+        .filter(excerpt => isSourceOf(excerpt, event.of, this.run)).map(excerpt => sourceFigure(excerpt)));
     this.views.show(event.time, this.filter);
   }
 

@@ -33,12 +33,14 @@ class Stories {
   }
 
   story(story) {
-    const {title, lines, hint, log = []} = story;
+    const {title, lines, hint, log = [], source = []} = story;
     const items = [title, ...lines].map((line, i) => element(i === 0 ? "h2" : "li", {}, element("span", {}, line)));
     this.places(story).forEach(({index, of, line}) => items[line + 1].append(this.markButton(of, index)));
     return element("article", {class: "story"}, items[0], element("ol", {}, ...items.slice(1)),
         ...(log.length === 0 ? [] : [element("pre", {class: "log"}, log.join("\n"))]),
-        ...(hint.length === 0 ? [] : [element("p", {class: "hint"}, hint.join(" "))]));
+        ...(hint.length === 0 ? [] : [element("p", {class: "hint"}, hint.join(" "))]),
+        ...source.map(excerpt => sourceFigure(excerpt, ...this.places(story)
+            .filter(({of}) => isSourceOf(excerpt, of, this.run)).map(({index, of}) => this.markButton(of, index)))));
   }
 
   /**

@@ -1,0 +1,71 @@
+"""Records which line of a Python node makes each message. PythonHook.java is the other side.
+
+Python imports this module at its start. It records where a message is encoded as JSON, and not where it is written,
+because many programs write in another thread.
+"""
+
+import faulthandler
+import json
+import mmap
+import os
+import queue
+import signal
+import sys
+
+origins = {}  # by the id of a queued object: the object, which keeps its id in use, and the stack that queued it
+
+
+def stack():
+    """The stack of whoever called our caller, in the notation of faulthandler."""
+    frame, lines = sys._getframe(2), []
+    while frame:
+        lines.append(f'File "{frame.f_code.co_filename}", line {frame.f_lineno} in {frame.f_code.co_name}\n')
+        frame = frame.f_back
+    return "".join(lines)
+
+
+def encode(self, value, plain=json.JSONEncoder.encode):
+    text = plain(self, value)
+    record(value, text, stack())
+    return text
+
+
+def dump(value, file, plain=json.dump, **options):
+    plain(value, file, **options)
+    json.dumps(value, **options)  # json.dump does not call encode
+
+
+def record(value, text, frames):
+    if '"dest"' not in text:
+        return
+    body = value.get("body") if isinstance(value, dict) else None
+    _, origin = origins.get(id(value)) or origins.get(id(body)) or (None, "")
+    fields = f"{text}\n\0{frames}\0{origin}\0".encode(errors="replace")
+    if trace.tell() + len(fields) < len(trace):
+        trace.write(fields)
+
+
+def put(self, item, *args, plain=queue.Queue.put, **options):
+    frames = stack()
+    for part in item if type(item) is tuple else [item]:  # such as (dest, body)
+        origins[id(part)] = part, frames
+    return plain(self, item, *args, **options)
+
+
+def load_shadowed_module():
+    """Runs the installation's own sitecustomize, if it has one."""
+    sys.path.remove(os.path.dirname(__file__))
+    this = sys.modules.pop(__name__)
+    try:
+        __import__(__name__)
+    except ImportError:
+        sys.modules[__name__] = this
+
+
+path = os.environ.pop("MAELSTROM_STACK_TRACE", None)  # programs that the node starts must not write to the same file
+if path:
+    with open(path, "r+b") as trace_file:
+        trace = mmap.mmap(trace_file.fileno(), 0)
+    faulthandler.register(signal.SIGUSR2, os.open(path + ".threads", os.O_WRONLY | os.O_CREAT), chain=True)
+    json.JSONEncoder.encode, json.dump, queue.Queue.put = encode, dump, put
+load_shadowed_module()

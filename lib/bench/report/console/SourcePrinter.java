@@ -1,0 +1,18 @@
+package bench.report.console;
+
+import module java.base;
+import bench.base.term.Printable;
+import bench.base.term.TerminalStream;
+import bench.report.explain.SourceExcerpt;
+
+/** Prints the lines of the user's program that an explanation points to. */
+public record SourcePrinter(TerminalStream out) {
+
+    /** Prints an empty line before each excerpt. */
+    public void print(List<SourceExcerpt> excerpts) {
+        for (SourceExcerpt excerpt : excerpts) {
+            out.println("\n" + out.fitted("  " + Printable.text(excerpt.text()), 4));
+            excerpt.listing().forEach(line -> out.println("    " + (line.startsWith(">") ? line : out.dim(line))));
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package bench.report.explain.source;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.net.Message;
+import bench.net.Service;
+import bench.report.explain.source.SourceFiles.Line;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The messages of a run with their stacks, linked to their replies and to the operations that they belong to. */
+final class MessageIndex implements Journal {
+
+    private final RecordedStacks stacks;
+    private final SourceFiles files;
+    private final SequencedMap<Long, Sent> messages = new LinkedHashMap<>();
+    private final Map<RequestKey, Sent> requestsByKey = new HashMap<>();
+    private final Map<Long, Sent> replies = new HashMap<>();
+    private final Set<Long> received = new HashSet<>();
+    private final Map<String, Sent> lastRequests = new HashMap<>();
+    private final Map<String, Integer> lastInvocations = new HashMap<>();
+    private final Map<Integer, Sent> requestsByOperation = new HashMap<>();
+    private final Map<Line, Set<String>> typesByLine = new HashMap<>();
+    private final Map<String, Long> killedNanos = new HashMap<>();
+    private long endNanos;
+
+    /**
+     * A message.
+     *
+     * @param stack   the user's frames that sent it, innermost first
+     * @param request the message that it answers, if any
+     */
+    record Sent(long id, long nanos, String src, String dest, String type, List<Line> stack, Optional<Sent> request) {
+
+        boolean isFromNode() {
+            return isNode(src);
+        }
+
+        boolean isToNode() {
+            return isNode(dest);
+        }
+
+        private static boolean isNode(String name) {
+            return !Message.isClient(name) && !Service.NAMES.contains(name);
+        }
+    }
+
+    private record RequestKey(String src, String dest, String msgId) {
+    }
+
+    MessageIndex(Consumer<Journal> events, RecordedStacks stacks, SourceFiles files) {
+        this.stacks = stacks;
+        this.files = files;
+        events.accept(this);
+    }
+
+    @Override
+    public void record(long nanos, Event event) {
+        endNanos = nanos;
+        switch (event) {
+            case Event.Send send -> add(nanos, send);
+            case Event.Recv recv -> received.add(recv.id());
+            case Event.Operation(var op, _, String client) when op.isInvoke() ->
+                    lastInvocations.put(client, op.index());
+            case Event.Operation(var op, _, String client) -> {
+                requestsByOperation.put(op.index(), lastRequests.get(client));
+                requestsByOperation.put(lastInvocations.get(client), lastRequests.remove(client));
+            }
+            case Event.NodeChange(String node, Event.State state, _) when state == Event.State.KILLED ->
+                    killedNanos.put(node, nanos);
+            default -> { }
+        }
+    }
+
+    private void add(long nanos, Event.Send send) {
+        JsonNode body = JsonMapper.shared().readTree(send.body());
+        Sent sent = new Sent(send.id(), nanos, send.src(), send.dest(), body.path("type").asString(""),
+                files.own(stacks.take(send)), Optional.ofNullable(requestsByKey.get(
+                        new RequestKey(send.dest(), send.src(), body.path("in_reply_to").toString()))));
+        messages.put(sent.id, sent);
+        sent.request.ifPresent(request -> replies.putIfAbsent(request.id, sent));
+        if (body.hasNonNull("msg_id")) {
+            requestsByKey.put(new RequestKey(send.src(), send.dest(), body.path("msg_id").toString()), sent);
+        }
+        if (Message.isClient(send.src())) {
+            lastRequests.put(send.src(), sent);
+        }
+        if (!sent.type.equals("error")) { // any handler may answer with one
+            sent.stack.forEach(line -> typesByLine.computeIfAbsent(line, _ -> new HashSet<>()).add(sent.type));
+        }
+    }
+
+    Collection<Sent> all() {
+        return messages.values();
+    }
+
+    Optional<Sent> message(long id) {
+        return Optional.ofNullable(messages.get(id));
+    }
+
+    /** The last request that a client sent for the operation with this index. */
+    Optional<Sent> requestOf(int operation) {
+        return Optional.ofNullable(requestsByOperation.get(operation));
+    }
+
+    Optional<Sent> replyTo(Sent request) {
+        return Optional.ofNullable(replies.get(request.id));
+    }
+
+    boolean wasReceived(Sent message) {
+        return received.contains(message.id);
+    }
+
+    long endNanos() {
+        return endNanos;
+    }
+
+    /** Whether the node ran until the end of the run. */
+    boolean survived(String node) {
+        return killedNanos.getOrDefault(node, endNanos) == endNanos;
+    }
+
+    /**
+     * The frames of a message that no other type of message passes, innermost first. This leaves out a shared
+     * {@code send} or {@code reply} function, and the main loop.
+     */
+    List<Line> specificFrames(Sent message) {
+        return message.stack.stream().filter(line -> typesByLine.getOrDefault(line, Set.of()).size() <= 1).distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,71 @@
+package bench.report.explain.source;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.format.MessageText;
+import bench.net.StdoutLine;
+import bench.node.stack.Frame;
+import bench.node.stack.StackListener;
+import bench.node.stack.ThreadState;
+
+/** Collects the stacks that the nodes of one run report, and matches them with the messages of its journal. */
+public final class RecordedStacks {
+
+    private final Map<Content, Deque<List<Frame>>> stacks = new HashMap<>();
+    private final Map<String, List<ThreadState>> threads = new TreeMap<>();
+
+    /** What a line on stdout and a message in the journal have in common. */
+    private record Content(String src, String dest, String body) {
+    }
+
+    /** The listener for one start of a node. */
+    public StackListener listener(String node) {
+        return new StackListener() {
+            private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+            private List<Frame> frames;
+
+            @Override
+            public void wrote(byte[] bytes, List<Frame> stack, List<Frame> origin) {
+                for (byte next : bytes) {
+                    if (line.size() == 0) {
+                        frames = Stream.concat(stack.stream(), origin.stream()).toList();
+                    }
+                    if (next == '\n') {
+                        add(StdoutLine.parse(line.toString(StandardCharsets.UTF_8)), frames);
+                        line.reset();
+                    } else {
+                        line.write(next);
+                    }
+                }
+            }
+
+            @Override
+            public void threadsAtEnd(List<ThreadState> states) {
+                synchronized (RecordedStacks.this) {
+                    threads.put(node, states);
+                }
+            }
+        };
+    }
+
+    private synchronized void add(StdoutLine line, List<Frame> frames) {
+        if (line.mistake() == null) {
+            stacks.computeIfAbsent(new Content(line.src(), line.dest(), MessageText.of(line.body())),
+                    _ -> new ArrayDeque<>()).add(frames);
+        }
+    }
+
+    /**
+     * Removes and returns the stack of a message, followed by its origin; empty if none was reported. Equal messages
+     * must be asked for in the order of the journal.
+     */
+    synchronized List<Frame> take(Event.Send send) {
+        Deque<List<Frame>> equal = stacks.get(new Content(send.src(), send.dest(), send.body()));
+        return equal == null || equal.isEmpty() ? List.of() : equal.remove();
+    }
+
+    /** The threads of each node when it was last killed. */
+    synchronized Map<String, List<ThreadState>> threads() {
+        return new TreeMap<>(threads);
+    }
+}

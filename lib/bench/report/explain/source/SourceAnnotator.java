@@ -1,0 +1,127 @@
+package bench.report.explain.source;
+
+import module java.base;
+import bench.base.term.Printable;
+import bench.history.Journal;
+import bench.net.Service;
+import bench.report.explain.SourceExcerpt;
+import bench.report.explain.Story;
+import bench.report.explain.source.HandlerFinder.Block;
+import bench.report.explain.source.MessageIndex.Sent;
+import bench.report.explain.source.SourceFiles.Line;
+
+/**
+ * Adds lines of the user's program to the explanations of a run: where a node is stuck, and where the decisive
+ * messages were sent and handled. An explanation without such messages gets the handlers of its operations.
+ */
+public final class SourceAnnotator {
+
+    /** More would push the explanation itself off the screen. */
+    private static final int MAX_EXCERPTS = 3;
+    private static final int MAX_STUCK_EXCERPTS = 2;
+    private static final int MAX_HANDLER_LINES = 6;
+
+    private final SourceFiles files;
+    private final MessageIndex messages;
+    private final HandlerFinder handlers;
+    private final List<SourceExcerpt> stuck;
+
+    /** What an excerpt belongs to in the report. */
+    private record Subject(List<Long> messages, List<Integer> operations) {
+    }
+
+    /** @param events replays the journal of the run in which the stacks were recorded */
+    public SourceAnnotator(Consumer<Journal> events, RecordedStacks stacks, SourceFiles files) {
+        this.files = files;
+        this.messages = new MessageIndex(events, stacks, files);
+        this.handlers = new HandlerFinder(files);
+        this.stuck = new StuckThreads(messages, files, handlers).find(stacks.threads()).stream()
+                .limit(MAX_STUCK_EXCERPTS).toList();
+    }
+
+    /** Returns the explanations with their excerpts. None points to a line that is already shown. */
+    public List<Story> annotate(List<Story> stories) {
+        List<SourceExcerpt> quoted = new ArrayList<>();
+        List<Story> annotated = new ArrayList<>();
+        for (Story story : stories) {
+            List<SourceExcerpt> excerpts = new ArrayList<>();
+            for (SourceExcerpt excerpt : Stream.concat(stuck.stream(), candidates(story).stream()).toList()) {
+                if (excerpts.size() < MAX_EXCERPTS && quoted.stream().noneMatch(other -> other.showsLineOf(excerpt))) {
+                    quoted.add(excerpt);
+                    excerpts.add(excerpt);
+                }
+            }
+            annotated.add(story.withSource(excerpts));
+        }
+        return annotated;
+    }
+
+    private List<SourceExcerpt> candidates(Story story) {
+        List<SourceExcerpt> ofMessages = story.clues().messages().stream().flatMap(id -> messages.message(id).stream())
+                .flatMap(this::senderAndReceiver).toList();
+        return !ofMessages.isEmpty() ? ofMessages : story.operations().stream().flatMap(this::ofOperation).toList();
+    }
+
+    private Stream<SourceExcerpt> senderAndReceiver(Sent message) {
+        Subject subject = new Subject(List.of(message.id()), List.of());
+        Optional<SourceExcerpt> receiver = !message.isToNode() ? Optional.empty()
+                : message.request().map(request -> sender(request, subject)).orElseGet(() -> handler(message, subject));
+        return Stream.concat(sender(message, subject).stream(), receiver.stream());
+    }
+
+    /** The line of the handler that did the operation's work at a service, or else the one that answered. */
+    private Stream<SourceExcerpt> ofOperation(int index) {
+        return messages.requestOf(index).flatMap(request -> {
+            Subject subject = new Subject(List.of(request.id()), List.of(index));
+            return lastServiceCall(request).flatMap(call -> sender(call, subject))
+                    .or(() -> handler(request, subject));
+        }).stream();
+    }
+
+    /** The last message that the handler of a request sent to a service before its reply. */
+    private Optional<Sent> lastServiceCall(Sent request) {
+        long replyId = messages.replyTo(request).map(Sent::id).orElse(Long.MAX_VALUE);
+        return handlers.handlerOf(request.type()).flatMap(handler -> messages.all().stream()
+                .filter(sent -> sent.id() > request.id() && sent.id() < replyId)
+                .filter(sent -> sent.src().equals(request.dest()) && Service.NAMES.contains(sent.dest()))
+                .filter(sent -> sent.stack().stream().anyMatch(handler::contains)).reduce((_, last) -> last));
+    }
+
+    /** The line that sent a message. A reply without a frame of its own was returned by the request's handler. */
+    private Optional<SourceExcerpt> sender(Sent message, Subject subject) {
+        List<Line> frames = messages.specificFrames(message);
+        if (frames.isEmpty()) {
+            return message.request().filter(_ -> message.isFromNode()).flatMap(request -> handler(request, subject));
+        }
+        Line line = frames.getFirst();
+        String caller = frames.stream().filter(frame -> !isNear(frame, line)).findFirst()
+                .map(frame -> ", reached from " + files.name(frame)).orElse("");
+        return Optional.of(files.quote("%s sent %s to %s at %s%s.".formatted(message.src(), type(message),
+                message.dest(), files.name(line), caller), line, 2, 1, subject.messages, subject.operations));
+    }
+
+    private static boolean isNear(Line one, Line other) {
+        return one.file().equals(other.file()) && Math.abs(one.number() - other.number()) <= 2;
+    }
+
+    /** The start of the handler of a request. If the source does not show it, the line that sent the reply. */
+    private Optional<SourceExcerpt> handler(Sent request, Subject subject) {
+        Optional<Sent> reply = messages.replyTo(request).filter(sent -> !messages.specificFrames(sent).isEmpty());
+        Optional<Block> handler = handlers.handlerOf(request.type());
+        if (handler.isEmpty()) {
+            return reply.flatMap(sent -> sender(sent, subject));
+        }
+        Line start = handler.get().start();
+        String answered = reply.map(sent -> messages.specificFrames(sent).getFirst())
+                .filter(line -> !isNear(line, start)).map(line -> ", and answered at " + files.name(line)).orElse("");
+        String sentence = "%s %s %s at %s%s.".formatted(request.dest(),
+                messages.wasReceived(request) ? "handled" : "would have handled", type(request), files.name(start),
+                answered);
+        return Optional.of(files.quote(sentence, start, 0, Math.min(handler.get().length(), MAX_HANDLER_LINES) - 1,
+                subject.messages, subject.operations));
+    }
+
+    private static String type(Sent message) {
+        return message.type().isEmpty() ? "the message" : "\"" + Printable.brief(message.type()) + "\"";
+    }
+}

@@ -1,0 +1,121 @@
+package bench.report.explain.source;
+
+import module java.base;
+import bench.base.term.Printable;
+import bench.node.stack.Frame;
+import bench.report.explain.SourceExcerpt;
+
+/** The source files of the program under test. It tells them from those of libraries, and quotes from them. */
+public final class SourceFiles {
+
+    /** Runtimes, installed packages, and the Maelstrom libraries that people copy beside their programs. */
+    private static final Pattern LIBRARY = Pattern.compile("^/usr/(?:local/)?(?:lib|include|share)/|/lib/python\\d"
+            + "|/(?:site-packages|node_modules|vendor|pkg/mod|rustc|\\.rustup|\\.cargo|maelstrom/demo/go)/"
+            + "|/(?:Maelstrom\\w*\\.java|maelstrom\\.py)$");
+    private static final Pattern SOURCE = Pattern.compile(".*\\.(?:java|go|py|rs|c|cc|cpp)");
+
+    /** A file that every installation of Go has below its {@code src} folder. */
+    private static final String GO_RUNTIME = "runtime/proc.go";
+
+    /** Longer lines are cut. It is about twice the width of a terminal. */
+    private static final int MAX_COLUMNS = 160;
+    private static final String TAB = "    ";
+
+    private final List<Path> named;
+    private final Path workingFolder;
+    private final Map<String, Optional<Path>> resolved = new HashMap<>();
+    private final Map<Path, List<String>> texts = new TreeMap<>();
+
+    /** A line in one of these files, counted from 1. */
+    record Line(Path file, int number) {
+    }
+
+    /** @param named the files that the command line names, or a script includes. Stacks may lead to more */
+    public SourceFiles(List<Path> named, Path workingFolder) {
+        this.named = named;
+        this.workingFolder = workingFolder;
+        named.stream().map(Path::toString).filter(SOURCE.asMatchPredicate()).forEach(this::resolve);
+    }
+
+    /** The frames that are in the user's own files. */
+    List<Line> own(List<Frame> stack) {
+        List<Line> lines = new ArrayList<>();
+        for (Frame frame : stack) {
+            resolve(frame.file()).filter(file -> frame.line() >= 1 && frame.line() <= text(file).size())
+                    .ifPresent(file -> lines.add(new Line(file, frame.line())));
+        }
+        return lines;
+    }
+
+    private Optional<Path> resolve(String name) {
+        return resolved.computeIfAbsent(name, _ -> {
+            try {
+                Path path = Path.of(name).normalize();
+                return (path.isAbsolute() ? Optional.of(path) : named.stream().filter(file -> file.endsWith(path))
+                        .findFirst()).filter(file -> !isLibrary(file)).flatMap(this::load);
+            } catch (InvalidPathException e) {
+                return Optional.empty(); // a runtime may call generated code anything
+            }
+        });
+    }
+
+    private static boolean isLibrary(Path file) {
+        for (Path folder = file.getParent(); folder != null; folder = folder.getParent()) {
+            if (folder.endsWith("src") && Files.exists(folder.resolve(GO_RUNTIME))) {
+                return true;
+            }
+        }
+        return LIBRARY.matcher(file.toString()).find();
+    }
+
+    private Optional<Path> load(Path file) {
+        try {
+            Path real = file.toRealPath();
+            texts.put(real, new String(Files.readAllBytes(real), StandardCharsets.UTF_8).lines().toList());
+            return Optional.of(real);
+        } catch (IOException e) {
+            return Optional.empty(); // the program was built elsewhere
+        }
+    }
+
+    List<String> text(Path file) {
+        return texts.get(file);
+    }
+
+    String text(Line line) {
+        return text(line.file).get(line.number - 1);
+    }
+
+    /** The lines of all files that are known so far. */
+    Stream<Line> lines() {
+        return texts.entrySet().stream().flatMap(file ->
+                IntStream.rangeClosed(1, file.getValue().size()).mapToObj(number -> new Line(file.getKey(), number)));
+    }
+
+    /** Such as {@code main.go:120}. */
+    String name(Line line) {
+        return name(line.file) + ":" + line.number;
+    }
+
+    private String name(Path file) {
+        return (file.startsWith(workingFolder) ? workingFolder.relativize(file) : file.getFileName()).toString();
+    }
+
+    /** Quotes a line with up to this many lines before and after it, without their common indentation. */
+    SourceExcerpt quote(String sentence, Line line, int before, int after, List<Long> messages,
+                        List<Integer> operations) {
+        List<String> all = text(line.file);
+        int first = Math.max(1, line.number - before);
+        int last = Math.min(all.size(), line.number + after);
+        while (first < line.number && all.get(first - 1).isBlank()) {
+            first++;
+        }
+        while (last > line.number && all.get(last - 1).isBlank()) {
+            last--;
+        }
+        List<String> code = String.join("\n", all.subList(first - 1, last)).replace("\t", TAB).stripIndent().lines()
+                .map(text -> text.length() <= MAX_COLUMNS ? text : text.substring(0, MAX_COLUMNS) + "…")
+                .map(Printable::text).toList();
+        return new SourceExcerpt(sentence, name(line.file), line.number, first, code, messages, operations);
+    }
+}

@@ -1,0 +1,119 @@
+package bench.report.explain.source;
+
+import module java.base;
+import bench.base.text.Nouns;
+import bench.net.Message;
+import bench.node.stack.ThreadState;
+import bench.node.stack.ThreadState.Kind;
+import bench.node.stack.ThreadState.LockHolder;
+import bench.report.explain.SourceExcerpt;
+import bench.report.explain.source.HandlerFinder.Block;
+import bench.report.explain.source.MessageIndex.Sent;
+import bench.report.explain.source.SourceFiles.Line;
+
+/**
+ * Says where nodes are stuck at the end of a run. Idle workers wait, too, so a thread counts only if the journal shows
+ * that its node has left requests unanswered or has fallen silent.
+ */
+final class StuckThreads {
+
+    /** A node that has sent other servers nothing for this long is silent. Most nodes retry within a second. */
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final MessageIndex messages;
+    private final SourceFiles files;
+    private final HandlerFinder handlers;
+
+    /** Threads that do the same at the same line. */
+    private record Group(Kind kind, Line line, String lockHolder) {
+    }
+
+    StuckThreads(MessageIndex messages, SourceFiles files, HandlerFinder handlers) {
+        this.messages = messages;
+        this.files = files;
+        this.handlers = handlers;
+    }
+
+    /** One excerpt for each place where threads are stuck. The likeliest causes come first. */
+    List<SourceExcerpt> find(Map<String, List<ThreadState>> threadsByNode) {
+        Map<Group, List<String>> nodesByGroup = new LinkedHashMap<>();
+        threadsByNode.forEach((node, threads) -> threads.stream().filter(isStuckOn(node)).forEach(thread ->
+                files.own(thread.stack()).stream().findFirst().ifPresent(line -> nodesByGroup.computeIfAbsent(
+                        new Group(thread.kind(), line, lockHolder(thread, line)), _ -> new ArrayList<>()).add(node))));
+        return nodesByGroup.entrySet().stream()
+                .sorted(Comparator.<Map.Entry<Group, List<String>>>comparingInt(entry -> rank(entry.getKey().kind))
+                        .thenComparingInt(entry -> -entry.getValue().size()))
+                .map(entry -> files.quote(sentence(entry.getKey(), entry.getValue()), entry.getKey().line, 2, 1,
+                        List.of(), List.of()))
+                .toList();
+    }
+
+    private static int rank(Kind kind) {
+        return switch (kind) {
+            case RUNNING -> 0;
+            case PUT -> 1;
+            case TAKE, WAIT, SLEEP, INPUT -> 2;
+            case LOCK -> 3; // mostly for a thread that is stuck elsewhere
+        };
+    }
+
+    private Predicate<ThreadState> isStuckOn(String node) {
+        Set<String> unanswered = messages.all().stream()
+                .filter(sent -> Message.isClient(sent.src()) && sent.dest().equals(node))
+                .filter(sent -> messages.wasReceived(sent) && messages.replyTo(sent).isEmpty())
+                .map(Sent::type).collect(Collectors.toSet());
+        List<Block> unfinished = unanswered.stream().flatMap(type -> handlers.handlerOf(type).stream()).toList();
+        boolean isSilent = messages.all().stream()
+                .filter(sent -> sent.src().equals(node) && !Message.isClient(sent.dest()))
+                .noneMatch(sent -> sent.nanos() > messages.endNanos() - SILENCE_NANOS);
+        return thread -> messages.survived(node) && switch (thread.kind()) {
+            case RUNNING -> true;
+            case LOCK, PUT -> isSilent || !unanswered.isEmpty();
+            case TAKE, WAIT, SLEEP, INPUT -> files.own(thread.stack()).stream()
+                    .anyMatch(line -> unfinished.stream().anyMatch(handler -> handler.contains(line)));
+        };
+    }
+
+    /** @param nodes the node of each thread in the group */
+    private String sentence(Group group, List<String> nodes) {
+        String names = Nouns.list(nodes.stream().distinct().toList());
+        String place = files.name(group.line);
+        if (group.kind == Kind.RUNNING) {
+            return "%s was running at %s when it was stopped, and did not wait.".formatted(names, place);
+        }
+        String purpose = switch (group.kind) {
+            case LOCK -> " for a lock" + group.lockHolder;
+            case PUT -> isGo(group.line) ? " to send on a channel" : " for room in a queue";
+            case TAKE -> isGo(group.line) ? " to receive from a channel" : " for an item of a queue";
+            case SLEEP -> " for time to pass";
+            case INPUT -> " for input";
+            case WAIT, RUNNING -> "";
+        };
+        return "At the end, %s of %s %s at %s%s.".formatted(Nouns.count(nodes.size(), noun(group.line)), names,
+                nodes.size() == 1 ? "waits" : "wait", place, purpose);
+    }
+
+    /** A relative clause about the lock that a thread waits for; empty if its holder is not known. */
+    private String lockHolder(ThreadState thread, Line waitsAt) {
+        Optional<Line> lockedAt = thread.holder().flatMap(holder -> files.own(holder.lockedAt()).stream().findFirst());
+        if (lockedAt.isEmpty()) {
+            return "";
+        }
+        LockHolder holder = thread.holder().orElseThrow();
+        return " that was locked %s by %s".formatted(
+                lockedAt.get().equals(waitsAt) ? "there" : "at " + files.name(lockedAt.get()),
+                switch (holder.status()) {
+                    case SAME_THREAD -> "the same " + noun(waitsAt);
+                    case ALIVE -> "another " + noun(waitsAt);
+                    case ENDED -> "a " + noun(waitsAt) + " that has ended";
+                });
+    }
+
+    private static String noun(Line line) {
+        return isGo(line) ? "goroutine" : line.file().toString().endsWith(".java") ? "handler" : "thread";
+    }
+
+    private static boolean isGo(Line line) {
+        return line.file().toString().endsWith(".go");
+    }
+}

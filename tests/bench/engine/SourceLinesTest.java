@@ -1,0 +1,167 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import module java.base;
+import bench.report.explain.Story;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A failure on the simulator points to lines of the program, in each language that can report its stacks. */
+class SourceLinesTest {
+
+    private static final String LOST_IN_A_PARTITION = """
+            test -w broadcast --nodes n0,n1 --seed 1
+            ----
+            0.1 s  cut n0 | n1
+            0.2 s  n0 broadcast 7
+            1 s  heal
+            2 s  n1 read nil :final?
+            """;
+
+    private static final String TWO_ECHOES = """
+            test -w echo --nodes n0 --seed 1
+            ----
+            0.1 s  n0 echo "a"
+            0.2 s  n0 echo "b"
+            """;
+
+    /** A thread for each request, and one that writes. BODY stands for the handler of echo. */
+    private static final String PYTHON_ECHO = """
+            import json, os, queue, sys, threading
+            lock, outbox = threading.Lock(), queue.Queue()
+            def write():
+                while True:
+                    print(json.dumps(outbox.get()), flush=True)
+            def reply(request, **body):
+                body["in_reply_to"] = request["body"]["msg_id"]
+                outbox.put({"src": request["dest"], "dest": request["src"], "body": body})
+            def on_init(request):
+                reply(request, type="init_ok")
+            def on_echo(request):
+                BODY
+            threading.Thread(target=write).start()
+            for line in sys.stdin:
+                request = json.loads(line)
+                threading.Thread(target=globals()["on_" + request["body"]["type"]], args=[request]).start()
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private String run(String scenario, String bin) throws IOException {
+        Files.writeString(folder.resolve("run.scenario"), scenario);
+        return MaelstromCommand.runImpatiently(Shell.in(folder), "test", "--scenario", "run.scenario", "--bin", bin)
+                .out();
+    }
+
+    private String runPythonEcho(String body) throws IOException {
+        Python.assumeInstalled();
+        Files.writeString(folder.resolve("node.py"), PYTHON_ECHO.replace("BODY", body.indent(4).strip()));
+        return run(TWO_ECHOES, "python3 node.py");
+    }
+
+    /** Asserts that the output has this sentence, followed by the place of the file's first line with this code. */
+    private static void assertNames(String out, String sentence, Path file, String code) throws IOException {
+        List<String> lines = Files.readAllLines(file);
+        int line = 1 + IntStream.range(0, lines.size()).filter(i -> lines.get(i).contains(code)).findFirst()
+                .orElseThrow();
+        assertTrue(out.contains(sentence + " " + file.getFileName() + ":" + line), out);
+        assertTrue(out.lines().anyMatch(text -> text.matches(" +> +" + line + " \\| .*") && text.contains(code)), out);
+    }
+
+    @Test
+    void aScriptShowsSenderAndReceiverAndTheStoredRunKeepsThem() throws IOException {
+        Path script = Shell.home().resolve("lib/examples/flooding.java");
+        String out = run(LOST_IN_A_PARTITION, script.toString());
+        assertNames(out, "n0 sent \"news\" to n1 at", script, "node.send(peer");
+        assertNames(out, "n1 would have handled \"news\" at", script, "node.hear(News.class");
+
+        Path run = folder.resolve("store/latest");
+        assertEquals(2, Story.read(run).getFirst().clues().source().size());
+        Files.delete(run.resolve("report.html"));
+        MaelstromCommand.run(folder, "report");
+        assertTrue(Files.readString(run.resolve("report.html")).contains("node.hear(News.class"));
+    }
+
+    @Test
+    void aScriptShowsWhereItsHandlersWait() throws IOException {
+        Path script = Files.writeString(folder.resolve("waits.java"), """
+                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //SOURCES %s
+                record Echo(Object echo) {}
+                void main() {
+                    Maelstrom.serve(node -> {
+                        node.every(100, () -> node.sleep(1_000_000));
+                        node.on(Echo.class, request -> {
+                            node.waitUntil(() -> false, 1_000_000);
+                            return null;
+                        });
+                    });
+                }
+                """.formatted(Shell.home().resolve("lib/Maelstrom.java")));
+        String out = run(TWO_ECHOES, "waits.java");
+        assertNames(out, "2 handlers of n0 wait at", script, "node.waitUntil");
+        assertFalse(out.contains("for time to pass"), "an idle timer is not stuck: " + out);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void pythonShowsWhoQueuedAMessage() throws IOException {
+        Python.assumeInstalled();
+        Path program = Files.writeString(folder.resolve("node.py"), PYTHON_ECHO.replace("on_echo", "wrong")
+                .replace("for line in", "globals()['on_' + 'echo'] = wrong\nfor line in")
+                .replace("BODY", "reply(request, type='echo_ok', echo='x')"));
+        assertNames(run(TWO_ECHOES, "python3 node.py"), "at", program, "echo='x'");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void pythonShowsWhoWaitsForALock() throws IOException {
+        String out = runPythonEcho("lock.acquire()");
+        assertNames(out, "1 thread of n0 waits at", folder.resolve("node.py"), "lock.acquire()");
+        assertTrue(out.contains(" for a lock."), out);
+        assertFalse(out.contains("outbox.get"), "an idle writer is not stuck: " + out);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void pythonShowsALoopThatNeverWaits() throws IOException {
+        assertNames(runPythonEcho("while True: pass"), "n0 was running at", folder.resolve("node.py"), "while True: p");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aReplayThatDiffersNamesNoLine() throws IOException {
+        String out = runPythonEcho("reply(request, type='echo_ok', echo=os.environ.get('PYTHONPATH', ''))");
+        assertTrue(out.contains("the replay that records stacks differed from this run"), out);
+        assertFalse(out.contains("node.py:"), out);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aProgramInCShowsItsLinesIfItHasDebugInformation() throws IOException {
+        assumeTrue(Stream.of("cc", "addr2line").allMatch(tool -> Contexts.in(folder).onPath(tool).isPresent()));
+        Path source = Files.writeString(folder.resolve("node.c"), """
+                #include <stdio.h>
+                #include <stdlib.h>
+                #include <string.h>
+                static void reply(const char *line, const char *body) {
+                    printf("{\\"src\\":\\"n0\\",\\"dest\\":\\"c%d\\",\\"body\\":{%s,\\"in_reply_to\\":%d}}\\n",
+                           atoi(strstr(line, "src") + 7), body, atoi(strstr(line, "msg_id") + 8));
+                    fflush(stdout);
+                }
+                int main(void) {
+                    char line[1000];
+                    while (fgets(line, sizeof line, stdin))
+                        if (strstr(line, "node_ids")) reply(line, "\\"type\\":\\"init_ok\\"");
+                        else reply(line, "\\"type\\":\\"echo_ok\\",\\"echo\\":0");
+                }
+                """);
+        assertEquals(0, Shell.in(folder).run("", "cc", "-g", "-o", "node", "node.c").status());
+        assertNames(run(TWO_ECHOES, "./node"), "at", source, "echo_ok");
+    }
+}

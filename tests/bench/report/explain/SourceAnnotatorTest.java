@@ -1,0 +1,119 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import module java.base;
+import bench.history.Event;
+import bench.node.stack.Frame;
+import bench.node.stack.ThreadState;
+import bench.node.stack.ThreadState.Kind;
+import bench.node.stack.ThreadState.LockHolder;
+import bench.report.explain.SourceExcerpt;
+import bench.report.explain.Story;
+import bench.report.explain.source.RecordedStacks;
+import bench.report.explain.source.SourceAnnotator;
+import bench.report.explain.source.SourceFiles;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which lines an explanation points to, for given stacks and source text. */
+class SourceAnnotatorTest {
+
+    private final RecordedStacks stacks = new RecordedStacks();
+    private final List<Event> events = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+    private Path file;
+
+    private void source(String name, String text) throws IOException {
+        folder = folder.toRealPath();
+        file = Files.writeString(folder.resolve(name), text);
+    }
+
+    private List<Frame> frames(int... lines) {
+        return IntStream.of(lines).mapToObj(line -> new Frame(file.toString(), line)).toList();
+    }
+
+    /** A message that arrives, and that its sender writes in two pieces. */
+    private void send(String src, String dest, String type, List<Frame> stack) {
+        String body = "{\"type\":\"" + type + "\"}";
+        long id = events.size() / 2;
+        events.addAll(List.of(new Event.Send(id, src, dest, body), new Event.Recv(id, src, dest)));
+        var listener = stacks.listener(src);
+        listener.wrote("{\"src\": \"%s\", \"dest\": \"%s\", \"body\": %s}".formatted(src, dest, body)
+                .getBytes(StandardCharsets.UTF_8), stack, List.of());
+        listener.wrote(new byte[] {'\n'}, List.of(), List.of());
+    }
+
+    /** The excerpts of an explanation whose decisive message is the first. */
+    private List<SourceExcerpt> excerpts() {
+        Story story = new Story(List.of("Wrong."), List.of(), List.of(), new Story.Clues("", List.of(0L), List.of()));
+        return new SourceAnnotator(journal -> events.forEach(event -> journal.record(0, event)), stacks,
+                new SourceFiles(List.of(file), folder)).annotate(List.of(story)).getFirst().clues().source();
+    }
+
+    private List<String> sentences() {
+        return excerpts().stream().map(SourceExcerpt::text).toList();
+    }
+
+    @Test
+    void theSenderIsTheInnermostOwnFrameThatNoOtherTypePasses() throws IOException {
+        source("main.go", "code\n".repeat(30));
+        Path library = Files.writeString(Files.createDirectory(folder.resolve("vendor")).resolve("node.go"), "code");
+        send("n0", "n1", "gossip", Stream.concat(Stream.of(new Frame(library.toString(), 1)),
+                frames(3, 10, 20, 30).stream()).toList());
+        send("n0", "c1", "read_ok", frames(3, 15, 30));
+        send("n0", "c1", "error", frames(3, 10, 30));
+        assertEquals(List.of("n0 sent \"gossip\" to n1 at main.go:10, reached from main.go:20."), sentences());
+    }
+
+    @Test
+    void aListingIsSafeForATerminal() throws IOException {
+        source("main.go", "\n".repeat(8) + "\tfor {\n\t\tsend(\"\u001b]0;title\")\n");
+        send("n0", "n1", "gossip", frames(10));
+        assertEquals(List.of("   9 | for {", "> 10 |     send(\"\\u001b]0;title\")"), excerpts().getFirst().listing());
+    }
+
+    /** A tilde stands for a line end. Line 0 means that no handler is named. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            a.go   | 2 | send("sync_all")~n.Handle("sync_all", func(m Message) error {~  merge(m)~})
+            a.go   | 3 | n.Handle("sync_all", s.merge)~~func (s *server) merge(m Message) error {~}
+            a.go   | 3 | const Sync = "sync_all"~send(Sync)~case Sync:~  merge()
+            a.go   | 4 | case "sync_all":~  handleSyncAll(m)~~func handleSyncAll(m Message) {~}
+            a.go   | 2 | // n.Handle("sync_all", old)~case "read", "sync_all":
+            a.go   | 0 | if a == "sync_all" {~}~if b == "sync_all" {~}
+            a.java | 2 | record SyncAll() {}~node.hear(SyncAll.class, (all, _) -> merge(all));
+            a.py   | 2 | send({"type": "sync_all"})~def handle_sync_all(m):~  pass
+            a.py   | 1 | def merge(m):~  pass~handlers["sync_all"] = merge
+            a.rs   | 2 | send(Payload::SyncAll { values });~Payload::SyncAll { values } => {~}
+            a.c    | 1 | if (!strcmp(type, "sync_all")) {~}
+            """)
+    void theHandlerIsFoundInTheText(String name, int line, String text) throws IOException {
+        source(name, text.replace('~', '\n'));
+        send("n0", "n1", "sync_all", List.of());
+        assertEquals(line == 0 ? List.of() : List.of("n1 handled \"sync_all\" at " + name + ":" + line + "."),
+                sentences());
+    }
+
+    @Test
+    void threadsThatWaitAtOneLineAreCountedAndIdleOnesAreNot() throws IOException {
+        source("main.go", "code\n".repeat(30));
+        send("c1", "n0", "read", List.of());
+        ThreadState waiter = new ThreadState(Kind.LOCK, frames(7),
+                Optional.of(new LockHolder(frames(7), LockHolder.Status.ENDED)));
+        stacks.listener("n0").threadsAtEnd(List.of(new ThreadState(Kind.TAKE, frames(20)), waiter, waiter));
+        assertEquals(List.of("At the end, 2 goroutines of n0 wait at main.go:7 for a lock that was locked there by a "
+                + "goroutine that has ended."), sentences());
+    }
+
+    @Test
+    void aFullChannelCountsOnlyOnANodeThatHasFallenSilent() throws IOException {
+        source("main.go", "code\n".repeat(30));
+        send("n0", "n1", "gossip", List.of());
+        stacks.listener("n0").threadsAtEnd(List.of(new ThreadState(Kind.PUT, frames(7))));
+        stacks.listener("n1").threadsAtEnd(List.of(new ThreadState(Kind.PUT, frames(7))));
+        assertEquals(List.of("At the end, 1 goroutine of n1 waits at main.go:7 to send on a channel."), sentences());
+    }
+}
