@@ -101,7 +101,7 @@ final class EmbeddedRun {
         }
         if (outcome.broken() != null) {
             String log = LastWords.end(Store.nodeLog(store.folder(), outcome.broken().node()));
-            Story story = withLoop(stories.tell(outcome.broken(), LastWords.of(log)), outcome.broken());
+            Story story = withSource(stories.tell(outcome.broken(), LastWords.of(log)), outcome.broken());
             FinishedRun run = new FinishedRun(options.workload(), test, EdnMap.NONE, List.of(story));
             report(run, stories);
             console.broken(outcome, story, log, stories.faults(), store.folder(), request.file());
@@ -147,10 +147,10 @@ final class EmbeddedRun {
         return located.stories();
     }
 
-    /** Adds the line at which a node loops. */
-    private Story withLoop(Story story, NodeFailure broken) {
+    /** Adds the line at which a node loops, or floods the network. */
+    private Story withSource(Story story, NodeFailure broken) {
         return engine instanceof Engines.SimEngine sim
-                ? new SourceLocator(sim, request).locateLoop(story, broken, recording::replay).stories().getFirst()
+                ? new SourceLocator(sim, request).locateBroken(story, broken, recording::replay).stories().getFirst()
                 : story;
     }
 

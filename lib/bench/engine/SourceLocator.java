@@ -6,7 +6,9 @@ import bench.engine.Engine.Request;
 import bench.engine.Engines.SimEngine;
 import bench.engine.sim.Player;
 import bench.engine.sim.StackReplay;
+import bench.history.Event;
 import bench.history.Journal;
+import bench.net.Message;
 import bench.node.LaunchSpec;
 import bench.node.NodeFactory;
 import bench.node.NodeFailure;
@@ -22,9 +24,13 @@ import bench.run.Simulator;
 /** Finds the source lines behind the explanations of a simulated run, by a {@link StackReplay} of that run. */
 public record SourceLocator(SimEngine engine, Request request) {
 
-    /** Replays of journals this long take about half a second. The wall clock must not decide what is printed. */
+    /** Limits that keep a replay below a second. The wall clock must not decide what is printed. */
     private static final int MAX_EVENTS_IN_JVM = 20_000;
     private static final int MAX_EVENTS_OF_PROCESSES = 8_000;
+
+    /** A flood has this many server messages beyond 30 per operation, which is the highest limit of any level. */
+    private static final int FLOOD_MESSAGES = 1_000;
+    private static final int MESSAGES_PER_CLIENT_MESSAGE = 15;
 
     /** The original run has shown that a node loops, so the replay stops it after this much processor time. */
     private static final Duration LOOP_PATIENCE = Duration.ofMillis(200);
@@ -45,20 +51,36 @@ public record SourceLocator(SimEngine engine, Request request) {
     public Located locate(List<Story> stories, Consumer<Journal> events) {
         boolean pointsIntoRun = stories.stream()
                 .anyMatch(story -> !story.operations().isEmpty() || !story.clues().messages().isEmpty());
-        return pointsIntoRun ? locate(stories, events, Optional.empty()) : Located.unchanged(stories);
+        return pointsIntoRun ? locate(stories, events, Optional.empty(), annotator -> annotator.annotate(stories))
+                : Located.unchanged(stories);
     }
 
     /**
-     * For the explanation of a broken run, if a node loops. A script in this JVM and a Go program are not replayed,
-     * because the explanation names their line already.
+     * For the explanation of a broken run, if a node loops or floods the network. The loop of a script in this JVM or
+     * of a Go program needs no replay, because the explanation names its line already.
      */
-    Located locateLoop(Story story, NodeFailure broken, Consumer<Journal> events) {
+    Located locateBroken(Story story, NodeFailure broken, Consumer<Journal> events) {
+        List<Story> stories = List.of(story);
         Optional<String> turn = Simulator.loopingTurn(broken);
-        return turn.isEmpty() || engine.sharesJvm(request) || engine.programs().hasClockInside(request)
-                ? Located.unchanged(List.of(story)) : locate(List.of(story), events, turn);
+        if (turn.isPresent() && !engine.sharesJvm(request) && !engine.programs().hasClockInside(request)) {
+            return locate(stories, events, turn, annotator -> annotator.annotate(stories));
+        }
+        return turn.isPresent() || !isFlooded(events) ? Located.unchanged(stories)
+                : locate(stories, events, turn, annotator -> List.of(story.withSource(annotator.busiestSender())));
     }
 
-    private Located locate(List<Story> stories, Consumer<Journal> events, Optional<String> loopingTurn) {
+    private static boolean isFlooded(Consumer<Journal> events) {
+        LongAdder excess = new LongAdder();
+        events.accept((_, event) -> {
+            if (event instanceof Event.Send send) {
+                excess.add(Message.isBetweenServers(send.src(), send.dest()) ? 1 : -MESSAGES_PER_CLIENT_MESSAGE);
+            }
+        });
+        return excess.sum() > FLOOD_MESSAGES;
+    }
+
+    private Located locate(List<Story> stories, Consumer<Journal> events, Optional<String> loopingTurn,
+                           Function<SourceAnnotator, List<Story>> annotation) {
         boolean isInJvm = engine.sharesJvm(request);
         Optional<LaunchSpec> preloaded = isInJvm ? Optional.empty() : engine.programs().preloadedLaunch(request);
         if (context().isDebugged() || preloaded.isPresent() && !StackHook.existsFor(preloaded.get())) {
@@ -66,9 +88,6 @@ public record SourceLocator(SimEngine engine, Request request) {
         }
         StackReplay replay = new StackReplay(events, isInJvm ? MAX_EVENTS_IN_JVM : MAX_EVENTS_OF_PROCESSES,
                 loopingTurn);
-        if (replay.isTooLong()) {
-            return without(stories, "this run is too long to replay. maelstrom why shrinks it first");
-        }
         RecordedStacks stacks = new RecordedStacks();
         Duration patience = loopingTurn.isPresent() ? LOOP_PATIENCE : context().patience();
         Predicate<NodeFactory> play = nodes -> replay.play(request.options(), new Player(nodes, patience), stacks);
@@ -80,7 +99,13 @@ public record SourceLocator(SimEngine engine, Request request) {
         } catch (IOException | UncheckedIOException e) {
             return without(stories, "stacks could not be recorded: " + e.getMessage());
         }
-        return new Located(new SourceAnnotator(events, stacks, sourceFiles()).annotate(stories), Optional.empty());
+        if (replay.isPartial()) {
+            stacks.forgetThreads();
+        }
+        List<Story> annotated = annotation.apply(new SourceAnnotator(replay::events, stacks, sourceFiles()));
+        return replay.isPartial() && annotated.equals(stories)
+                ? without(stories, "only the start of a long run is replayed. maelstrom why shrinks it first")
+                : new Located(annotated, Optional.empty());
     }
 
     private boolean playWithHook(LaunchSpec launch, Predicate<NodeFactory> play) throws IOException {

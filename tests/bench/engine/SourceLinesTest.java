@@ -88,6 +88,33 @@ class SourceLinesTest {
     }
 
     @Test
+    void aLongRunShowsTheLinesOfItsStart() throws IOException {
+        Path script = Shell.home().resolve("lib/examples/flooding.java");
+        String out = MaelstromCommand.run(folder, "test", "--engine", "sim", "--once", "-w", "broadcast", "--bin",
+                script.toString(), "--node-count", "25", "--time-limit", "10", "--rate", "100", "--nemesis",
+                "partition", "--seed", "1").out();
+        assertTrue(Files.readAllLines(folder.resolve("store/latest/journal.jsonl")).size() > 20_000);
+        assertNames(out, "at", script, "node.send(peer");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFloodShowsTheLineThatSendsMost() throws IOException {
+        Python.assumeInstalled();
+        Path program = Files.writeString(folder.resolve("node.py"), """
+                import json, sys
+                def send(dest, **body):
+                    print(json.dumps({"src": "n0", "dest": dest, "body": body}), flush=True)
+                for request in map(json.loads, sys.stdin):
+                    if request["body"]["type"] == "init":
+                        send(request["src"], type="init_ok", in_reply_to=request["body"]["msg_id"])
+                    else:
+                        send("n0", type="again")
+                """);
+        assertNames(run(TWO_ECHOES, "python3 node.py"), "between nodes were sent at", program, "again");
+    }
+
+    @Test
     void aScriptShowsWhereItsHandlersWait() throws IOException {
         Path script = Files.writeString(folder.resolve("waits.java"), """
                 //DEPS tools.jackson.core:jackson-databind:3.2.4

@@ -12,19 +12,19 @@ import bench.run.TestOptions;
 import bench.run.TestRun;
 
 /**
- * Replays a run while its nodes record their stacks, and checks that it is the same run. Log lines are not compared,
- * because they may contain addresses and temporary paths.
+ * Replays a run, or the start of a long one, while its nodes record their stacks, and checks that it is the same run.
+ * Log lines are not compared, because they may contain addresses and temporary paths.
  */
 public final class StackReplay {
 
+    /** The original journal, up to the limit or a crash. */
     private final List<Timed> original = new ArrayList<>();
     private final int maxEvents;
     private final Optional<String> loopingTurn;
+    private boolean isCut;
     private int matched;
     private boolean hasDiverged;
-    /** The original run ends where it was given up. */
-    private boolean isOriginalOver;
-    private boolean isReplayOver;
+    private boolean isOver;
     private EventLoop loop;
 
     private record Timed(long nanos, Event event) {
@@ -33,16 +33,18 @@ public final class StackReplay {
     /**
      * Reads the original journal.
      *
-     * @param maxEvents   the length of the longest journal that is worth a replay
+     * @param maxEvents   how many events to replay at most
      * @param loopingTurn the {@linkplain Simulator#loopingTurn turn} in which the run was given up, if it was
      */
     public StackReplay(Consumer<Journal> events, int maxEvents, Optional<String> loopingTurn) {
         this.maxEvents = maxEvents;
         this.loopingTurn = loopingTurn;
         events.accept((nanos, event) -> {
-            isOriginalOver |= isCrash(event);
-            if (!isOriginalOver && !(event instanceof Event.Log) && !isTooLong()) {
-                original.add(new Timed(nanos, event));
+            if (!(event instanceof Event.Log)) {
+                isCut |= isCrash(event) || original.size() == maxEvents;
+                if (!isCut) {
+                    original.add(new Timed(nanos, event));
+                }
             }
         });
     }
@@ -51,8 +53,14 @@ public final class StackReplay {
         return event instanceof Event.NodeChange change && change.state() == Event.State.CRASHED;
     }
 
-    public boolean isTooLong() {
-        return original.size() > maxEvents;
+    /** Whether the replay stops before the end of the original run. */
+    public boolean isPartial() {
+        return isCut && loopingTurn.isEmpty();
+    }
+
+    /** Passes on the part of the journal that is replayed. */
+    public void events(Journal journal) {
+        original.forEach(each -> journal.record(each.nanos, each.event));
     }
 
     /**
@@ -71,22 +79,23 @@ public final class StackReplay {
                     player.patience());
         }
         synchronized (this) {
-            return !hasDiverged && (loopingTurn.isEmpty() ? outcome.broken() == null && matched == original.size()
+            return !hasDiverged && (loopingTurn.isEmpty() ? matched == original.size()
                     : loopingTurn.equals(Optional.ofNullable(outcome.broken()).flatMap(Simulator::loopingTurn)));
         }
     }
 
     private synchronized void compare(long nanos, Event event) {
-        isReplayOver |= loopingTurn.isPresent() && (matched == original.size() || isCrash(event));
-        if (isReplayOver || event instanceof Event.Log) {
+        if (isOver || event instanceof Event.Log) {
             return;
         }
         if (matched < original.size() && original.get(matched).equals(new Timed(nanos, event))) {
             matched++;
-        } else {
-            hasDiverged = true;
-            isReplayOver = true;
-            Optional.ofNullable(loop).ifPresent(EventLoop::stop);
+            return;
+        }
+        isOver = true;
+        hasDiverged = !(isCut && matched == original.size() || loopingTurn.isPresent() && isCrash(event));
+        if (loop != null && (hasDiverged || loopingTurn.isEmpty() || matched == maxEvents)) {
+            loop.stop();
         }
     }
 }

@@ -11,25 +11,26 @@ record ScriptStacks(StackListener listener) {
 
     /** Reports that the current thread sends this line. */
     void sent(String line) {
-        listener.wrote((line + "\n").getBytes(StandardCharsets.UTF_8), frames(new Throwable().getStackTrace()),
-                List.of());
+        listener.wrote((line + "\n").getBytes(StandardCharsets.UTF_8),
+                frames(List.of(new Throwable().getStackTrace())), List.of());
     }
 
-    /** Reports the threads of a script that does not have the turn, so that all of them wait. */
+    /** Reports the handlers and timers that wait, without the loop that called them. The other threads are idle. */
     void waiting(Collection<Thread> threads) {
         listener.threadsAtEnd(threads.stream().sorted(Comparator.comparingLong(Thread::threadId))
-                .map(Thread::getStackTrace).map(trace -> new ThreadState(kind(trace), frames(trace))).toList());
+                .map(thread -> Stream.of(thread.getStackTrace()).takeWhile(inHelper("loop").negate()).toList())
+                .filter(trace -> trace.stream().anyMatch(inHelper("await")))
+                .map(trace -> new ThreadState(trace.stream().anyMatch(inHelper("sleep")) ? Kind.SLEEP : Kind.WAIT,
+                        frames(trace))).toList());
     }
 
-    private static Kind kind(StackTraceElement[] trace) {
-        boolean sleeps = Stream.of(trace).anyMatch(frame -> frame.getClassName().startsWith("Maelstrom")
-                && frame.getMethodName().equals("sleep"));
-        return sleeps ? Kind.SLEEP : Kind.WAIT;
+    private static Predicate<StackTraceElement> inHelper(String method) {
+        return frame -> frame.getClassName().startsWith("Maelstrom") && frame.getMethodName().equals(method);
     }
 
     /** Leaves out the frames of the JDK and of the bench. A class file knows only the name of its source file. */
-    private static List<Frame> frames(StackTraceElement[] trace) {
-        return Stream.of(trace).filter(frame -> frame.getModuleName() == null && frame.getFileName() != null
+    private static List<Frame> frames(List<StackTraceElement> trace) {
+        return trace.stream().filter(frame -> frame.getModuleName() == null && frame.getFileName() != null
                         && !frame.getClassName().startsWith("bench."))
                 .map(frame -> new Frame(frame.getFileName(), frame.getLineNumber())).toList();
     }

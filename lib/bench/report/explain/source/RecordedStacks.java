@@ -64,6 +64,11 @@ public final class RecordedStacks {
         return equal == null || equal.isEmpty() ? List.of() : equal.remove();
     }
 
+    /** Drops the threads, for a replay that has stopped early: they do not show the end of the run. */
+    public synchronized void forgetThreads() {
+        threads.clear();
+    }
+
     /** The threads of each node when it was last killed. */
     synchronized Map<String, List<ThreadState>> threads() {
         return new TreeMap<>(threads);

@@ -56,6 +56,18 @@ public final class SourceAnnotator {
         return annotated;
     }
 
+    /** The line that sent the most messages between nodes; empty if there is none. */
+    public List<SourceExcerpt> busiestSender() {
+        List<Sent> all = messages.all().stream().filter(sent -> sent.isFromNode() && sent.isToNode()).toList();
+        Map<Line, Long> counts = all.stream().filter(sent -> sent.request().isEmpty())
+                .flatMap(sent -> messages.specificFrames(sent).stream().limit(1))
+                .collect(Collectors.groupingBy(line -> line, LinkedHashMap::new, Collectors.counting()));
+        return counts.entrySet().stream().max(Map.Entry.comparingByValue()).map(busiest -> files.quote(
+                String.format(Locale.ROOT, "%,d of the first %,d messages between nodes were sent at %s.",
+                        busiest.getValue(), all.size(), files.name(busiest.getKey())),
+                busiest.getKey(), 2, 1, List.of(), List.of())).stream().toList();
+    }
+
     private List<SourceExcerpt> candidates(Story story) {
         List<SourceExcerpt> ofMessages = story.clues().messages().stream().flatMap(id -> messages.message(id).stream())
                 .flatMap(this::senderAndReceiver).toList();
