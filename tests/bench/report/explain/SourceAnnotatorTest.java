@@ -85,6 +85,7 @@ class SourceAnnotatorTest {
             a.go   | 2 | // n.Handle("sync_all", old)~case "read", "sync_all":
             a.go   | 0 | if a == "sync_all" {~}~if b == "sync_all" {~}
             a.java | 2 | record SyncAll() {}~node.hear(SyncAll.class, (all, _) -> merge(all));
+            a.java | 1 | node.on(SyncAll.class, all -> keep(syncAll(all)));~Map syncAll(SyncAll all) {~}
             a.py   | 2 | send({"type": "sync_all"})~def handle_sync_all(m):~  pass
             a.py   | 1 | def merge(m):~  pass~handlers["sync_all"] = merge
             a.rs   | 2 | send(Payload::SyncAll { values });~Payload::SyncAll { values } => {~}

@@ -21,7 +21,9 @@ final class HandlerFinder {
             "\\bdef\\s+(?:on_|_?handle_)?TYPE(?:_handler)?\\s*\\(");
 
     private static final Pattern COMMENT = Pattern.compile("\\s*(?://|#|/?\\*).*");
-    private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*");
+    /** A call that is a statement or the result of one, and not the argument of another call. */
+    private static final Pattern CALL =
+            Pattern.compile("(?m)(?:^|[-=]>|[:={]|\\b(?:return|await|go))\\s*(?:\\w+\\.)*(\\w+)\\(");
     /** A line that ends with the name of a function, as in {@code n.Handle("read", s.read)}. */
     private static final Pattern ENDS_WITH_FUNCTION = Pattern.compile("[,:=]\\s*(?:\\w+(?:\\.|::))*(\\w+)[),;]*\\s*$");
     private static final String DEFINITION = "\\b(?:func(?:\\s*\\([^)]*\\))?|def|fn)\\s+NAME\\b"
@@ -89,9 +91,8 @@ final class HandlerFinder {
                 .subList(dispatch.start.number() - 1, dispatch.lastLine));
         Stream<String> passed = ENDS_WITH_FUNCTION.matcher(files.text(dispatch.start)).results()
                 .map(match -> match.group(1));
-        Stream<String> namedAfterType = NAME.matcher(text).results().map(MatchResult::group)
-                .filter(name -> Character.isLowerCase(name.charAt(0)) || text.contains("." + name + "("))
-                .filter(name -> letters(name).contains(letters(type)) && text.contains(name + "("));
+        Stream<String> namedAfterType = CALL.matcher(text).results().map(match -> match.group(1))
+                .filter(name -> letters(name).contains(letters(type)));
         return Stream.concat(passed, namedAfterType).distinct()
                 .flatMap(name -> only(search(DEFINITION.replace("NAME", name))).stream())
                 .filter(line -> !dispatch.contains(line)).findFirst().map(this::block);
