@@ -109,8 +109,9 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     }
 
     private static void compileLibrary(GoToolchain toolchain, List<String> packages) throws IOException {
-        List<String> command = new ArrayList<>(List.of("build"));
-        command.addAll(ours(toolchain, "", toolchain.overlay()));
+        // Without -buildmode=exe, with which Go ignores all packages but main.
+        List<String> command = new ArrayList<>(
+                List.of("build", "-tags", GoToolchain.TAG, "-overlay", toolchain.overlay().toString()));
         command.addAll(packages);
         GoCommand.Result result = toolchain.go().run(command);
         if (result.isSuccess()) {

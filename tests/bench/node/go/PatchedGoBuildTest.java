@@ -63,6 +63,23 @@ class PatchedGoBuildTest {
         return Files.readAllBytes(clock.build(source, folder.resolve("node")));
     }
 
+    /** With -n, Go only prints what it would do. */
+    @Test
+    void preparingCompilesTheLibrary() throws IOException {
+        Path installation = installations().getLast();
+        Path plan = folder.resolve("plan");
+        Path go = Files.writeString(folder.resolve("go"), """
+                #!/bin/sh
+                [ "$1" = build ] || exec "$GOROOT/bin/go" "$@"
+                shift
+                exec "$GOROOT/bin/go" build -n -a "$@" 2>"$PLAN"
+                """);
+        assertTrue(go.toFile().setExecutable(true));
+        new PatchedGoBuild(Contexts.in(folder), Contexts.cache(folder.resolve("cache")), go, Map.of("GOROOT",
+                installation.toString(), "GOTOOLCHAIN", "local", "PLAN", plan.toString())).prepare(folder);
+        assertTrue(Files.readString(plan).contains("-p encoding/json"));
+    }
+
     /** If this fails, the message says what a new Go has changed: add a variant to go_changes.txt. */
     @Test
     void thePatchApplies() throws IOException {
