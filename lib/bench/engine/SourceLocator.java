@@ -25,8 +25,8 @@ import bench.run.Simulator;
 public record SourceLocator(SimEngine engine, Request request) {
 
     /** Limits that keep a replay below a second. The wall clock must not decide what is printed. */
-    private static final int MAX_EVENTS_IN_JVM = 20_000;
-    private static final int MAX_EVENTS_OF_PROCESSES = 8_000;
+    private static final int MAX_EVENTS_IN_JVM = 10_000;
+    private static final int MAX_EVENTS_OF_PROCESSES = 5_000;
 
     /** A flood has this many server messages beyond 30 per operation, which is the highest limit of any level. */
     private static final int FLOOD_MESSAGES = 1_000;
