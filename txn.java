@@ -1,5 +1,5 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//DESCRIPTION Challenge 6, Transactions: always available, even during a cut
+//DESCRIPTION Challenge 6, Transactions: always available, even during a partition
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.2.4
 //SOURCES lib/Maelstrom.java

@@ -43,7 +43,7 @@ has_room() {
   # The names of a share and of a folder may have blanks. In some containers, df knows no free space.
   free=$(df -Pk "$cache" 2>/dev/null | awk 'NR == 2 { sub(/ +[-0-9%]+ +\/.*/, ""); print int($NF / 1024) }')
   [ "${free:-$1}" -ge "$1" ] && return
-  echo "gossip-glomers: $cache needs $1 MB, but $free MB are free; set XDG_CACHE_HOME to a folder with more room" >&2
+  echo "gossip-glomers: $cache needs $1 MB, but $free MB are free; set XDG_CACHE_HOME to a folder with more space" >&2
   return 1
 }
 

@@ -17,7 +17,7 @@
 //
 // What it costs: 2 messages for each request that another node gets. That is 1.3 for each operation on three nodes.
 //
-// What is wrong: while the leader is cut off, the other nodes can do nothing, though they are more. If it is killed,
+// What is wrong: while the leader is isolated, the others can do nothing, though they are a majority. If it is killed,
 // everything is lost. The next step, majority.java, needs no leader.
 
 record Read(Object key) {}

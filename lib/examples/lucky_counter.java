@@ -1,5 +1,5 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//DESCRIPTION Challenge 4 with luck: a counter that passes only some runs
+//DESCRIPTION Challenge 4 with a bug: a counter that passes only some runs
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.2.4
 //SOURCES ../Maelstrom.java

@@ -22,7 +22,7 @@
 //
 // Why it is right. Each message says what its sender has, and brings all that the receiver has not confirmed. So the
 // next message repairs what a lost one broke. A node that does not confirm is asked what it has. If the hub has not
-// confirmed for 4 s (9 s in 3e), a leaf exchanges news with other leaves: values travel around a cut. All of this is in
+// confirmed for 4 s (9 s in 3e), a leaf exchanges news with other leaves: values travel around a partition. This is in
 // ../Replica.java.
 //
 // What it costs. In each T of 3d, clients ask for 48 operations, and some 15 of the 24 leaves get new values. So the

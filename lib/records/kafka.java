@@ -11,7 +11,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 //
 //     maelstrom challenge 5c lib/records/kafka.java
 //
-// What it does. Each node has offsets of its own, so it answers a send at once, even while the network is cut:
+// What it does. Each node has offsets of its own, so it answers a send at once, even during a partition:
 //
 //     n0   0     3     6        offset mod 3 = 0
 //     n1     1     4     7      offset mod 3 = 1

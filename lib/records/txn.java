@@ -8,7 +8,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 
 // The same as ../../txn.java, with fewer messages, because a message also confirms what has arrived. Read that page
 // first. A transaction is a list of reads and writes; a register holds one value. The node that gets a transaction must
-// answer at once, even while the network is cut (total availability).
+// answer at once, even during a partition (total availability).
 //
 //     maelstrom challenge 6c lib/records/txn.java
 //

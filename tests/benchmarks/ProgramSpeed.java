@@ -6,7 +6,7 @@
 //
 //     lib/bin/jbang tests/benchmarks/ProgramSpeed.java [seeds, 100 by default]
 
-static final Pattern SPEED = Pattern.compile("([0-9.]+) a second");
+static final Pattern SPEED = Pattern.compile("([0-9.]+) per second");
 static final int RUNS = 3;
 static final String CHALLENGE_3C = "-w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition";
 static final String CHALLENGE_3D = "-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100";

@@ -3,8 +3,8 @@ package bench.base;
 /** The version of this project, and that of the files that it stores. */
 public final class Version {
 
-    /** Released before: 1 (commit 8bc5668) and 2 (commit cb090b7). */
-    public static final String PROJECT = "3";
+    /** Released before: 1 (commit 8bc5668), 2 (cb090b7) and 3 (5dbeb80, c109773 and e90dc7ce). */
+    public static final String PROJECT = "4";
 
     /** What files and lines of JSON name as their {@value #FIELD}. Without one, they are of the oldest shape. */
     public static final int FILES = 1;

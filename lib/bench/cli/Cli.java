@@ -49,7 +49,7 @@ import picocli.CommandLine;
         version = {"The bench of gossip-glomers, with the options and verdicts of Maelstrom 0.2.4",
             "Version " + Version.PROJECT},
         synopsisSubcommandLabel = "COMMAND",
-        description = "Runs tests of distributed systems, with the options of Jepsen's Maelstrom.")
+        description = "Tests distributed systems. Takes the same options as upstream Maelstrom, Jepsen's test tool.")
 public final class Cli {
 
     /** Shows a folder, or else the files in it, with a program that is there. */
@@ -136,15 +136,15 @@ public final class Cli {
         return line;
     }
 
-    @Command(description = "Fetches the real Maelstrom, which is then the judge by default.")
+    @Command(description = "Downloads upstream Maelstrom, which then gives the final verdict by default.")
     int install() {
         context.out().println("Maelstrom is installed: " + new RealMaelstrom(cache).install());
         RealMaelstrom.needs(context).ifPresent(context.out()::println);
         return ExitCode.OK;
     }
 
-    @Command(description = {"Fetches and builds everything, so that every command works offline.",
-        "A script of your own that does not build is named, and does not count as a failure."})
+    @Command(description = {"Downloads and builds everything, so that every command works offline.",
+        "If one of your own scripts does not build, the command reports it but does not fail."})
     int prefetch() throws IOException {
         List<Path> notBuilt = new Prefetch(engines.builder(), new RealMaelstrom(cache)).run();
         boolean hasAll = Catalogue.challenges().stream()
@@ -152,7 +152,7 @@ public final class Cli {
         return hasAll ? ExitCode.OK : Status.REFUSED.status();
     }
 
-    @Command(description = "Says which version this is, and how this machine can test nodes in each language.")
+    @Command(description = "Prints the version, and how this machine can test nodes in each language.")
     int version() {
         List.of(spec.version()).forEach(context.out()::println);
         context.out().println("Java " + Runtime.version() + ", " + System.getProperty("os.name"));
@@ -161,13 +161,13 @@ public final class Cli {
         return ExitCode.OK;
     }
 
-    @Command(description = "Shows the documentation of the real Maelstrom, or says where it is.")
+    @Command(description = "Shows upstream Maelstrom's documentation, or says where to find it.")
     int docs() throws IOException, InterruptedException {
         Optional<Path> pages = Stream.concat(maelstrom.stream(), RealMaelstrom.inCache(cache).stream())
                 .map(command -> command.resolveSibling("doc")).filter(Files::isDirectory).findFirst();
         if (pages.isEmpty()) {
             context.out().println("Maelstrom's documentation is at " + RealMaelstrom.DOCUMENTATION
-                    + ", and comes with it: maelstrom install fetches it");
+                    + ". For a local copy, run: maelstrom install");
             return ExitCode.OK;
         }
         List<String> files;

@@ -42,10 +42,10 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
         }
         List<Set<String>> sides = Stream.of(text.split("\\|", -1)).map(Partition::names).toList();
         if (sides.size() != 2 || sides.stream().allMatch(Set::isEmpty)) {
-            throw new IllegalArgumentException("a cut names two sides, as in \"cut n2 | n0 n1\"");
+            throw new IllegalArgumentException("a partition needs two sides, as in \"cut n2 | n0 n1\"");
         }
         if (!Collections.disjoint(sides.getFirst(), sides.getLast())) {
-            throw new IllegalArgumentException("a node is on one side of a cut only");
+            throw new IllegalArgumentException("a node can be on only one side of a partition");
         }
         Map<String, Set<String>> drops = new LinkedHashMap<>();
         sides.getFirst().forEach(node -> drops.put(node, sides.getLast()));

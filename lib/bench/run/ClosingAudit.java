@@ -63,7 +63,7 @@ final class ClosingAudit {
         try {
             return audit.judge(answers);
         } catch (RuntimeException | StackOverflowError e) {
-            notes.accept("the closing audit could not be judged: " + e);
+            notes.accept("the closing audit could not be checked: " + e);
             return Map.of();
         }
     }

@@ -61,7 +61,8 @@ final class RequestStep {
         boolean isInAnyOrder = follows(IN_ANY_ORDER);
         List<String> flags = follows(FINAL) ? List.of("final?") : List.of();
         if (at < text.length() && !text.substring(at).isBlank()) {
-            throw new IllegalArgumentException("behind a request may stand \" -> \" and the answer to expect, but not "
+            throw new IllegalArgumentException("a request may be followed by \" -> \" and the expected reply, "
+                    + "but not by "
                     + Printable.brief(text.substring(at).strip()));
         }
         return new Invocation(RequestExpectation.REQUEST, new RequestExpectation(request, expected, isInAnyOrder)

@@ -239,7 +239,7 @@ class ProgramTest {
     void anOptionOfTheTestInTheQuotesOfTheProgramIsNoticed(String bin, String option, String meant) {
         Optional<String> note = TEST.quotedOptions(bin, new Words(List.of("--bin", bin)));
         assertEquals(option != null, note.isPresent());
-        note.ifPresent(text -> assertTrue(text.startsWith(option + " stands in the quotes of --bin")
+        note.ifPresent(text -> assertTrue(text.startsWith(option + " is inside the quotes of --bin")
                 && text.endsWith("close the quote before it: " + meant), text));
     }
 

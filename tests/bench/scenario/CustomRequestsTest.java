@@ -46,7 +46,7 @@ class CustomRequestsTest {
             {type:"lock"}                                 | the request is not JSON from type:"lock"} on
             {"element":1}                                 | the request must be an object with a type
             {"src":"c1","body":{"type":"lock"}}           | a step has only the body of a message
-            {"type":"lock"} {"type":"lock_ok"}            | behind a request may stand " -> " and the answer
+            {"type":"lock"} {"type":"lock_ok"}            | a request may be followed by " -> " and the expected
             """)
     void aMistakeIsNamedWithItsLine(String step, String complaint) {
         LenientText.Unreadable e = assertThrows(LenientText.Unreadable.class, () -> Scripts.scenario(scenario(step)));

@@ -159,8 +159,8 @@ class ScenarioFileTest {
     /** What makes no sense, and what a run would pass over in silence, because its test does not have it. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            broadcast   | 1 s  cut n0              | a cut names two sides, as in "cut n2
-            broadcast   | 1 s  cut n0 / N1         | a cut names two sides
+            broadcast   | 1 s  cut n0              | a partition needs two sides, as in "cut n2
+            broadcast   | 1 s  cut n0 / N1         | a partition needs two sides
             broadcast   | 1 s  begin slow 10       | the fault slow takes no value
             broadcast   | 1 s  begin earthquake    | there is no fault "earthquake"
             broadcast   | 1 s  begin clock {"n1" 5} | the fault clock names a node, by how many ms its clock \

@@ -142,8 +142,8 @@ public final class LenientText {
         } catch (Unreadable e) {
             return Optional.of(e.getMessage());
         }
-        return mark(bytes).map(_ -> file + ": it is saved with a byte-order mark, which stands invisibly in front of "
-                + "its first line: save it as UTF-8 without");
+        return mark(bytes).map(_ -> file + ": it is saved with a byte-order mark, an invisible character before its "
+                + "first line: save it as UTF-8 without");
     }
 
     /**
@@ -193,8 +193,8 @@ public final class LenientText {
         String plain = plain(word);
         String seen = "'" + plain.strip() + "'";
         if (plain.isBlank()) {
-            return word.isEmpty() ? Optional.empty() : Optional.of("One word of the command is nothing but a blank: is "
-                    + "there one behind the backslash at the end of a line? Delete it");
+            return word.isEmpty() ? Optional.empty() : Optional.of("One argument is only a space: is there a space "
+                    + "after the backslash at the end of a line? Delete it");
         } else if (word.matches("-*[" + DASHES + "].*")) {
             return Optional.of("'" + word + "' begins with a typographic dash, as on web pages: type " + plain);
         }
@@ -209,8 +209,8 @@ public final class LenientText {
         return word.chars()
                 .filter(c -> c != ' ' && Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT)
                 .mapToObj(c -> seen + " has a " + Character.getName(c).toLowerCase(Locale.ROOT) + " in it, which a "
-                        + "shell takes for a letter: "
-                        + (Character.isSpaceChar(c) ? "type a plain blank" : "delete it"))
+                        + "shell treats as a letter: "
+                        + (Character.isSpaceChar(c) ? "type a plain space" : "delete it"))
                 .findFirst();
     }
 

@@ -47,7 +47,7 @@ public class StatusLine {
         }
 
         public void update(long done, int failures) {
-            show(() -> "%s %d of %d %s, %d failed, %.1f a second".formatted(bar(done), done, all, things,
+            show(() -> "%s %d of %d %s, %d failed, %.1f per second".formatted(bar(done), done, all, things,
                     failures, done * 1e9 / (System.nanoTime() - startNanos)));
         }
 

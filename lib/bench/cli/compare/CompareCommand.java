@@ -33,8 +33,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code maelstrom compare}: compares the bench with the real Maelstrom. */
-@Command(name = "compare", sortOptions = false, description = "Runs nodes on the real Maelstrom and on the bench, and "
-        + "prints what both say as a table in Markdown, the disagreements first.")
+@Command(name = "compare", sortOptions = false, description = "Runs nodes on upstream Maelstrom and on the bench, and "
+        + "prints both results as a Markdown table, with disagreements first.")
 public final class CompareCommand extends Subcommand {
 
     private static final int MOST_RUNS = 10_000;
@@ -48,20 +48,20 @@ public final class CompareCommand extends Subcommand {
     /** Replays differ only in what nodes and services draw, and in the order of what happens at the same moment. */
     private static final int REPLAYS = 5;
 
-    @Parameters(paramLabel = "FILE|DIR", description = "Nodes: scripts of challenges, or files that have a "
-            + "'// test:' line with the options of their test. By default, the scripts of all challenges.")
+    @Parameters(paramLabel = "FILE|DIR", description = "The nodes to compare: solutions of challenges, or files whose "
+            + "'// test:' line gives the options of their test. Default: the solutions of all challenges.")
     private List<Path> files = new ArrayList<>();
 
     @Option(names = "--engine", paramLabel = "ENGINE", completionCandidates = OfTheBench.class,
-            description = "sim or live; by default sim for nodes that it can run.")
+            description = "The bench's engine, sim or live. Default: sim if it can run the node.")
     private String engine;
 
     @Option(names = "--runs", paramLabel = "N", description = "How often the bench runs each node; Maelstrom runs it "
             + "once. Default: 20 times on sim, with the seeds 1 to 20, and 3 times on live.")
     private Integer runs;
 
-    @Option(names = "--resume", paramLabel = "FILE", description = "Keeps each comparison in FILE as soon as it is "
-            + "made. Nodes that are already in FILE are not run again.")
+    @Option(names = "--resume", paramLabel = "FILE", description = "Saves each comparison to FILE as soon as it is "
+            + "complete. Nodes that are already in FILE are not run again.")
     private Path resume;
 
     /** A node, named as it was given, and its test: the options, and after {@code --} the node's arguments. */
@@ -81,10 +81,10 @@ public final class CompareCommand extends Subcommand {
     /** Invalid if the two disagree on a node. */
     @Override
     public Integer call() throws IOException, InterruptedException {
-        require(cli.engines.haveMaelstrom(), "maelstrom compare needs the real Maelstrom, which is not "
+        require(cli.engines.haveMaelstrom(), "maelstrom compare needs upstream Maelstrom, which is not "
                 + "installed; maelstrom install fetches it");
         require(engine == null || new OfTheBench().contains(engine), "--engine", engine,
-                "Must be sim or live, to be compared with the real Maelstrom");
+                "Must be sim or live, to be compared with upstream Maelstrom");
         requireRange("--runs", runs == null ? 1 : runs, 1, MOST_RUNS);
         ComparisonTable done = new ComparisonTable(Optional.ofNullable(resume));
         for (Subject subject : subjects()) {
@@ -111,8 +111,8 @@ public final class CompareCommand extends Subcommand {
             for (Path file : Files.isDirectory(given) ? Program.allIn(given) : List.of(given)) {
                 subjects.addAll(subjects(file));
             }
-            require(subjects.size() > before, given + " does not say how it is tested. A node "
-                    + "says that in a line such as: // test: -w broadcast --node-count 5");
+            require(subjects.size() > before, given + " does not say how to test it. Add a line such as: // test: -w "
+                    + "broadcast --node-count 5");
         }
         return subjects;
     }

@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
 /** {@code maelstrom challenge}: fly.io's official test of a level, on any script. */
 @Command(name = "challenge", sortOptions = false, customSynopsis = "maelstrom challenge [LEVEL [FILE [OPTIONS]]]",
         description = {"Runs fly.io's official test of a level on a script.",
-            "Without a script, says what the level asks for. Without a level, lists the levels, and says which of "
-                    + "them have been passed here. Takes the options of 'test'."})
+            "Without a script, it describes the level. Without a level, it lists all levels and marks those that have "
+                    + "been passed in this folder. Takes the options of 'test'."})
 public final class ChallengeCommand extends TestCommand {
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "LEVEL",

@@ -12,11 +12,11 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code maelstrom hint}: the next hint for a level, and what the last failing run says about itself. */
-@Command(name = "hint", description = "Gives the next hint for a level; by default for the one that was tried last.")
+@Command(name = "hint", description = "Shows the next hint for a level, by default the level that you tried last.")
 public final class HintCommand extends Subcommand {
 
     @Parameters(arity = "0..1", paramLabel = "LEVEL", completionCandidates = CompletionCommand.OfLevels.class,
-            description = "Such as 3c, or broadcast-fault-tolerant.")
+            description = "A level such as 3c or broadcast-fault-tolerant.")
     private String level;
 
     @Override

@@ -31,7 +31,7 @@ public final class Levels {
         List<Catalogue.Challenge> flyIos = Catalogue.challenges();
         for (Catalogue.Challenge challenge : all) {
             if (all.indexOf(challenge) == flyIos.size()) {
-                out.println("\nFly.io's challenges end here. The road goes on:");
+                out.println("\nFly.io's challenges end here. These levels go further:");
             }
             Lesson lesson = Lesson.of(challenge.level());
             Progress.Pass pass = progress.passed().get(challenge.level());
@@ -46,7 +46,7 @@ public final class Levels {
         long beyond = passed(all) - passed;
         Optional<String> next = all.stream().map(Catalogue.Challenge::level)
                 .filter(level -> !progress.passed().containsKey(level)).findFirst();
-        out.printf("%n%d of %d are passed in this folder%s.%s%s%n", passed, flyIos.size(),
+        out.printf("%n%d of %d levels passed in this folder%s.%s%s%n", passed, flyIos.size(),
                 beyond == 0 ? "" : ", and " + beyond + " beyond", passed < flyIos.size() ? "" : " Well done.",
                 next.map(level -> " Next: maelstrom challenge " + level).orElse(""));
     }
@@ -66,9 +66,9 @@ public final class Levels {
         String script = challenge.isFlyIos() ? challenge.script() : challenge.workload().replace('-', '_') + ".java";
         out.println("\nThe official test: maelstrom test " + String.join(" ",
                 new Words(challenge.options()).options()));
-        out.println("Begin a script:    maelstrom new my_" + script + " -w " + challenge.workload());
+        out.println("Start a script:    maelstrom new my_" + script + " -w " + challenge.workload());
         out.println("Run the test:      maelstrom challenge " + challenge.level() + " my_" + script);
-        out.println("What clients ask:  maelstrom help " + challenge.workload());
+        out.println("Its messages:      maelstrom help " + challenge.workload());
         out.println("A hint:            maelstrom hint " + challenge.level());
     }
 
@@ -85,14 +85,14 @@ public final class Levels {
                 Path.of(pass.file()).getFileName(), pass.at().substring(0, 10), pass.engine())));
         Optional.ofNullable(pass.warning()).ifPresent(warning -> words.add("warning: " + warning));
         if (pass.msgsPerOp() != null && pass.msgsPerOp() > 0) {
-            words.add(Figures.digits(pass.msgsPerOp()) + " messages an operation");
+            words.add(Figures.digits(pass.msgsPerOp()) + " server messages per operation");
         }
         if (pass.maxMillis() != null && pass.maxMillis() > 0) {
             words.add("median " + Figures.digits(pass.medianMillis()) + " ms, at most "
                     + Figures.digits(pass.maxMillis()) + " ms");
         }
         if (hasChanged(pass)) {
-            words.add("changed since");
+            words.add("the file has changed since");
         }
         return String.join("; ", words);
     }

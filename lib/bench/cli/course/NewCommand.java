@@ -17,7 +17,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code maelstrom new}: writes a script to start from. */
-@Command(name = "new", description = "Writes a script with a workload's messages and a TODO for each.")
+@Command(name = "new", description = "Creates a starter script with the messages of a workload, and a TODO for each "
+        + "handler.")
 public final class NewCommand extends Subcommand {
 
     @Parameters(paramLabel = "FILE", description = "The script to write: a name that ends with .java, .py, .js or .go.")
@@ -25,7 +26,7 @@ public final class NewCommand extends Subcommand {
 
     @Option(names = {"-w", "--workload"}, paramLabel = "NAME",
             completionCandidates = CompletionCommand.OfWorkloads.class,
-            description = "Which workload it is for. By default the one that its name contains.")
+            description = "The workload of the script. Default: the workload in the file's name.")
     private String workload;
 
     private static final String HELPER = "lib/Maelstrom.java";
@@ -53,7 +54,7 @@ public final class NewCommand extends Subcommand {
         } catch (IOException e) {
             throw new IOException(file + " cannot be written: " + Store.reason(e));
         }
-        context().out().println(file + " is written. It runs as it is, but answers each request with an error: TODO.");
+        context().out().println(file + " was created. It already runs, but answers each request with the error TODO.");
         if (lacksHelper) {
             context().out().println("The helper that it includes is in " + context().shown(helper.getParent())
                     + "; keep both together.");
@@ -61,7 +62,7 @@ public final class NewCommand extends Subcommand {
         context().out().println();
         String typed = ShellWords.join(List.of(file.toString()));
         context().out().println("Test it:           maelstrom test --bin " + typed);
-        context().out().println("What clients ask:  maelstrom help " + page.workload());
+        context().out().println("Its messages:      maelstrom help " + page.workload());
         Catalogue.levels().stream().filter(challenge -> challenge.workload().equals(page.workload()))
                 .findFirst().ifPresent(challenge -> context().out().println("Its first level:   maelstrom challenge "
                         + challenge.level() + " " + typed));

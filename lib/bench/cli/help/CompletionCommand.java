@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine;
 
 /** {@code maelstrom completion}: prints what makes a shell complete the words of this command. */
-@Command(name = "completion", description = {"Prints a script that makes a shell complete the words of maelstrom.",
+@Command(name = "completion", description = {"Prints a shell completion script for maelstrom.",
     "  bash, zsh:  source <(maelstrom completion bash)",
     "  fish:       maelstrom completion fish | source"})
 public final class CompletionCommand extends Subcommand {

@@ -59,13 +59,13 @@ public final class HelpCommand extends Subcommand {
     private static void print(PrintStream out, WorkloadPage page) {
         out.println(page.text());
         out.println("\nA line with > is the body of a request, and the line below it is the body of its reply.");
-        out.println("A node that cannot do what is asked answers with an error: maelstrom help protocol.");
+        out.println("A node that cannot carry out a request replies with an error. See: maelstrom help protocol");
         if (Service.NAMES.contains(page.workload())) {
-            out.println("The service of the same name, which nodes can ask: maelstrom help services.");
+            out.println("Nodes can also call a service of the same name. See: maelstrom help services");
         }
         String script = "my_" + page.workload().replace('-', '_') + ".java";
         out.println("\nA script to start from:\n  maelstrom new " + script + " -w " + page.workload());
-        out.println("A test of it:\n  maelstrom test --bin " + script + " \\\n      "
+        out.println("To test it:\n  maelstrom test --bin " + script + " \\\n      "
                 + String.join(" \\\n      ", page.test()));
     }
 
@@ -79,6 +79,6 @@ public final class HelpCommand extends Subcommand {
         topics.addAll(new Topics());
         throw new UsageException("There is no help on " + topic + "; "
                 + Misspelling.nearest(topic, topics).map(nearest -> "did you mean " + nearest + "?")
-                        .orElse("maelstrom help lists what there is"));
+                        .orElse("maelstrom help lists the topics"));
     }
 }

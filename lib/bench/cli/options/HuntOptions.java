@@ -27,62 +27,64 @@ public final class HuntOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    @Option(names = "--once", description = OURS + "one run. Otherwise, runs on other seeds follow a valid one, "
-            + "because one may be luck; not with --seed, --scenario or --engine live.")
+    @Option(names = "--once", description = OURS + "runs only the official test. By default, a search with randomized "
+            + "runs looks for bugs that one run can miss, except with --seed, --scenario or --engine live.")
     public boolean once;
 
     @Option(names = "--other-runs", paramLabel = "N", description = OURS
-            + "N such runs. Default: the variable " + OTHER_RUNS + ", or a number that is fixed for each test and "
-            + "kind of node.")
+            + "the number of randomized runs. Default: the variable " + OTHER_RUNS
+            + ", or a number that is fixed for each test and kind of node.")
     private String otherRuns;
 
-    @Option(names = "--search-seed", paramLabel = "N", description = OURS + "decides the official run and all those "
-            + "other runs, on every machine. Default: random, or " + FIXED_SEED + " where the variable CI is set.")
+    @Option(names = "--search-seed", paramLabel = "N", description = OURS + "the seed that determines the official run "
+            + "and all randomized runs, on every machine. Default: random, or " + FIXED_SEED
+            + " where the variable CI is set.")
     public Long searchSeed;
 
-    @Option(names = "--grade", hidden = true, description = OURS + "judges for a class: the search has a fixed seed, "
-            + "fails the test before upstream Maelstrom runs, and remembers no failure.")
+    @Option(names = "--grade", hidden = true, description = OURS + "grades a submission: the search has a fixed seed, "
+            + "can fail the test before upstream Maelstrom runs, and remembers no failure.")
     public boolean grade;
 
-    @Option(names = "--check-determinism", description = OURS + "runs the seed twice, in two JVMs, and compares (sim).")
+    @Option(names = "--check-determinism", description = OURS + "runs the same seed in two JVMs, and compares the "
+            + "events (sim).")
     public boolean checkDeterminism;
 
-    @Option(names = "--seeds", paramLabel = "FROM..TO", description = OURS + "runs all these seeds, on all cores, up "
-            + "to the first that fails (sim). Only a failing run is stored. With --scenario, each seed has another "
-            + "message between nodes lost or late.")
+    @Option(names = "--seeds", paramLabel = "FROM..TO", description = OURS + "runs these seeds on all cores, and stops "
+            + "at the first failure (sim). Only a failing run is stored. With --scenario, each seed drops or delays a "
+            + "different message between nodes.")
     private String seeds;
 
-    @Option(names = "--keep-going", description = OURS + "with --seeds, goes on after a failure. The first 20 failing "
-            + "runs are stored.")
+    @Option(names = "--keep-going", description = OURS + "with --seeds, continues after a failure. The first 20 "
+            + "failing runs are stored.")
     public boolean keepGoing;
 
-    @Option(names = "--shard", paramLabel = "PART", description = OURS + "with --seeds, runs a part such as 3/16 of "
-            + "them and prints one line of JSON, which 'maelstrom seeds' adds up.")
+    @Option(names = "--shard", paramLabel = "PART", description = OURS + "with --seeds, runs one shard of the seeds, "
+            + "such as 3/16, and prints one line of JSON. 'maelstrom seeds' merges these lines.")
     public String shard;
 
-    @Option(names = "--scenario", paramLabel = "FILE", description = OURS + "plays what the file says (sim), with the "
-            + "options of its command line; those given here override them.")
+    @Option(names = "--scenario", paramLabel = "FILE", description = OURS + "replays the scenario in FILE (sim). "
+            + "Options given here override those in the file.")
     private Path scenario;
 
-    @Option(names = "--shrink", description = OURS + "makes the smallest scenario of a failing run that still fails "
-            + "for the same reason (sim).")
+    @Option(names = "--shrink", description = OURS + "reduces a failing run to a small scenario that still fails for "
+            + "the same reason (sim).")
     public boolean shrink;
 
     @Option(names = "--shrink-time", paramLabel = "SECONDS", defaultValue = "30",
-            description = OURS + "how long to shrink at most. Default: ${DEFAULT-VALUE}.")
+            description = OURS + "the time limit for shrinking. Default: ${DEFAULT-VALUE}.")
     public int shrinkSeconds;
 
-    @Option(names = "--exhaustive", description = OURS + "with --scenario, plays every run in which messages between "
-            + "nodes and services are lost or late: one message, then two, and so on, up to the first run that fails "
-            + "(sim). See 'maelstrom help scenario'.")
+    @Option(names = "--exhaustive", description = OURS + "with --scenario, tries every way to drop or delay messages "
+            + "between nodes and services: first one message, then two, and so on, until a run fails (sim). See "
+            + "'maelstrom help scenario'.")
     private boolean exhaustive;
 
     @Option(names = "--bound", paramLabel = "N", description = OURS + "with --exhaustive, at most N messages are lost "
             + "or late in one run. Without it, only the time is limited.")
     private Integer bound;
 
-    @Option(names = "--exhaustive-time", paramLabel = "SECONDS", description = OURS + "how long --exhaustive goes on "
-            + "at the most. Default: " + EXHAUSTIVE_SECONDS + ".")
+    @Option(names = "--exhaustive-time", paramLabel = "SECONDS", description = OURS + "the time limit for "
+            + "--exhaustive. Default: " + EXHAUSTIVE_SECONDS + ".")
     private Integer exhaustiveSeconds;
 
     @Option(names = "--debug", description = OURS + "waits for a debugger; a breakpoint in the script stops the whole "
@@ -109,7 +111,7 @@ public final class HuntOptions {
             return OptionalInt.empty();
         }
         require(otherRuns.strip().matches("[1-9]\\d{0,8}"), "--other-runs (or " + OTHER_RUNS + ")", otherRuns,
-                "Must be a number of runs, such as 200; --once plays none");
+                "Must be a number of runs, such as 200; for none, use --once");
         return OptionalInt.of(Integer.parseInt(otherRuns.strip()));
     }
 
@@ -134,7 +136,7 @@ public final class HuntOptions {
         require(seeds == null && !shrink && !debug,
                 "--exhaustive cannot be combined with --seeds, --shrink or --debug");
         require(scenario != null,
-                "--exhaustive goes through the runs of a scenario: say which with --scenario FILE");
+                "--exhaustive needs a scenario: give one with --scenario FILE");
         require(bound == null || bound >= 0, "--bound is a number of messages, 0 or more");
         require(exhaustiveSeconds == null || exhaustiveSeconds > 0,
                 "--exhaustive-time is a number of seconds above 0");

@@ -25,12 +25,12 @@ public final class OutputOptions {
     @Option(names = "--log-net-recv", description = "Show messages as they are received.")
     private boolean logNetRecv;
 
-    @Option(names = "--let-nodes-end", description = OURS + "closes stdin at the end, and kills only nodes that still "
-            + "run 5 s later. So programs can write what they do when they end, such as leaks, coverage or profiles "
+    @Option(names = "--let-nodes-end", description = OURS + "closes stdin at the end, and kills only nodes that are "
+            + "still running 5 s later. This lets programs write leak reports, coverage or profiles when they exit "
             + "(live).")
     public boolean letNodesEnd;
 
-    @Option(names = "--open", description = OURS + "show the report in a browser when the test has ended.")
+    @Option(names = "--open", description = OURS + "opens the report in a browser when the test has ended.")
     private boolean open;
 
     @Option(names = "--junit", paramLabel = "FILE", description = OURS + JUnitFile.DESCRIPTION)

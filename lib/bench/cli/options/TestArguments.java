@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 public final class TestArguments {
 
     /** The help on an option that the real Maelstrom does not know begins with this. */
-    public static final String OURS = "Ours: ";
+    public static final String OURS = "Extension: ";
 
     private static final int MOST_NODES = 1000;
     private static final int MOST_WORKERS = 100_000;
@@ -47,15 +47,16 @@ public final class TestArguments {
     String nodes;
 
     @Option(names = "--concurrency", paramLabel = "NUMBER", defaultValue = TestOptions.CONCURRENCY,
-            description = "How many workers there are; 2n is two for each node. Default: ${DEFAULT-VALUE}.")
+            description = "How many clients run at once; 2n means two per node. Default: ${DEFAULT-VALUE}.")
     private String concurrency;
 
     @Option(names = "--time-limit", paramLabel = "SECONDS", defaultValue = "60",
-            description = "How long clients work, without the final phase. Default: ${DEFAULT-VALUE}.")
+            description = "How many seconds clients send requests, not counting the final phase. Default: "
+                    + "${DEFAULT-VALUE}.")
     private long timeLimit;
 
     @Option(names = "--rate", paramLabel = "RATE", defaultValue = "5",
-            description = "Approximate number of requests a second. Default: ${DEFAULT-VALUE}.")
+            description = "Approximate number of requests per second. Default: ${DEFAULT-VALUE}.")
     private double rate;
 
     @Option(names = "--latency", paramLabel = "MILLIS", defaultValue = "0",
@@ -85,45 +86,46 @@ public final class TestArguments {
     private String consistencyModels;
 
     @Option(names = "--topology", paramLabel = "SPEC", defaultValue = TestOptions.TOPOLOGY,
-            description = "What topology to offer to a broadcast's nodes. Default: ${DEFAULT-VALUE}.")
+            description = "The topology to offer to the nodes in the broadcast workload. Default: ${DEFAULT-VALUE}.")
     private String topology;
 
     @Option(names = "--key-count", paramLabel = "INT", description = "How many keys to use at a time.")
     private Integer keyCount;
 
     @Option(names = "--max-txn-length", paramLabel = "INT", defaultValue = "" + TestOptions.TXN_LENGTH,
-            description = "The most operations in one transaction. Default: ${DEFAULT-VALUE}.")
+            description = "The maximum number of operations in one transaction. Default: ${DEFAULT-VALUE}.")
     private int maxTxnLength;
 
     @Option(names = "--max-writes-per-key", paramLabel = "INT", defaultValue = "" + TestOptions.WRITES_PER_KEY,
-            description = "The most writes to one key. Default: ${DEFAULT-VALUE}.")
+            description = "The maximum number of writes to one key. Default: ${DEFAULT-VALUE}.")
     private int maxWritesPerKey;
 
     @Option(names = "--max-msgs-per-op", paramLabel = "N",
-            description = OURS + "fewer messages between servers than this for each operation.")
+            description = OURS + "the test fails unless server messages per operation stay below this limit.")
     private Double maxMsgsPerOp;
 
     @Option(names = "--max-median", paramLabel = "MILLIS",
-            description = OURS + "the median of stable latencies stays below this.")
+            description = OURS + "the test fails unless the median stable latency (the time until all reads show a "
+                    + "value) stays below this many ms.")
     private Double maxMedian;
 
     @Option(names = "--max-latency", paramLabel = "MILLIS",
-            description = OURS + "the largest stable latency stays below this.")
+            description = OURS + "the test fails unless the maximum stable latency stays below this many ms.")
     private Double maxLatency;
 
-    @Option(names = "--stress", description = OURS + "clients ask in bursts, often just after a node's timer; some "
-            + "messages are up to 20 ms late, the topology may be late, goroutines may stall at a lock or a map, "
-            + "seq-kv often shows old states, and every partition cuts something, so that fewer runs are valid by "
-            + "luck (sim).")
+    @Option(names = "--stress", description = OURS + "makes bugs more likely to show (sim). Clients send requests in "
+            + "bursts, often just after a node's timer fires; some messages are up to 20 ms late; the topology may "
+            + "arrive late; goroutines may stall at a lock or a map; seq-kv often returns stale values; and every "
+            + "partition blocks at least one link.")
     public boolean stress;
 
     @Option(names = "--without", paramLabel = "OPERATIONS", defaultValue = "",
-            description = OURS + "comma-separated kinds of operations that clients leave out, because the node does "
-                    + "not have them: --without cas for a register (sim, live).")
+            description = OURS + "comma-separated operations that clients skip because the node does not implement "
+                    + "them, such as --without cas for a register (sim, live).")
     private String without;
 
-    @Option(names = "--seed", paramLabel = "N", description = OURS + "repeats the run of that seed (sim). The second "
-            + "of --test-count runs has the next seed, and so on.")
+    @Option(names = "--seed", paramLabel = "N", description = OURS + "replays the run with this seed (sim). With "
+            + "--test-count, each further run uses the next seed.")
     public Long seed;
 
     /** Whether a scenario has requests in JSON. It may then name any workload, or none. */

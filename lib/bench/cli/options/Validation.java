@@ -19,7 +19,7 @@ public record Validation(CommandSpec spec, Context context) {
 
     /** Commands that only the real Maelstrom has, with what to type here instead. */
     private static final Map<String, String> ELSEWHERE = Map.of(
-            "doc", "maelstrom docs shows the documentation of the real Maelstrom",
+            "doc", "maelstrom docs shows upstream Maelstrom's documentation",
             "demo", "maelstrom scorecard runs all challenges, and maelstrom test one of them");
 
     /**
@@ -33,7 +33,7 @@ public record Validation(CommandSpec spec, Context context) {
                 && !typed.options().contains(word)).findFirst().map(option -> {
                     int at = words.indexOf(option);
                     String program = ShellWords.join(List.of(ShellWords.join(words.subList(0, at))));
-                    return "%s stands in the quotes of --bin, so the nodes get it, and not the test. If it is for the "
+                    return "%s is inside the quotes of --bin, so the nodes get it, and not the test. If it is for the "
                             .formatted(option) + "test, close the quote before it: --bin " + program + " "
                             + ShellWords.join(words.subList(at, words.size()));
                 });
@@ -68,7 +68,7 @@ public record Validation(CommandSpec spec, Context context) {
         String word = stray.getFirst();
         String[] parts = (word + (word.contains("=") || stray.size() == 1 ? "" : "=" + stray.get(1))).split("=", 2);
         if (parts.length > 1 && takesValue("--" + parts[0])) {
-            return Optional.of("'%s' is no option; did you mean --%s %s? (Arguments of a node come last, behind --)"
+            return Optional.of("'%s' is not an option; did you mean --%s %s? (Arguments of a node come last, after --)"
                     .formatted(word, parts[0], parts[1]));
         } else if (word.endsWith(".scenario")) {
             return Optional.of("A scenario needs --scenario in front of it: --scenario " + word);
@@ -76,14 +76,14 @@ public record Validation(CommandSpec spec, Context context) {
                 + word))) {
             return Optional.of("Quote everything that belongs to --bin: --bin '" + bin + " " + word + "'");
         }
-        return goingOn(typed.before(word), word).map(why -> "'" + word + "' is no option: " + why);
+        return goingOn(typed.before(word), word).map(why -> "'" + word + "' is not an option: " + why);
     }
 
     /** Why the value of an option goes on in the next word; empty if it does not. */
     private static Optional<String> goingOn(String value, String word) {
         boolean isNode = value.matches("\\D+\\d+") && word.matches("\\Q" + value.replaceAll("\\d", "") + "\\E\\d+");
         if (value.endsWith(",") || word.startsWith(",") || isNode || Faults.NAMES.containsAll(List.of(value, word))) {
-            return Optional.of("a list has commas and no blanks, as in --nodes n0,n1,n2");
+            return Optional.of("a list has commas and no spaces, as in --nodes n0,n1,n2");
         } else if (value.matches("[0-9.]+") && word.matches("m?s|sec|seconds|min|minutes|%")) {
             return Optional.of("a number has no unit");
         }

@@ -24,8 +24,8 @@ import bench.search.shrink.ShrinkResult;
 public final class CounterexamplePrinter implements CounterexampleSearch.Listener {
 
     /** Where to look if a run is only too slow, or sends too much: no single step is to blame for that. */
-    public static final String LIMITS = "The report shows which messages were sent, and which way the slowest values "
-            + "took:  maelstrom report";
+    public static final String LIMITS = "The report shows which messages were sent, and the paths of the slowest "
+            + "values:  maelstrom report";
 
     private final Context context;
     private final TerminalStream out;
@@ -84,7 +84,7 @@ public final class CounterexamplePrinter implements CounterexampleSearch.Listene
 
     /** No replay can show what no seed decides. */
     public void notRepeated(Object before, Object now) {
-        out.printf("%nThis run does not repeat itself: it was %s, and is %s now. The node depends on something "
+        out.printf("%nThis run is not reproducible: it was %s, and is %s now. The node depends on something "
                 + "that changes, such as a file. --check-determinism shows where two runs diverge.%n", before, now);
     }
 

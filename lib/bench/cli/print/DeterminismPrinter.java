@@ -13,7 +13,7 @@ public record DeterminismPrinter(PrintStream out) {
             return;
         }
         int index = check.firstDifference().getAsInt();
-        out.println("Not deterministic: two runs of seed " + check.seed() + " part at event " + index + ":\n  "
+        out.println("Not deterministic: two runs of seed " + check.seed() + " diverge at event " + index + ":\n  "
                 + event(check.first(), index) + "\n  " + event(check.second(), index)
                 + "\nDoes the script iterate over a Set.of, a Map.of, or a HashMap of objects without hashCode? Their "
                 + "order differs from JVM to JVM.\nDoes a program in another language read a file that changes?");

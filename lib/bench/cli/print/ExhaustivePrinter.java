@@ -38,7 +38,8 @@ public final class ExhaustivePrinter {
         new Summary(context).figure("Exhaustive", lines(result));
         out.println("Choices     " + result.messages() + " of " + Nouns.count(result.sent(), "message")
                 + " between nodes and services, in the run where all arrive on time");
-        out.printf(Locale.ROOT, "Speed       %s in %.1f s, %.0f a second%n", Nouns.count(result.runs(), "run"), seconds,
+        out.printf(Locale.ROOT, "Speed       %s in %.1f s, %.0f per second%n",
+                Nouns.count(result.runs(), "run"), seconds,
                 result.runs() / seconds);
     }
 

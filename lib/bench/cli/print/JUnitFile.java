@@ -17,8 +17,7 @@ import bench.run.storage.Store;
 public record JUnitFile(Path file) {
 
     public static final String DESCRIPTION =
-            "writes each test with its story to FILE, in JUnit's XML, which GitLab, Jenkins "
-            + "and GitHub show.";
+            "writes each test and its explanation to FILE as JUnit XML, for GitLab, Jenkins or GitHub.";
 
     /** Says before a long test that the file cannot be there. */
     public void check() {

@@ -10,8 +10,7 @@ import bench.run.storage.Store;
 public record JsonFile(Path file) {
 
     public static final String DESCRIPTION =
-            "writes the result to FILE as JSON: verdict, story and figures, and all that "
-            + "results.edn has.";
+            "writes the result to FILE as JSON: the verdict, explanation and metrics, and everything in results.edn.";
 
     /** Replaces the file. If that fails, it is a note: no reason to lose a verdict. */
     public void write(TestResult result, PrintStream err) {

@@ -27,18 +27,20 @@ public record SwarmPrinter(TerminalStream out) {
 
     /** The verdict if the runs show a bug. */
     public void failed(String why, boolean afterOfficialRun) {
-        out.println(out.bad((afterOfficialRun ? "✗ Valid by luck: " : "✗ Before the official run: ") + why));
+        out.println(out.bad((afterOfficialRun ? "✗ Passed the official run, but not the search: "
+                : "✗ Before the official run: ") + why));
     }
 
     /** The verdict if they show none. */
     public void passed(SwarmResult result, boolean afterOfficialRun) {
         evidence(result).ifPresentOrElse(
-                why -> out.println(out.doubtful((afterOfficialRun ? "!!! Maybe valid by luck: " : "!!! ") + why)),
+                why -> out.println(out.doubtful(
+                        (afterOfficialRun ? "!!! Passed the official run, but may have a bug: " : "!!! ") + why)),
                 () -> out.println(out.good(afterOfficialRun
-                        ? "✓ Valid, also in " + Nouns.count(result.valid(), "other run")
+                        ? "✓ Valid, also in " + Nouns.count(result.valid(), "randomized run")
                         : "✓ Valid in " + Nouns.count(result.valid(), "simulated run"))));
         if (result.unjudged() > 0) {
-            out.println("Note        %s had no verdict: nothing to judge, or the simulator gave up"
+            out.println("Note        %s had no verdict: there was nothing to check, or the simulator gave up"
                     .formatted(Nouns.count(result.unjudged(), "more run")));
         }
     }
@@ -57,7 +59,7 @@ public record SwarmPrinter(TerminalStream out) {
     /** Returns the warning for the test's result. */
     public String scenarioStillFails() {
         String warning = "the remembered scenario still fails";
-        out.println(out.doubtful("!!! Maybe valid by luck: " + warning));
+        out.println(out.doubtful("!!! Passed the official run, but may have a bug: " + warning));
         return warning;
     }
 
@@ -77,7 +79,7 @@ public record SwarmPrinter(TerminalStream out) {
     }
 
     public void beginsAgainAlone() {
-        out.println("\nA run has failed only beside another one: do the nodes have a fixed file or port? "
-                + "The runs begin again, one at a time.\n");
+        out.println("\nA run failed only in parallel with another one: do the nodes use a fixed file or port? The "
+                + "search restarts with one run at a time.\n");
     }
 }

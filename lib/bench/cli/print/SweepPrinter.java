@@ -26,7 +26,7 @@ public record SweepPrinter(Context context, boolean isShard) {
             return;
         }
         print(tally, tally.unseen(), result.stored());
-        out.printf("Speed       %s in %.1f s, %.1f a second%n", Nouns.count(tally.ran(), "run"), result.seconds(),
+        out.printf("Speed       %s in %.1f s, %.1f per second%n", Nouns.count(tally.ran(), "run"), result.seconds(),
                 tally.ran() / result.seconds());
         result.stored().forEach((seed, folder) ->
                 out.println("Results     " + context.shown(folder) + " (seed " + seed + ")"));

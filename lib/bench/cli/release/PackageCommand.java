@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /** {@code maelstrom package}: everything compiled, in one archive that needs no network. */
 @Command(name = "package", description = {
     "Packs the compiled bench, its commands, the helper, the scripts, the tests and the manual.",
-    "Unpacked anywhere, bin/maelstrom needs no network, and a JDK only without --with-java."})
+    "The archive can be unpacked anywhere and works offline. It needs a JDK unless you use --with-java."})
 public final class PackageCommand extends Subcommand {
 
     /** The project's own files. What an earlier packing has added to them is made again. */
@@ -22,11 +22,12 @@ public final class PackageCommand extends Subcommand {
             "[^/]+\\.java|README\\.md|devbox\\.json|\\.envrc|(\\.ci|\\.github|\\.jbang|tests)/.*"
             + "|lib/(?!java/|bench/(lib/|[^/]+\\.(jar|so|html)$)).*");
 
-    @Option(names = "--to", paramLabel = "FOLDER", description = "Where to put it. Default: the current folder.")
+    @Option(names = "--to", paramLabel = "FOLDER", description = "The folder for the archive. Default: the current "
+            + "folder.")
     private Path target = Path.of("");
 
-    @Option(names = "--with-java", description = "Adds a small Java with a compiler, for machines that have none. They "
-            + "must have the system and processor of this one.")
+    @Option(names = "--with-java", description = "Includes a small JDK, for machines that have none. They must have "
+            + "the same operating system and processor architecture as this one.")
     private boolean withJava;
 
     @Override

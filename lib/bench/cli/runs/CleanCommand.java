@@ -12,7 +12,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code maelstrom clean}: deletes old runs, which can take hundreds of MB. Nothing else deletes them. */
-@Command(name = "clean", description = "Deletes all but the newest runs in store/, and says how much room they take.")
+@Command(name = "clean", description = "Deletes all but the newest runs in store/, and prints their size on disk.")
 public final class CleanCommand extends Subcommand {
 
     /** What a run's folder is called. Somebody may keep other things in {@code store/}. */

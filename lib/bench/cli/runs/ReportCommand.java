@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code maelstrom report}: makes the report of a run again, and opens it. */
-@Command(name = "report", description = "Makes the report of a run again, from its journal, and opens it in a browser.")
+@Command(name = "report", description = "Rebuilds the report of a run from its journal, and opens it in a browser.")
 public final class ReportCommand extends Subcommand {
 
     @Parameters(arity = "0..1", paramLabel = "RUN",

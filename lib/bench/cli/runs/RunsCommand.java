@@ -16,14 +16,14 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code maelstrom runs}: the list that {@code maelstrom serve} shows, for a terminal, a spreadsheet or a script. */
-@Command(name = "runs", description = "Lists the runs in store/ with their verdicts and figures, the newest first.")
+@Command(name = "runs", description = "Lists the runs in store/ with their verdicts and metrics, newest first.")
 public final class RunsCommand extends Subcommand {
 
     private static final List<String> COLUMNS = List.of("began", "level", "workload", "script", "engine", "verdict",
             "messages", "median", "max", "story", "folder");
     private static final String ROW = "%-19s %-7s %-15s %-20s %-6s %-10s %8s %6s %6s";
 
-    @Option(names = "--csv", description = "Prints them for a spreadsheet.")
+    @Option(names = "--csv", description = "Prints them as CSV.")
     private boolean csv;
 
     @Option(names = "--json", description = "Prints them as JSON: a list of objects.")

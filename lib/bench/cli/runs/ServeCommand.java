@@ -41,7 +41,7 @@ public final class ServeCommand extends Subcommand {
             }
             Thread.currentThread().join();
         } catch (UnknownHostException e) {
-            throw new UsageException("--host " + host + " is no address of this machine ("
+            throw new UsageException("--host " + host + " is not an address of this machine ("
                     + e.getMessage() + ")");
         } catch (SocketException | IllegalArgumentException e) {
             throw new UsageException("Port " + port + " is not available on " + host + " ("

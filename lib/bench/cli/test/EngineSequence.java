@@ -70,7 +70,7 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
         if (rules.isEngineFixed()) {
             return outcome;
         } else if (outcome.result().gaveUp()) {
-            out.println("\nThe simulator gave up. The test begins again in real time.\n");
+            out.println("\nThe simulator gave up. The test restarts in real time.\n");
             return Outcome.ofSingleRun(request, engine == engines.jepsen() ? engine
                     : engines.liveBecause("the simulator cannot run this node, for the reason above"));
         } else if (rules.isLevel() && outcome.result().ending() == Status.REFUSED) {

@@ -122,7 +122,8 @@ final class Investigation {
         boolean isScenario = request.options().plan() != null;
         out.println((isScenario ? "The scenario is " : "Seed " + request.options().seed() + " is ") + cause);
         if (cause.isOnlyLimits()) {
-            out.println("No single step decides whether a run keeps its limits. " + CounterexamplePrinter.LIMITS);
+            out.println("No single step decides whether a run stays within its limits. "
+                    + CounterexamplePrinter.LIMITS);
             return new Engine.Result(Status.INVALID);
         }
         TestOptions options = isScenario ? run.scenario() : smallest(run);

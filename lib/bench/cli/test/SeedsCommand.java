@@ -18,12 +18,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code maelstrom seeds}: adds up what machines found that shared seeds, or a soak. */
-@Command(name = "seeds", description = "Adds up the lines of JSON that 'test --seeds 1..1000 --shard 3/16' prints, or "
-        + "those of 'soak'.")
+@Command(name = "seeds", description = "Merges the JSON lines from 'test --seeds 1..1000 --shard 3/16' or from 'soak' "
+        + "into one result.")
 public final class SeedsCommand extends Subcommand {
 
-    @Parameters(paramLabel = "FILE", description = "Files with such lines. Without any, and for -, they "
-            + "come from stdin.")
+    @Parameters(paramLabel = "FILE", description = "Files with such lines. With no file, or with -, reads stdin.")
     private List<Path> files = new ArrayList<>();
 
     private final Ledger soak = new Ledger();

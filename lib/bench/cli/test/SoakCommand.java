@@ -36,38 +36,38 @@ import picocli.CommandLine.Parameters;
 
 /** {@code maelstrom soak}: runs challenges very often, under all conditions that they ask for, or more. */
 @Command(name = "soak", sortOptions = false,
-        description = "Simulates challenges on many seeds, as they are and at other paces, with the faults and "
-                + "latencies of the level. A node that solves the level has no violation.",
+        description = "Simulates levels on many seeds, both as specified and with varied load. Faults and latencies "
+                + "stay those of the level, so a correct node has no violation.",
         footer = {"",
             "--nemesis kill also kills nodes, which no level asks for: a node that keeps everything in memory then",
-            "loses it, though it is right for its level.",
+            "loses its data, even if it is correct for its level.",
             "",
-            "--nemesis all tries what the scripts of this repository bear:",
+            "--nemesis all tries everything that the solutions in this repository tolerate:",
             "  - all faults of 'maelstrom test --nemesis'; kill only for unique ids and counters",
             "  - latencies of 0, and 100 ms constant, uniform and exponential",
-            "What is not asked for even then, because no correct script can promise it:",
-            "  - fly.io's limits, except for the challenge as it is",
-            "  - availability while a node is paused or dead: its clients wait in vain",
-            "  - slow links with exponential latency: some messages take longer than a client waits, 5 s",
+            "Even then, the following is not required, because no correct node can guarantee it:",
+            "  - fly.io's limits, except in runs with the level's official options",
+            "  - availability while a node is paused or dead: its clients time out",
+            "  - slow links with exponential latency: some messages exceed the clients' timeout of 5 s",
             "  - memory across a kill: a killed node loses what no other node has, and no checker can tell",
-            "    that from a bug. So only nodes that keep nothing are killed.",
+            "    that from a bug. So only nodes that keep no data in memory are killed.",
             "A cluster of one node is neither paused nor killed.",
             "",
             "A run that is not valid is a violation, and the command that repeats it is printed below the table.",
-            "The lines of --shard and of --out can be added up: maelstrom seeds FILE...",
-            "After you have changed a script, begin a new file."})
+            "To merge the lines that --shard and --out write, run: maelstrom seeds FILE...",
+            "Start a new file after you change a script."})
 public final class SoakCommand extends Subcommand {
 
     private static final String NEMESIS = "--nemesis";
     private static final String ALL = "all";
 
     @Parameters(paramLabel = "LEVEL", completionCandidates = CompletionCommand.OfLevels.class,
-            description = "Levels (3d) or their names. Without any, all of them. The last word may be a script, as "
+            description = "Levels (3d) or their names. Default: all of them. The last argument may be a script, as "
                     + "in: soak 3c my_broadcast.java")
     private List<String> levels = new ArrayList<>();
 
-    @Option(names = "--bin", paramLabel = "FILE", description = "The same: your own script for these levels. By "
-            + "default, the scripts of this repository.")
+    @Option(names = "--bin", paramLabel = "FILE", description = "Your own script for these levels. Default: the "
+            + "solutions in this repository.")
     private String bin;
 
     @Option(names = "--runs", paramLabel = "N", defaultValue = "1000",
@@ -78,10 +78,11 @@ public final class SoakCommand extends Subcommand {
             + "such as kill,pause. The word all stands for every latency, and every fault but clock-back.")
     private String nemesis;
 
-    @Option(names = "--shard", paramLabel = "PART", description = "Runs a part such as 3/16, and prints lines of JSON.")
+    @Option(names = "--shard", paramLabel = "PART", description = "Runs one shard, such as 3/16, and prints JSON "
+            + "lines.")
     private String shard;
 
-    @Option(names = "--out", paramLabel = "FILE", description = "Appends the results to FILE, a line of JSON for ten "
+    @Option(names = "--out", paramLabel = "FILE", description = "Appends the results to FILE, one JSON line per ten "
             + "runs. Runs that are already in FILE are not repeated: the same command continues an interrupted soak.")
     private Path out;
 
@@ -126,7 +127,7 @@ public final class SoakCommand extends Subcommand {
             isPrinted = true;
             PrintStream out = context().out();
             new SoakTable(command -> task(context(), command), result.totals()).print(out);
-            out.printf("%nSpeed       %s in %.1f s, %.1f a second%n%s", Nouns.count(result.ran(), "run"),
+            out.printf("%nSpeed       %s in %.1f s, %.1f per second%n%s", Nouns.count(result.ran(), "run"),
                     result.seconds(), result.ran() / result.seconds(), end);
         }
     }

@@ -50,11 +50,11 @@ import picocli.CommandLine;
 
 /** {@code maelstrom test}: Maelstrom's options with its defaults, and a few of our own. */
 @Command(name = "test", sortOptions = false, description = {"Runs a test of a node.",
-    "Options and defaults are Maelstrom's. \"Ours\" marks the options that Maelstrom does not have."})
+    "Options and defaults are upstream Maelstrom's. \"Extension\" marks those that only this bench has."})
 public class TestCommand extends Subcommand {
 
     @Option(names = "--bin", paramLabel = "FILE",
-            description = "What runs a node: a script (broadcast.java, 'jbang broadcast.java') or any executable.")
+            description = "The node to test: a script (broadcast.java, 'jbang broadcast.java') or any executable.")
     public String bin;
 
     @Mixin
@@ -72,17 +72,18 @@ public class TestCommand extends Subcommand {
     private boolean watch;
 
     @Option(names = "--engine", paramLabel = "ENGINE", completionCandidates = CompletionCommand.OfEngines.class,
-            description = OURS + "jepsen (the real Maelstrom), live (processes) or sim (virtual time).")
+            description = OURS + "jepsen (upstream Maelstrom), live (processes in real time) or sim (deterministic "
+                    + "virtual time).")
     private String engine;
 
     @Mixin
     public HuntOptions hunt;
 
     @Option(names = "--serve", hidden = true,
-            description = OURS + "plays the tests that stdin names, for --seeds and soaks.")
+            description = OURS + "runs the tests that it reads from stdin, as a worker for --seeds and soak.")
     private boolean serves;
 
-    @Parameters(index = "0..*", paramLabel = "ARGS", description = "After --: the arguments of every node.")
+    @Parameters(index = "0..*", paramLabel = "ARGS", description = "Arguments after -- are passed to every node.")
     public List<String> args = new ArrayList<>();
 
     /** The words behind the command. Those that a level or an earlier run stands for take their place. */
@@ -307,8 +308,8 @@ public class TestCommand extends Subcommand {
         List<String> stray = other.args.subList(0, other.args.size() - ofNodes.size());
         args = Stream.of(stray, args, typed().all().contains("--") ? List.<String>of() : ofNodes)
                 .flatMap(List::stream).toList();
-        return stray.isEmpty() ? "" : "Note: " + source + " has words that are no options. The nodes get them as "
-                + "arguments: " + String.join(" ", stray) + "\n";
+        return stray.isEmpty() ? "" : "Note: " + source + " has arguments that are not options. They are passed to the "
+                + "nodes: " + String.join(" ", stray) + "\n";
     }
 
     /** The official run of a search has the seed of the search. */
@@ -336,9 +337,9 @@ public class TestCommand extends Subcommand {
         require(!output.letNodesEnd || chosen.name().equals("live"), "--engine", chosen.name(),
                 "--let-nodes-end needs --engine live");
         require(test.seed == null || !chosen.name().equals("jepsen"), "--seed", test.seed,
-                "The real Maelstrom cannot repeat a run; --engine sim can");
+                "Upstream Maelstrom cannot replay a run; --engine sim can");
         require(!test.leavesOut() || !chosen.name().equals("jepsen"), "--engine", chosen.name(),
-                "The real Maelstrom always tries all operations; --without needs sim or live");
+                "Upstream Maelstrom always tries all operations; --without needs sim or live");
         chosen.refusal(request).ifPresent(why -> {
             throw new UsageException(why);
         });
@@ -365,8 +366,8 @@ public class TestCommand extends Subcommand {
             Progress.note(context(), level, request.file(), last.engine().name(), last.result());
         }
         if (test.seed != null && last.engine().name().equals("live")) {
-            context().out().println("Note        --seed repeats no run on live, because real time never repeats "
-                    + "itself; on sim it does");
+            context().out().println("Note        --seed cannot replay a run on live, which uses real time; use "
+                    + "--engine sim");
         }
         handOn(last.engine(), last.result(), last.search(), begin);
         if (last.result().official().isEmpty()) {
@@ -405,7 +406,7 @@ public class TestCommand extends Subcommand {
             context().out().println(CounterexamplePrinter.LIMITS);
         } else if (result.ending() == Status.INVALID && chosen == cli.engines.sim()
                 && request.options().plan() == null) {
-            context().out().println("The moment at which it went wrong:  " + ShellWords.join(
+            context().out().println("Find the step that caused it:  " + ShellWords.join(
                     typedForOneRun("--seed", "--watch", "--junit", "--json", "--test-count")
                             .startingWith("maelstrom", "why")
                             .with(List.of("--seed", Long.toString(request.options().seed()))).all()));

@@ -17,9 +17,9 @@ import bench.search.seeds.Variants;
 import picocli.CommandLine.Command;
 
 /** {@code maelstrom why}: takes the options of {@code test} and finds the moment when the run went wrong. */
-@Command(name = "why", sortOptions = false, description = "Says when a failing run went wrong: shrinks it, continues "
-        + "it from each moment in many ways, and names the step after which they all fail. "
-        + "Takes the options of 'test'.")
+@Command(name = "why", sortOptions = false, description = "Finds the step at which a failing run went wrong. It "
+        + "shrinks the run, continues it from each moment in many random ways (futures), and names the step after "
+        + "which they fail. Takes the options of 'test'.")
 public final class WhyCommand extends TestCommand {
 
     @Override
@@ -78,7 +78,7 @@ public final class WhyCommand extends TestCommand {
                     return test.command().subList(1, test.command().size());
                 } catch (LenientText.Unreadable e) {
                     context().out().println("Note        " + context().shown(e.getMessage())
-                            + "; this run is passed over");
+                            + "; this run is skipped");
                 }
             }
         }

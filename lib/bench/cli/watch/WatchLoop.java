@@ -175,7 +175,7 @@ public final class WatchLoop {
                 after.cases().getOrDefault(anomaly, 0).doubleValue(), ""));
         Figures old = before.figures();
         Figures now = after.figures();
-        note(parts, "messages", old.msgsPerOp(), now.msgsPerOp(), " an operation");
+        note(parts, "messages", old.msgsPerOp(), now.msgsPerOp(), " per operation");
         note(parts, "median latency", old.medianMillis(), now.medianMillis(), " ms");
         note(parts, "largest latency", old.maxMillis(), now.maxMillis(), " ms");
         note(parts, "succeeded", percent(old.okFraction()), percent(now.okFraction()), " % of operations");

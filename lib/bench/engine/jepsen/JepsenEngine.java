@@ -62,7 +62,7 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
         return request.options().nemesis().stream()
                 .filter(fault -> maelstrom.isEmpty() && !fault.equals(EVERY_VERSIONS_FAULT)).findFirst()
                 .map(fault -> Words.invalid("--nemesis", fault,
-                        "The real Maelstrom 0.2.4 has only partition; --engine sim has all"));
+                        "Upstream Maelstrom 0.2.4 has only the fault partition; --engine sim has all faults"));
     }
 
     /** It ends as Maelstrom says, or invalid if Maelstrom found the run valid but a limit is exceeded. */
@@ -80,7 +80,7 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
         Context context = builder.context();
         Path installed = maelstrom.orElseThrow(() -> new InstallException(
                 "--engine jepsen: Maelstrom is not installed; maelstrom install fetches it"));
-        context.out().println("Engine: jepsen (the real Maelstrom, " + installed + ")");
+        context.out().println("Engine: jepsen (upstream Maelstrom, " + installed + ")");
         RealMaelstrom.needs(context).ifPresent(context.out()::println);
         Path parent = context.absoluteFolder();
         try (TemporaryFolder work = TemporaryFolder.create(Store.root(parent), ".jepsen-")) {
@@ -164,7 +164,7 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
         }
         if (store.isEmpty()) {
             builder.context().out()
-                    .println("The limits cannot be judged: the real Maelstrom has left no results in its store.");
+                    .println("The limits cannot be checked: upstream Maelstrom left no results in its store.");
             return Status.BROKEN;
         }
         Figures figures = Figures.of(store);

@@ -142,8 +142,8 @@ public record RealMaelstrom(Cache cache, URI release, String sha256) {
     /** Marks what is started: a command of that name may be a way to start this bench, which would never end. */
     public static void mark(Map<String, String> own, Map<String, String> started, Path command) {
         if (own.containsKey(STARTED)) {
-            throw new InstallException(command + " is not the real Maelstrom: it starts this bench. Give it another "
-                    + "name, or set MAELSTROM_HOME to the folder of the real one");
+            throw new InstallException(command + " is not upstream Maelstrom: it starts this bench. Rename it, or set "
+                    + "MAELSTROM_HOME to the folder of upstream Maelstrom");
         }
         started.put(STARTED, command.toString());
     }
@@ -153,7 +153,7 @@ public record RealMaelstrom(Cache cache, URI release, String sha256) {
         List<String> missing = HELPERS.keySet().stream().sorted(Comparator.reverseOrder())
                 .filter(program -> context.onPath(program).isEmpty())
                 .toList();
-        return missing.isEmpty() ? Optional.empty() : Optional.of(("The real Maelstrom cannot judge every run without "
+        return missing.isEmpty() ? Optional.empty() : Optional.of(("Upstream Maelstrom cannot check every run without "
                 + "%s: install %s, with apt or brew").formatted(String.join(" and ", missing),
                 missing.stream().map(HELPERS::get).collect(Collectors.joining(" and "))));
     }

@@ -127,7 +127,7 @@ public final class Excerpt {
         }
         if (messages > 0) {
             words.add(Nouns.count(messages, "message") + (" between servers (it shows one in %d, all lost ones, and "
-                    + "all within 1 s of an operation that a story points to; the sums count all)")
+                    + "all within 1 s of an operation that an explanation refers to; the sums count all)")
                     .formatted(keepsOneIn));
         }
         if (logLines > 0) {

@@ -45,7 +45,7 @@ final class SuggestedCommands {
         }
         boolean isSim = test.engine().equals("sim");
         if (run.ending() == Status.INVALID && isSim && !run.onlyLimits() && !isExplained) {
-            steps.add(step("The moment at which it went wrong", "maelstrom why " + options));
+            steps.add(step("Find the step that caused it", "maelstrom why " + options));
         }
         steps.add(step(isSim ? "The same run again" : "The same test again",
                 "maelstrom test --engine " + test.engine() + " " + options));

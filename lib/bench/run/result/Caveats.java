@@ -36,7 +36,7 @@ public final class Caveats {
         long cutNanos = effective.stream().mapToLong(begin -> history.ops().stream().skip(begin.index())
                 .filter(op -> op.f().equals("stop-partition")).findFirst().orElse(begin).time() - begin.time()).sum();
         if (effective.isEmpty()) {
-            return "no partition cut any link, so the verdict says nothing about partitions; run it again, or with "
+            return "no partition blocked any link, so the verdict says nothing about partitions; run it again, or with "
                     + "more nodes";
         }
         return "the network was partitioned for %.1f s".formatted(cutNanos / 1e9)

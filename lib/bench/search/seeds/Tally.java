@@ -218,7 +218,7 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
 
     /** Reads what {@link #toLine} has made. Anything else is {@link Damaged}. */
     public static Tally parse(String line) {
-        String complaint = line.strip().matches("[\\[{]") ? "a result must stand on one line, as jq -c writes it"
+        String complaint = line.strip().matches("[\\[{]") ? "a result must be on one line, as jq -c writes it"
                 : "it is not a line that a soak or --shard printed";
         try {
             return of(JSON.readTree(json(line)));

@@ -96,11 +96,11 @@ class LenientTextTest {
             -–bin             | '-–bin' begins with a typographic dash, as on web pages: type --bin
             —bin              | '—bin' begins with a typographic dash, as on web pages: type --bin
             −1                | '−1' begins with a typographic dash, as on web pages: type -1
-            --rate\u00a05    | '--rate 5' has a no-break space in it, which a shell takes for a letter: type
-            ec\u200bho       | 'echo' has a zero width space in it, which a shell takes for a letter: delete it
+            --rate\u00a05    | '--rate 5' has a no-break space in it, which a shell treats as a letter: type
+            ec\u200bho       | 'echo' has a zero width space in it, which a shell treats as a letter: delete it
             `5\r`            | '5' ends with a carriage return, because its file has the line ends of Windows
-            ` `               | One word of the command is nothing but a blank
-            `\u00a0`         | One word of the command is nothing but a blank
+            ` `               | One argument is only a space
+            `\u00a0`         | One argument is only a space
             """)
     void aWordThatAShellMisunderstandsIsExplained(String word, String reason) {
         String said = LenientText.mistyped(List.of("test", word)).orElseThrow();

@@ -133,7 +133,7 @@ class InstallTest {
         RealMaelstrom.mark(Map.of("PATH", "/usr/bin"), environment, wrapper);
         InstallException e = assertThrows(InstallException.class,
                 () -> RealMaelstrom.mark(environment, new HashMap<>(), wrapper));
-        assertTrue(e.getMessage().startsWith(wrapper + " is not the real Maelstrom: it starts this bench."));
+        assertTrue(e.getMessage().startsWith(wrapper + " is not upstream Maelstrom: it starts this bench."));
     }
 
     @Test

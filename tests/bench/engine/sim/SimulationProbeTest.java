@@ -340,7 +340,7 @@ class SimulationProbeTest {
             Files.writeString(folder.resolve("starts"), starts);
             said.append(test("python3 moody.py", ECHO, "--rate", "20", "--shrink").out());
         }
-        assertTrue(said.toString().contains("This run does not repeat itself: it was invalid, and is valid now."),
+        assertTrue(said.toString().contains("This run is not reproducible: it was invalid, and is valid now."),
                 said::toString);
     }
 
@@ -384,7 +384,7 @@ class SimulationProbeTest {
         Shell.Result result = test("python3 chatty.py", echo);
         assertEquals(1, result.status(), result::out);
         assertTrue(result.out().contains("got more than 3000 messages from other nodes within a second"), result::out);
-        assertTrue(result.out().contains("The test begins again in real time."), result::out);
+        assertTrue(result.out().contains("The test restarts in real time."), result::out);
         assertFalse(result.out().contains("maelstrom why"), "only the simulator can: " + result.out());
     }
 

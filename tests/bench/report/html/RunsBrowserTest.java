@@ -80,13 +80,13 @@ class RunsBrowserTest {
         run("100100", "mine.java", 15, "");
         waitFor("#figures", "−25 %");
         assertEquals("✓ valid\nmine.java\n3d Broadcast, few messages", text("#headline"));
-        assertTrue(text(".level").contains("15 messages an operation\nlimit 30 best published 7.75"), text(".level"));
-        assertEquals("Both runs are valid, so their figures can be compared.", text("#answer"));
+        assertTrue(text(".level").contains("15 messages per operation\nlimit 30 best published 7.75"), text(".level"));
+        assertEquals("Both runs are valid, so their metrics can be compared.", text("#answer"));
         assertEquals(1, browser.findElements(By.cssSelector("#figures .better")).size());
         waitFor("#types", "gossip");
 
         run("100130", "mine.java", 0, "");
-        waitFor(".level", "0 messages an operation");
+        waitFor(".level", "0 server messages per operation");
 
         run("100200", HOSTILE.replace('/', '|'), 1, HOSTILE);
         waitFor("#story", HOSTILE);
@@ -123,14 +123,15 @@ class RunsBrowserTest {
                 Optional.empty(), Set.of("2")))).write(folder);
         waitFor("#people", "ada");
         assertTrue(text("#people").contains("ada 1 ✓ …"), text("#people"));
-        assertTrue(text("#signs").contains("not judged yet"), text("#signs"));
+        assertTrue(text("#signs").contains("not tested yet"), text("#signs"));
         run("100000", "ada/mine.java", 20, "");
         run("100100", "ada/mine.java", 1, "7 is lost");
         run("100200", "bob/mine.java", 9, "");
         waitFor("#runs", "bob/mine.java");
         assertEquals(List.of("3d", "3d, ada"), browser.findElements(By.cssSelector(".level h3")).stream()
                 .map(WebElement::getText).toList(), "the class and everybody else have separate trends");
-        assertTrue(text("#levels").contains("20 messages an operation"), "a run that lost a value has no figure");
+        assertTrue(text("#levels").contains("20 server messages per "
+                + "operation"), "a run that lost a value has no figure");
         new ClassroomTable(levels, List.of(new ClassroomTable.Person(HOSTILE, Map.of("1", Status.VALID, "2",
                 Status.INVALID),
                 "2", HOSTILE, Optional.of(folder.resolve("store/unique-ids/20260101T100000.000"))))).write(folder);

@@ -80,7 +80,7 @@ class RaceSearchTest {
     @Test
     void aRaceOnAMapFailsTheTestAndTheSeedRepeatsIt() throws IOException {
         String out = test(shell, 1, "map");
-        String headline = "✗ Valid by luck: a data race on a map at ";
+        String headline = "✗ Passed the official run, but not the search: a data race on a map at ";
         assertContains(out, headline, "write at", "read  at", "Go ends the process");
         assertShowsLines(out, "map");
         assertContains(json(), "a data race on a map");

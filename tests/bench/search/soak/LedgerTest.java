@@ -81,7 +81,7 @@ class LedgerTest {
             12:00 %s\\nother output\\r\\n\\n%s     | 1 2 | line 2: it is not a line that a soak
             [%s,%s]\\n                             | 1 2 | line 1: it is not a line
             \u001B[32m[%s,%s]\u001B[0m\\n        | 1 2 | ``
-            [\\n{\\n%s   | line 2: a result must stand on one line, as jq -c writes it: { | line 1
+            [\\n{\\n%s   | line 2: a result must be on one line, as jq -c writes it: { | line 1
             %s\\n{"command":["soak","ec            | 1   | 1
             %s\\n\\0\\0\\0                         | 1   | 1
             %s\\n{}\\n                             | 1   | 1

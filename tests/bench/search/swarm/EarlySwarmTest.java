@@ -50,6 +50,6 @@ class EarlySwarmTest {
                 "echo", "--node-count", "1", "--time-limit",
                 "1", "--bin", "python3 locking.py", "--other-runs", "20");
         assertEquals(0, result.status(), result.out() + result.err());
-        assertTrue(result.out().contains("A run has failed only beside another one"), result.out());
+        assertTrue(result.out().contains("A run failed only in parallel with another one"), result.out());
     }
 }

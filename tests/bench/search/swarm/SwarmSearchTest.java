@@ -51,7 +51,7 @@ class SwarmSearchTest {
         Shell.Result result = test(LUCKY, "--other-runs", "200");
         assertEquals(1, result.status(), result.out());
         assertTrue(result.out().contains("✓ Valid\n"), result.out());
-        assertTrue(result.out().contains("✗ Valid by luck: "), result.out());
+        assertTrue(result.out().contains("✗ Passed the official run, but not the search: "), result.out());
         assertTrue(result.out().contains("✗ Invalid: lost\n"), result.out());
         assertTrue(result.out().matches("(?s).*Shrunk {6}operations \\d+ to \\d+, .*"), result.out());
         assertFalse(result.out().contains("Everything looks good!"), result.out());
@@ -100,7 +100,7 @@ class SwarmSearchTest {
         Shell.Result result = MaelstromCommand.run(Shell.in(WORKPLACE.folder()).with("MAELSTROM_OTHER_RUNS", ""),
                 "test", "--bin", Shell.home().resolve("echo.java").toString());
         assertEquals(0, result.status(), result.out());
-        assertTrue(result.out().matches("(?s).*✓ Valid, also in [\\d,]+ other runs\n\nEverything looks good!.*"),
+        assertTrue(result.out().matches("(?s).*✓ Valid, also in [\\d,]+ randomized runs\n\nEverything looks good!.*"),
                 result.out());
     }
 
@@ -108,7 +108,7 @@ class SwarmSearchTest {
     void theirNumberCanBeChosen() {
         Shell.Result result = test("broadcast.java", "--other-runs", "12");
         assertEquals(0, result.status(), result.out());
-        assertTrue(result.out().contains("✓ Valid, also in 12 other runs\n"), result.out());
+        assertTrue(result.out().contains("✓ Valid, also in 12 randomized runs\n"), result.out());
         Shell.Result refused = test("broadcast.java", "--other-runs", "0");
         assertEquals(254, refused.status());
         assertTrue(refused.err().contains("Must be a number of runs"), refused.err());
@@ -119,7 +119,7 @@ class SwarmSearchTest {
         for (List<String> single : List.of(List.of("--once"), List.of("--seed", "1"))) {
             Shell.Result result = test(LUCKY, single.toArray(String[]::new));
             assertEquals(0, result.status(), result.out());
-            assertFalse(result.out().contains("other run"), result.out());
+            assertFalse(result.out().contains("also in"), result.out());
         }
     }
 }

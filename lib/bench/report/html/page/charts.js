@@ -77,10 +77,10 @@ class Charts {
     this.charts.forEach(chart => chart.destroy());
     byId("charts").replaceChildren();
     this.charts = [
-      ...(this.why === null ? [] : [this.chart("Chance that it fails", " %", this.chances(), PER_CENT)]),
+      ...(this.why === null ? [] : [this.chart("Chance of failure", " %", this.chances(), PER_CENT)]),
       this.chart("Latency of operations (a log scale)", " ms", this.latencies(), {distr: 3}),
-      this.chart("Operations a second", "/s", this.rates(), FROM_ZERO),
-      this.chart("Messages sent a second, by type", "/s", this.messages(), FROM_ZERO),
+      this.chart("Operations per second", "/s", this.rates(), FROM_ZERO),
+      this.chart("Messages sent per second, by type", "/s", this.messages(), FROM_ZERO),
     ];
     this.setView(this.view);
   }

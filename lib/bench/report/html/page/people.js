@@ -4,7 +4,7 @@
 
 const MARKS = {valid: "✓", invalid: "✗", unknown: "?", broken: "✗", refused: "✗", waiting: "…"};
 const SIGNS = [["valid", "✓", "passed"], ["invalid", "✗", "fails"], ["unknown", "?", "no verdict"],
-  ["waiting", "…", "not judged yet"], ["", "·", "no program"]];
+  ["waiting", "…", "not tested yet"], ["", "·", "no program"]];
 
 /** @param table null if nobody has judged a class here */
 function showPeople(table) {
@@ -26,7 +26,7 @@ function personOf(run, table) {
   return table?.people.find(({name}) => run.file?.includes(`/${name}/`))?.name;
 }
 
-/** @param waiting the levels that are not judged yet; files of former releases do not say */
+/** @param waiting the levels that are not tested yet; files of former releases do not say */
 function personRow({name, endings, failed, story, run, waiting = []}, levels) {
   const passed = Object.values(endings).filter(ending => ending === "valid").length;
   const why = [failed, shorten(story, 200)].filter(text => text !== "").join(": ");

@@ -69,7 +69,7 @@ async function showPair() {
 /** Whether the last change has helped. Only figures of valid runs say anything of it. */
 function answer(before, now) {
   const [was, is] = [before.verdict === "valid", now.verdict === "valid"];
-  return is && was ? "Both runs are valid, so their figures can be compared."
+  return is && was ? "Both runs are valid, so their metrics can be compared."
       : is ? `It is valid now. The run before was ${before.verdict}.`
       : was ? `It is ${now.verdict} now. The run before was valid.`
       : `It is still ${now.verdict}. The run before: ${shorten(before.story ?? before.verdict, LONGEST_STORY)}`;
@@ -185,7 +185,7 @@ async function ask() {
       show();
     }
     state.className = "";
-    state.textContent = "New runs appear by themselves.";
+    state.textContent = "New runs appear automatically.";
   } catch (error) {
     state.className = "ended";
     state.textContent = "The server does not answer. Start it again: maelstrom serve";

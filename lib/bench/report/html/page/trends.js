@@ -9,7 +9,7 @@ const DASHES = ["", "7 3", "2 3", "9 3 2 3"];
 const TREND = {width: 320, height: 72, edge: 7};
 
 const MEASURES = [
-  {name: "messages", words: "messages an operation", write: figure},
+  {name: "messages", words: "messages per operation", write: figure},
   {name: "median", words: "median latency", write: latency},
   {name: "max", words: "largest latency", write: latency},
 ];

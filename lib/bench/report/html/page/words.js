@@ -13,8 +13,8 @@ const OUTCOMES = {ok: "ok", fail: "failed", info: "outcome unknown", open: "neve
 function describe(of) {
   if (of.sent !== undefined) {
     const end = of.fate === RECEIVED ? `took ${duration(of.ended - of.sent)}`
-        : of.fate === LOST ? `lost at ${seconds(of.ended)} (${of.why})` : "still under way at the end";
-    const again = of.again ? ", doubled by the network" : "";
+        : of.fate === LOST ? `lost at ${seconds(of.ended)} (${of.why})` : "still in flight at the end";
+    const again = of.again ? ", duplicated by the network" : "";
     return `${of.src} → ${of.dest}: ${of.type}, sent at ${seconds(of.sent)}, ${end}${again}`;
   }
   if (of.f !== undefined) {
