@@ -86,7 +86,7 @@ class RunsBrowserTest {
         waitFor("#types", "gossip");
 
         run("100130", "mine.java", 0, "");
-        waitFor(".level", "0 server messages per operation");
+        waitFor(".level", "0 messages per operation");
 
         run("100200", HOSTILE.replace('/', '|'), 1, HOSTILE);
         waitFor("#story", HOSTILE);
