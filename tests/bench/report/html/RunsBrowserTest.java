@@ -130,8 +130,7 @@ class RunsBrowserTest {
         waitFor("#runs", "bob/mine.java");
         assertEquals(List.of("3d", "3d, ada"), browser.findElements(By.cssSelector(".level h3")).stream()
                 .map(WebElement::getText).toList(), "the class and everybody else have separate trends");
-        assertTrue(text("#levels").contains("20 server messages per "
-                + "operation"), "a run that lost a value has no figure");
+        assertTrue(text("#levels").contains("20 messages per operation"), "a run that lost a value has no figure");
         new ClassroomTable(levels, List.of(new ClassroomTable.Person(HOSTILE, Map.of("1", Status.VALID, "2",
                 Status.INVALID),
                 "2", HOSTILE, Optional.of(folder.resolve("store/unique-ids/20260101T100000.000"))))).write(folder);

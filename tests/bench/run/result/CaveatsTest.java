@@ -57,8 +57,8 @@ class CaveatsTest {
     @Test
     void aPartitionOfOneNodeCutsNothing() {
         String note = notes(TXN + "--node-count 1" + CUTS, CaveatsTest::echo).getFirst();
-        assertTrue(note.startsWith("no partition blocked any link, so the verdict says nothing about "
-                + "partitions; "), note);
+        assertTrue(note.startsWith("no partition blocked any link, so the verdict says nothing about partitions; "),
+                note);
     }
 
     @Test
