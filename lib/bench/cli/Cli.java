@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.base.Version;
 import bench.base.io.LenientText;
 import bench.base.os.CommandLauncher;
+import bench.base.os.ShutdownHook;
 import bench.base.shell.Words;
 import bench.check.Status;
 import bench.cli.compare.CompareCommand;
@@ -100,6 +101,7 @@ public final class Cli {
     }
 
     private static int fail(Context context, Exception error) {
+        ShutdownHook.haltIfEnding(); // after a signal, errors come from the shutdown itself
         return switch (error) {
             case BuildException _, Version.Newer _ -> fail(context, Status.REFUSED, error.getMessage());
             case LenientText.Unreadable _ -> fail(context, Status.REFUSED, context.shown(error.getMessage()));

@@ -22,6 +22,8 @@ public final class ExecDiagnostics {
 
     private static final Pattern INTERPRETER = Pattern.compile("#! *(/[^\\s\0]+)");
 
+    private static final Pattern FOUND_BY_ENV = Pattern.compile("\\A#! *\\S*/env +(?:-S +)?(\\w[\\w.+-]*)\\s");
+
     /** The command in a first line, also behind the mark of UTF-8. */
     private static final Pattern FIRST_LINE = Pattern.compile(
             "\\A(?:\u00EF\u00BB\u00BF)?#! *(?:\\S*/env +(?:-S +)?)?([^\r\n]+)");
@@ -147,6 +149,11 @@ public final class ExecDiagnostics {
                 || ending(file).equals(".jar");
     }
 
+    /** Whether a file is machine code, for any system. */
+    public static boolean isNative(Path file) {
+        return !system(begin(file)).isEmpty();
+    }
+
     /** Whether a program comes out of this file when it is compiled, or was built for another system. */
     public static boolean isUnbuilt(Path file, Context context) {
         return INSTEAD.getOrDefault(ending(file), "").startsWith("must be compiled") || foreign(file, context)
@@ -159,6 +166,13 @@ public final class ExecDiagnostics {
         return Optional.of(interpreter).filter(Matcher::lookingAt).map(line -> Path.of(line.group(1)))
                 .filter(Files::notExists).map(program -> (" names %s in its first line, which does not exist here; "
                         + "#!/usr/bin/env %2$s finds %2$s on the PATH").formatted(program, program.getFileName()));
+    }
+
+    /** Like {@link #mistake}, for a first line such as {@code #!/usr/bin/env deno} on a machine without it. */
+    static Optional<String> missingOnPath(Path file, Context context) {
+        return FOUND_BY_ENV.matcher(begin(file)).results().map(line -> line.group(1))
+                .filter(interpreter -> context.onPath(interpreter).isEmpty()).findFirst()
+                .map(" needs %s, which is not on the PATH"::formatted);
     }
 
     /** Says that a program that failed was built for another system. Some systems can start it all the same. */

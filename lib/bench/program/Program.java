@@ -234,8 +234,8 @@ public sealed interface Program {
         if (Files.isDirectory(file)) {
             throw new BuildException("--bin: " + file.normalize() + " is a folder");
         }
-        ExecDiagnostics.mistake(file, context).ifPresent(mistake -> {
-            throw new BuildException("--bin: " + file.normalize() + mistake);
+        ExecDiagnostics.mistake(file, context).or(() -> ExecDiagnostics.missingOnPath(file, context)).ifPresent(why -> {
+            throw new BuildException("--bin: " + file.normalize() + why);
         });
         return new Executable(file.toAbsolutePath().normalize(), args);
     }

@@ -29,7 +29,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
      * What one person has reached.
      *
      * @param endings by level, only for levels that a program is for
-     * @param failed  the first level that fails; empty if none does, or if there is no program
+     * @param failed  the first level that fails; empty if none does, or if no program could be run
      * @param story   what went wrong there, in a sentence
      * @param run     the folder of that run, if there is one
      * @param waiting the levels that a program is for, but which are not judged yet

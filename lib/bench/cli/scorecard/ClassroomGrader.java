@@ -14,6 +14,7 @@ import bench.cli.course.Catalogue;
 import bench.cli.course.OwnTest;
 import bench.cli.print.TestResult;
 import bench.cli.test.TestProcess;
+import bench.program.Builder;
 import bench.report.ClassroomTable;
 
 /**
@@ -23,6 +24,7 @@ import bench.report.ClassroomTable;
 final class ClassroomGrader {
 
     private final Context context;
+    private final Builder builder;
     private final TestProcess processes;
     private final List<Challenge> challenges;
     private final List<String> engine;
@@ -37,8 +39,9 @@ final class ClassroomGrader {
      * @param engine   the words that choose one, or none
      * @param patience how long a test may take, in real time
      */
-    ClassroomGrader(Context context, TestProcess processes, List<String> engine, Duration patience) {
-        this.context = context;
+    ClassroomGrader(Builder builder, TestProcess processes, List<String> engine, Duration patience) {
+        this.context = builder.context();
+        this.builder = builder;
         this.processes = processes;
         this.challenges = Catalogue.challenges();
         this.engine = engine;
@@ -46,20 +49,22 @@ final class ClassroomGrader {
     }
 
     /** Runs each program on its levels, as many at a time as there are processors. */
-    void judge(Map<String, Path> people) {
+    void judge(Map<String, Path> people) throws InterruptedException {
         List<Runnable> work = new ArrayList<>();
-        people.forEach((person, folder) -> {
+        for (String person : people.keySet()) {
             results.put(person, new ArrayList<>());
             try {
-                List<Submission> programs = Submission.in(context, folder, true);
-                require(!programs.isEmpty(), "No program here belongs to a level.");
+                SubmissionFinder finder = new SubmissionFinder(builder, people.get(person));
+                List<Submission> programs = finder.find();
+                finder.notes().forEach(note -> context.err().println("Note: " + Printable.lines(note)));
+                require(!programs.isEmpty(), "No program for any level was found.");
                 programs.forEach(program -> work.add(() -> judge(person, program)));
                 waiting.put(person, programs.stream().flatMap(program -> program.levels().stream())
                         .map(Challenge::level).collect(Collectors.toCollection(TreeSet::new)));
             } catch (IOException | RuntimeException e) {
                 add(person, TestResult.refused("programs", person, e));
             }
-        });
+        }
         ProgressBar progress = new ProgressBar(context.err(), Math.max(1, work.size()), "programs");
         try (ExecutorService judges = Executors.newFixedThreadPool(context.processors())) {
             work.forEach(each -> judges.submit(() -> {
@@ -134,13 +139,13 @@ final class ClassroomGrader {
         }
         Set<String> open = new TreeSet<>(waiting.getOrDefault(name, Set.of()));
         return failure == null ? new ClassroomTable.Person(name, endings, "", warning(own), Optional.empty(), open)
-                : new ClassroomTable.Person(name, endings, endings.isEmpty() ? "" : failure.test(),
+                : new ClassroomTable.Person(name, endings, failure.ending() == Status.REFUSED ? "" : failure.test(),
                         Printable.text(failure.story().getFirst()), failure.store(), open);
     }
 
     private static String warning(List<TestResult> own) {
         return own.stream().filter(result -> result.isValid() && !result.story().isEmpty()).findFirst()
-                .map(result -> "Level %s is passed with a warning: %s".formatted(result.test(),
+                .map(result -> "Level %s passed with a warning: %s".formatted(result.test(),
                         Printable.text(result.story().getFirst()))).orElse("");
     }
 }

@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.cli.course.OwnTest;
 import bench.program.BuildException;
+import bench.program.discover.NodeRecognizer;
 import bench.program.discover.ProgramFinder;
 
 /** Tells the folder of a class, which has a folder for each person, from the folder of one person. */
@@ -32,7 +33,10 @@ record ClassroomLayout(Context context) {
 
     /** Whether there is a project, a program, or a folder for a challenge. */
     private boolean isOnePersons(Path folder) throws IOException {
-        if (ProgramFinder.isProject(folder) || hasPrograms(folder, false)) {
+        if (ProgramFinder.isProject(folder) || hasPrograms(folder, false)
+                || ProgramFinder.in(folder.toAbsolutePath().normalize(), false, context).stream()
+                        .anyMatch(program -> !Files.isDirectory(program.file())
+                                && NodeRecognizer.isLikelyNode(program))) {
             return true;
         }
         for (Path part : foldersIn(folder)) {

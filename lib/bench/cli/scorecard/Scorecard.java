@@ -3,24 +3,26 @@ package bench.cli.scorecard;
 import static bench.cli.UsageException.require;
 
 import module java.base;
-import bench.base.Context;
 import bench.base.shell.Words;
+import bench.base.term.Printable;
 import bench.base.term.TerminalStream;
+import bench.check.Status;
 import bench.cli.course.Catalogue.Challenge;
 import bench.cli.course.Catalogue;
 import bench.cli.course.OwnTest;
 import bench.cli.print.TestResult;
 import bench.cli.test.TestProcess;
+import bench.program.Builder;
 import bench.program.ShellWords;
 import bench.run.result.Figures;
 
 /**
- * What the scripts of a folder reach on the levels.
+ * Tests the programs of one folder on their levels, and prints the results.
  *
  * @param folder somebody's own; without one, the scripts of this repository are judged
  * @param judge  the words that choose an engine, or none
  */
-public record Scorecard(Context context, TestProcess processes, Optional<Path> folder, List<String> judge) {
+public record Scorecard(Builder builder, TestProcess processes, Optional<Path> folder, List<String> judge) {
 
     /** The fewest messages between servers for each operation that anyone has published, as far as we know. */
     public static final Map<String, String> BEST_PUBLISHED = Map.of(
@@ -33,6 +35,10 @@ public record Scorecard(Context context, TestProcess processes, Optional<Path> f
     /** For a terminal of 100 columns. */
     private static final String ROW = "%s %-3s %-24s %-22s %8s %7s %6s %6s  %-6s %s";
     private static final int SCRIPT_COLUMNS = 22;
+    private static final String INDENT = " ".repeat(6);
+
+    /** As much of a sentence as fits on an indented line. */
+    private static final Pattern LINE = Pattern.compile("(\\S.{0,93}|\\S+)(?:\\s+|$)");
 
     private static final List<String> MARKDOWN = List.of("level", "challenge", "command", "limits", "best published",
             "msgs-per-op", "median ms", "max ms", "availability", "engine", "verdict");
@@ -40,14 +46,10 @@ public record Scorecard(Context context, TestProcess processes, Optional<Path> f
 
     /** Runs the scripts on their levels one after the other, and prints a row for each. */
     List<TestResult> fill(TerminalStream out) throws IOException, InterruptedException {
-        Path home = context.home();
-        List<Submission> own = folder.isPresent() ? Submission.in(context, folder.get(), true) : List.of();
-        require(folder.isEmpty() || !own.isEmpty(), "No script in " + folder.orElse(home) + " belongs to a level. "
-                + "A script has the level's workload in its name (my_broadcast.java), or in that of its folder "
-                + "(broadcast/main.py), or in a line: // test: -w broadcast");
-        own.forEach(Submission::makeExecutable);
+        Path home = builder.context().home();
+        List<Submission> own = folder.isPresent() ? submissions(folder.get()) : List.of();
         out.println(out.isTerminal()
-                ? out.dim(ROW.formatted(" ", "", "level", "script", "messages", "median", "max", "avail.", "engine",
+                ? out.dim(ROW.formatted(" ", "", "level", "program", "messages", "median", "max", "avail.", "engine",
                         "").stripTrailing())
                 : "| " + String.join(" | ", MARKDOWN) + " |\n" + "| --- ".repeat(MARKDOWN.size()) + "|");
         List<TestResult> results = new ArrayList<>();
@@ -66,44 +68,75 @@ public record Scorecard(Context context, TestProcess processes, Optional<Path> f
                 if (result.engine().isEmpty()) {
                     refused.put(script, result);
                 } else {
-                    out.println(out.isTerminal() ? row(out, level, result) : markdown(level, result));
+                    out.println(out.isTerminal() ? row(out, level, result) + details(level, submission, result)
+                            : markdown(level, submission, result));
                 }
             }
         }
         refused.forEach((script, result) ->
-                out.println("\n✗ " + script + " cannot be run:\n" + String.join("\n", result.story())));
+                out.println("\n" + sign(result) + " " + script + " could not be run:\n"
+                        + String.join("\n", result.story())));
         out.println("\n" + summary(results));
         return results;
+    }
+
+    private List<Submission> submissions(Path top) throws IOException, InterruptedException {
+        SubmissionFinder finder = new SubmissionFinder(builder, top);
+        List<Submission> found = finder.find();
+        finder.notes().forEach(note -> builder.context().err().println("Note: " + Printable.lines(note)));
+        require(!found.isEmpty(), "No program for any level was found in " + top + ". Put the level or its workload "
+                + "into the name of a program (my_broadcast.java) or of its folder (3a/main.py), or add a line such "
+                + "as: // test: -w broadcast");
+        found.forEach(Submission::makeExecutable);
+        return found;
     }
 
     /** All in one line, to be pasted into a chat. */
     private String summary(List<TestResult> results) {
         List<String> levels = Catalogue.challenges().stream()
                 .map(level -> sign(level.level(), results) + level.level()).toList();
-        return "Gossip Glomers, %d of %d levels (%s): ".formatted(
+        String engines = results.stream().map(TestResult::engine).filter(name -> !name.isEmpty()).distinct()
+                .collect(Collectors.joining(", "));
+        return "Gossip Glomers, %d of %d levels%s: %s".formatted(
                 levels.stream().filter(level -> level.matches("[✓!].*")).count(), levels.size(),
-                results.stream().map(TestResult::engine).filter(name -> !name.isEmpty()).distinct()
-                        .collect(Collectors.joining(", "))) + String.join(" ", levels);
+                engines.isEmpty() ? "" : " (" + engines + ")", String.join(" ", levels));
     }
 
-    /** One script that passes is enough; a dot stands for a level that no script is for. */
+    /** One program that passes is enough. A dot stands for a level without a program. */
     private static String sign(String level, List<TestResult> results) {
         List<String> signs = results.stream().filter(result -> result.test().equals(level)).map(Scorecard::sign)
                 .toList();
-        return Stream.of("✓", "!", "✗").filter(signs::contains).findFirst().orElse("·");
+        return Stream.of("✓", "!", "✗", "?").filter(signs::contains).findFirst().orElse("·");
     }
 
+    /** A program that could not be built or started has not failed its level. */
     private static String sign(TestResult result) {
-        return !result.isValid() ? "✗" : result.story().isEmpty() ? "✓" : "!";
+        return result.ending() == Status.REFUSED ? "?" : !result.isValid() ? "✗" : result.story().isEmpty() ? "✓" : "!";
     }
 
-    private static String verdict(TestResult result) {
-        return switch (sign(result)) {
-            case "✓" -> "valid";
-            case "!" -> "valid, with a warning: " + result.story().getFirst();
-            default -> result.ending().isJudged() ? result.ending().toString()
-                    : "broken (" + result.ending().status() + ")";
-        };
+    /** The first sentence of a failure's explanation, or the warning of a test that passed. */
+    private static String reason(TestResult result) {
+        return Printable.text(result.story().getFirst());
+    }
+
+    /** The command that runs a test again, with the same seed if the test had a search. */
+    private String repeatCommand(Challenge level, Submission submission, TestResult result) throws IOException {
+        Path top = folder.orElse(builder.context().home());
+        Words command = new Words(submission.challenge(level, top)).with(judge).startingWith("maelstrom")
+                .with(result.search().map(search -> List.of("--search-seed", Long.toString(search.seed())))
+                        .orElse(List.of()));
+        return (Files.isSameFile(top, builder.context().absoluteFolder()) ? ""
+                : ShellWords.join(List.of("cd", top.toString())) + " && ") + ShellWords.join(command.all());
+    }
+
+    /** The lines below a row on a terminal: why the test failed or warns, and how to repeat it. */
+    private String details(Challenge level, Submission submission, TestResult result) throws IOException {
+        if (result.story().isEmpty()) {
+            return "";
+        }
+        return Stream.concat(LINE.matcher(reason(result)).results().map(line -> line.group(1)),
+                        Stream.of("Repeat: " + repeatCommand(level, submission, result)))
+                .map(line -> "\n" + INDENT + line).collect(Collectors.joining());
     }
 
     /** A figure as people read it; empty if there is none. */
@@ -121,24 +154,29 @@ public record Scorecard(Context context, TestProcess processes, Optional<Path> f
         String script = result.program();
         boolean isGood = sign(result).equals("✓");
         String row = ROW.formatted(sign(result), level.level(), level.name(),
-                script.length() <= SCRIPT_COLUMNS ? script : script.substring(0, SCRIPT_COLUMNS - 1) + "…",
+                script.length() <= SCRIPT_COLUMNS ? script
+                        : "…" + script.substring(script.length() - SCRIPT_COLUMNS + 1),
                 shown(figures.msgsPerOp()), millis(figures.medianMillis()), millis(figures.maxMillis()),
-                shown(figures.okFraction()), result.engine(), isGood ? "" : verdict(result)).stripTrailing();
+                shown(figures.okFraction()), result.engine(), isGood ? "" : result.isValid() ? "warning" : result.ending())
+                .stripTrailing();
         return isGood ? out.good(row) : out.bad(row);
     }
 
     /** A row with the command that repeats it. Its limits have a column of their own. */
-    private String markdown(Challenge level, TestResult result) throws IOException {
+    private String markdown(Challenge level, Submission submission, TestResult result) throws IOException {
         Figures figures = result.figures();
-        List<String> options = folder.isEmpty() ? level.options()
-                : OwnTest.ofLevel(level, folder.get().resolve(result.program()));
-        String command = ShellWords.join(Stream.concat(Stream.of("--bin", result.program()), options.stream()).toList())
+        List<String> options = folder.isEmpty() ? level.options() : OwnTest.ofLevel(level, submission.file());
+        String bin = submission.binIn(folder.orElse(builder.context().home()));
+        String command = ShellWords.join(Stream.concat(Stream.of("--bin", bin), options.stream()).toList())
                 .replace("|", "\\|");
+        String verdict = result.story().isEmpty() ? "valid" : result.isValid() ? "valid, with a warning: "
+                + reason(result) : "%s: %s Repeat: `%s`".formatted(result.ending(),
+                        reason(result).replaceFirst("(?<![.!?])$", "."), repeatCommand(level, submission, result));
         String limits = LIMIT.matcher(command).results().map(limit -> limit.group(1) + " " + limit.group(2))
                 .collect(Collectors.joining(", "));
         return "| " + String.join(" | ", level.level(), level.name(), "`" + LIMIT.matcher(command).replaceAll("") + "`",
                 limits, BEST_PUBLISHED.getOrDefault(level.name(), ""), shown(figures.msgsPerOp()),
                 shown(figures.medianMillis()), shown(figures.maxMillis()), shown(figures.okFraction()),
-                result.engine(), verdict(result)) + " |";
+                result.engine(), verdict.replace("|", "\\|")) + " |";
     }
 }

@@ -16,23 +16,24 @@ import picocli.CommandLine.Parameters;
 
 /** {@code maelstrom scorecard}: runs all challenges one after the other, and prints what the scripts reach. */
 @Command(name = "scorecard",
-        description = "Runs all challenges and prints a table of what the scripts reach; in a pipe, as Markdown.")
+        description = "Tests each program on its levels and prints a table of the results (Markdown in a pipe).")
 public final class ScorecardCommand extends Subcommand {
 
-    @Parameters(arity = "0..*", paramLabel = "DIR", description = "A folder of your own scripts. A script belongs to "
-            + "the levels of the workload in its '// test:' line, or in its name. A line such "
-            + "as '// test 3e: -- 1740' gives it arguments at a level. By default, the scripts of this repository. "
-            + "A folder with a folder for each person, or several folders, give a table with a line for each.")
+    @Parameters(arity = "0..*", paramLabel = "DIR", description = "A folder or repository with your programs. A "
+            + "program is tested on the level in its name (3a-broadcast), on the levels of the workload in its name or "
+            + "its '// test:' line, or else on the workloads whose requests it answers. A line such as "
+            + "'// test 3e: -- 1740' gives it arguments at one level. The default is this project's solutions. Several "
+            + "folders, or a folder with a folder for each person, give a table with one row per person.")
     private List<Path> folders = new ArrayList<>();
 
     @Option(names = "--engine", paramLabel = "ENGINE", completionCandidates = CompletionCommand.OfEngines.class,
-            description = "jepsen, live or sim; by default as for a test.")
+            description = "jepsen, live or sim; by default, the engine that 'test' would choose.")
     private String engine;
 
     @Option(names = "--junit", paramLabel = "FILE", description = "Also " + JUnitFile.DESCRIPTION)
     private Path junit;
 
-    @Option(names = "--csv", description = "Prints the table of people for a spreadsheet.")
+    @Option(names = "--csv", description = "Prints the table with one row per person as CSV.")
     private boolean csv;
 
     @Option(names = "--json", description = "Prints the results as JSON.")
@@ -50,12 +51,12 @@ public final class ScorecardCommand extends Subcommand {
         folders.forEach(folder -> require(Files.isDirectory(folder), "There is no folder " + folder));
         List<String> judge = engine == null ? List.of() : List.of("--engine", engine);
         Map<String, Path> people = new ClassroomLayout(context()).people(folders, csv);
-        require(!csv || !json, "--csv and --json: choose one");
-        require(!csv || !people.isEmpty(), "--csv needs the folder of a person, or a folder with many");
+        require(!csv || !json, "--csv and --json cannot be combined");
+        require(!csv || !people.isEmpty(), "--csv needs one person's folder, or a folder with one for each person");
         List<TestResult> results = people.isEmpty()
-                ? new Scorecard(context(), cli.processes, folders.stream().findFirst(), judge)
+                ? new Scorecard(cli.engines.builder(), cli.processes, folders.stream().findFirst(), judge)
                         .fill(json ? context().out().redirectedTo(OutputStream.nullOutputStream()) : context().out())
-                : ofClass(people, new ClassroomGrader(context(), cli.processes, judge,
+                : ofClass(people, new ClassroomGrader(cli.engines.builder(), cli.processes, judge,
                 Duration.ofSeconds(patienceSeconds)));
         if (json && people.isEmpty()) {
             context().out().println(Json.print(results.stream().map(TestResult::toMap).toList()));
@@ -64,7 +65,7 @@ public final class ScorecardCommand extends Subcommand {
         return results.stream().mapToInt(result -> result.ending().status()).max().orElseThrow();
     }
 
-    private List<TestResult> ofClass(Map<String, Path> people, ClassroomGrader card) {
+    private List<TestResult> ofClass(Map<String, Path> people, ClassroomGrader card) throws InterruptedException {
         card.judge(people);
         ClassroomTable table = card.table();
         context().out().println(json ? table.json() : csv ? table.csv().stripTrailing()

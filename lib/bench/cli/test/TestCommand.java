@@ -29,6 +29,7 @@ import bench.engine.Engine;
 import bench.engine.Engines;
 import bench.program.Program;
 import bench.program.ShellWords;
+import bench.program.StaleBinary;
 import bench.run.TestOptions;
 import bench.scenario.Scenario;
 import bench.search.pool.Crew;
@@ -138,7 +139,8 @@ public class TestCommand extends Subcommand {
         List<String> stray = args.subList(0, args.size() - typed().args().size());
         String notes = new Validation(spec, context()).notes(bin, test.rangeOfNodes(), stray, typed());
         Program program = Program.parse(bin, context());
-        String announcement = notes + complete(program);
+        String announcement = notes + complete(program)
+                + StaleBinary.warning(program.file(), context()).map("Note: %s\n"::formatted).orElse("");
         if (watch) {
             context().out().print(announcement);
             return watch(program);

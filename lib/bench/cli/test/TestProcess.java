@@ -48,8 +48,8 @@ public final class TestProcess {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(errors.toFile())), patience);
             Duration time = Duration.ofNanos(System.nanoTime() - begin);
             if (status.isEmpty()) {
-                return TestResult.of(test, program, "", Status.BROKEN, "It had not ended after " + patience.toSeconds()
-                        + " s.", time, Optional.empty(), Optional.empty());
+                return TestResult.of(test, program, "", Status.BROKEN, "The test did not finish within "
+                        + patience.toSeconds() + " s.", time, Optional.empty(), Optional.empty());
             }
             Status ending = Status.ofStatus(status.getAsInt());
             String complaint = Files.readString(errors).lines().filter(line -> !line.startsWith(Cache.WAITING))

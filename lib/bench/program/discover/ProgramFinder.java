@@ -26,10 +26,15 @@ public final class ProgramFinder {
     /**
      * A program.
      *
-     * @param name  what it is called: the name of its file, or what the project calls it
-     * @param words what starts it, with absolute paths
+     * @param name   what it is called: the name of its file, or what the project calls it
+     * @param words  what starts it, with absolute paths
+     * @param source the file that it was built from, if that is known; otherwise its own file
      */
-    public record Found(String name, Path file, List<String> words, Sign sign) {
+    public record Found(String name, Path file, List<String> words, Sign sign, Path source) {
+
+        Found(String name, Path file, List<String> words, Sign sign) {
+            this(name, file, words, sign, file);
+        }
     }
 
     /** Only one person's folder has such a file: tools look for it at the top of a project. */
@@ -79,7 +84,22 @@ public final class ProgramFinder {
             of(file, true, context).ifPresent(program -> found.put(program.file(), program));
         }
         List<Found> named = new ArrayList<>();
-        int[] files = {0};
+        for (Path file : files(top, isDeep)) {
+            of(file, file.getParent().equals(top), context).ifPresent(program -> found.putIfAbsent(program.file(),
+                    program));
+            named.addAll(ManifestEntryPoints.of(file));
+        }
+        return Stream.concat(found.values().stream(), named.stream()).toList();
+    }
+
+    /** Each {@code Cargo.toml} in and below this folder. That of a workspace comes before those of its members. */
+    public static List<Path> cargoManifests(Path top) throws IOException {
+        return files(top, true).stream().filter(file -> file.endsWith("Cargo.toml"))
+                .sorted(Comparator.comparing(Path::getParent)).toList();
+    }
+
+    private static List<Path> files(Path top, boolean isDeep) throws IOException {
+        List<Path> files = new ArrayList<>();
         Files.walkFileTree(top, Set.of(), isDeep ? DEEPEST : 1, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path each, BasicFileAttributes attributes) {
@@ -87,11 +107,9 @@ public final class ProgramFinder {
             }
 
             @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                of(file, file.getParent().equals(top), context).ifPresent(program -> found.putIfAbsent(program.file(),
-                        program));
-                named.addAll(ManifestEntryPoints.of(file));
-                return ++files[0] < MOST_FILES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                files.add(file);
+                return files.size() < MOST_FILES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
             }
 
             @Override
@@ -99,12 +117,13 @@ public final class ProgramFinder {
                 return FileVisitResult.CONTINUE;
             }
         });
-        return Stream.concat(found.values().stream(), named.stream()).toList();
+        return files;
     }
 
     private static boolean isLeftOut(Path folder) {
         String name = folder.getFileName().toString();
         return name.startsWith(".") && !name.equals(HIDDEN_OUTPUT) || LEFT_OUT.contains(name)
+                || Files.exists(folder.resolve("lib/maelstrom.jar")) // upstream Maelstrom, with its demo nodes
                 || name.equals("build") && folder.getParent().endsWith("debug") // Cargo's own
                 || name.equals("build") && folder.getParent().endsWith("release");
     }
@@ -113,7 +132,8 @@ public final class ProgramFinder {
     private static Optional<Found> of(Path file, boolean isOnTop, Context context) throws IOException {
         String name = file.getFileName().toString();
         if (name.endsWith(".go") || Files.isDirectory(file)) {
-            boolean isOne = GoSource.of(file, List.of()).isPresent() && (isOnTop || GoSource.hasMain(file));
+            boolean isOne = GoSource.of(file, List.of()).isPresent() && (isOnTop || GoSource.hasMain(file))
+                    && GoSource.filesIn(file).stream().filter(GoSource::hasMain).count() < 2; // else each file is one
             Path program = isOnTop ? file : GoSource.alone(file);
             return isOne ? Optional.of(found(program, List.of(program.toString()), Sign.CERTAIN)) : Optional.empty();
         }
@@ -123,7 +143,8 @@ public final class ProgramFinder {
         }
         if (name.endsWith(".java")) {
             boolean isPart = !isOnTop && PACKAGE.matcher(LenientText.head(file, HEAD_BYTES)).find();
-            return Optional.of(found(file, List.of(file.toString()), isPart ? Sign.UNBUILT : Sign.CERTAIN));
+            return isPart && !NodeRecognizer.hasMain(file) ? Optional.empty()
+                    : Optional.of(found(file, List.of(file.toString()), isPart ? Sign.UNBUILT : Sign.CERTAIN));
         }
         Optional<Found> program = ExecDiagnostics.starter(file, context).map(starter -> found(file,
                 Stream.concat(starter.stream(), Stream.of(file.toString())).toList(),

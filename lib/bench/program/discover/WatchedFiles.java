@@ -31,8 +31,13 @@ public final class WatchedFiles {
         List<Path> own = program.files().stream().filter(file -> !isInstalled(file, context)).toList();
         boolean isPackage = program instanceof Program.GoPackage && Files.isDirectory(program.file());
         return !own.isEmpty() && !isPackage ? own
-                : Stream.concat(program.files().stream(), in(context.absoluteFolder(), DEEPEST).limit(MOST_FILES))
+                : Stream.concat(program.files().stream(), sourcesIn(context.absoluteFolder()).stream())
                 .distinct().toList();
+    }
+
+    /** The source files in and below a folder. */
+    static List<Path> sourcesIn(Path folder) {
+        return in(folder, DEEPEST).limit(MOST_FILES).toList();
     }
 
     /** Whether a file lies where the system looks for programs. */

@@ -14,8 +14,10 @@ import bench.program.ShellWords;
  * @param flags         those of {@code go build} that have changed what it does
  * @param isCurrent     whether building that gives the same program
  * @param looksForRaces whether Go has built a race detector into it
+ * @param files         the user's source files that it was built from
  */
-public record GoBuildInfo(String name, Path source, List<String> flags, boolean isCurrent, boolean looksForRaces) {
+public record GoBuildInfo(String name, Path source, List<String> flags, boolean isCurrent, boolean looksForRaces,
+                          List<Path> files) {
 
     /** What Go writes down of a build, as {@code go version -m} shows it, begins like this. */
     private static final String MARK = "\u00FF Go buildinf:";
@@ -51,7 +53,8 @@ public record GoBuildInfo(String name, Path source, List<String> flags, boolean 
         for (Path file : files) {
             isCurrent &= Files.exists(file) && Files.getLastModifiedTime(file).compareTo(built) <= 0;
         }
-        return Optional.of(new GoBuildInfo(name.group(1), source, flags, isCurrent, text.contains(RACE_DETECTOR)));
+        return Optional.of(new GoBuildInfo(name.group(1), source, flags, isCurrent, text.contains(RACE_DETECTOR),
+                files));
     }
 
     /** The files that it was built from, without Go's own and those of other modules. */

@@ -22,6 +22,11 @@ public final class Sources {
     /** A value of a directive; in quotes if it has blanks. */
     private static final Pattern VALUE = Pattern.compile("\"([^\"]*)\"|'([^']*)'|[^\\s,;\"']+");
 
+    private static final Pattern EXACT_JAVA = Pattern.compile("JAVA (\\d{1,3})");
+
+    /** The first version of Java with module imports, which the helper uses. */
+    private static final int HELPER_JAVA = 25;
+
     /** Directives that the compiler alone cannot handle. */
     private static final Set<String> BEYOND_JAVAC =
             Set.of("FILES", "GROOVY", "JAVAAGENT", "KOTLIN", "MANIFEST", "MODULE");
@@ -47,7 +52,21 @@ public final class Sources {
         if (sources.trouble != null) {
             throw sources.trouble;
         }
+        sources.requireJavaForHelper();
         return sources;
+    }
+
+    /** JBang would only say that it finds no such JDK, and installing that JDK would not help. */
+    private void requireJavaForHelper() {
+        boolean hasHelper = contents.keySet().stream().anyMatch(file -> file.endsWith("Maelstrom.java")
+                && new String(contents.get(file), StandardCharsets.UTF_8).contains("import module "));
+        for (String directive : directives) {
+            Matcher java = EXACT_JAVA.matcher(directive);
+            if (hasHelper && java.matches() && Integer.parseInt(java.group(1)) < HELPER_JAVA) {
+                throw new BuildException(("%s: //JAVA %s asks for exactly Java %2$s, and the helper needs %d: write "
+                        + "//JAVA %3$d+").formatted(context.shown(script), java.group(1), HELPER_JAVA));
+            }
+        }
     }
 
     /** The files of a script, also those that do not exist. */

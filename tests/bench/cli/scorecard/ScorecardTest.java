@@ -22,6 +22,7 @@ class ScorecardTest {
             assertTrue(screen.lines().anyMatch(line -> line.matches("✓ 1 +echo +my_echo.java .* sim")), screen);
             assertTrue(screen.lines().anyMatch(line -> line.matches("✗ 1 +echo +silent_echo.java .* sim +invalid")),
                     screen);
+            assertTrue(screen.contains("      Repeat: maelstrom challenge 1 silent_echo.java --engine sim"), screen);
             assertTrue(screen.lines().allMatch(line -> line.length() <= COLUMNS), screen);
         }
     }

@@ -39,6 +39,7 @@ class SubmissionTest {
             go.mod cmd/echo/main.go cmd/kafka/main.go    | cmd/echo, cmd/kafka
             maelstrom-echo/main.go maelstrom-txn/kv.go   | maelstrom-echo, maelstrom-txn
             cmd/echo.go cmd/broadcast.go                 | cmd/broadcast.go, cmd/echo.go
+            kafka/5a.go kafka/5b.go                      | kafka/5a.go, kafka/5b.go
             Cargo.toml src/bin/echo.rs !target/debug/echo| target/debug/echo
             Cargo.toml src/bin/echo.rs                   | src/bin/echo.rs
             !target/debug/deps/echo-1f echo/Cargo.toml   |

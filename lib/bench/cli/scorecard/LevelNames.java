@@ -1,0 +1,75 @@
+package bench.cli.scorecard;
+
+import module java.base;
+import bench.cli.course.Catalogue.Challenge;
+import bench.cli.course.Catalogue;
+
+/** Reads levels from the names of programs and folders: {@code ch3a}, {@code kafka_b}, {@code txn-single-node}. */
+final class LevelNames {
+
+    /** A challenge's number with the letters of its parts: {@code 3a}, {@code 03-c}, {@code 6bc}. */
+    private static final Pattern NUMBERED = Pattern.compile(
+            "(?<![0-9])0?([356])(?:-([a-e])|((?=[a-e])a?b?c?d?e?))(?![a-z0-9])");
+
+    /** Only the letters, as the last word of a name. */
+    private static final Pattern LETTERS = Pattern.compile("(?:^|-)((?=[a-e])a?b?c?d?e?)$");
+
+    /** Words from fly.io's titles. The first match counts, so {@code multi-node-efficient} is the later level. */
+    private static final List<Title> TITLES = List.of(
+            new Title("read-?uncommit", "6b"),
+            new Title("read-?commit", "6c"),
+            new Title("efficien.*(2|-ii)$", "3e", "5c"),
+            new Title("efficien.*(1|-i)$", "3d", "5c"),
+            new Title("(?<!in)efficien", "3d", "3e", "5c"),
+            new Title("fault-?toleran", "3c"),
+            new Title("multi(-?node|\\b)", "3b", "5b", "6b", "6c"),
+            new Title("single(-?node|\\b)", "3a", "5a", "6a"));
+
+    private record Title(Pattern words, List<String> levels) {
+
+        Title(String words, String... levels) {
+            this(Pattern.compile(words), List.of(levels));
+        }
+    }
+
+    private LevelNames() {
+    }
+
+    static List<Challenge> allOf(String workload) {
+        return Catalogue.challenges().stream().filter(level -> level.workload().equals(workload)).toList();
+    }
+
+    /**
+     * The levels of a workload that these names single out; empty if they do not. A number in any of the names counts
+     * before letters, and letters count before a title.
+     *
+     * @param names the program's name, and then those of the folders around it
+     */
+    static List<Challenge> in(List<String> names, String workload) {
+        List<Challenge> levels = allOf(workload);
+        List<BiPredicate<String, String>> rules = List.of(LevelNames::hasNumber, LevelNames::hasLetter);
+        List<String> plain = names.stream().map(LevelNames::plain).toList();
+        Stream<List<Challenge>> spelled = rules.stream().flatMap(rule -> plain.stream()
+                .map(name -> levels.stream().filter(level -> rule.test(name, level.level())).toList()));
+        Stream<List<Challenge>> titled = plain.stream().flatMap(name -> TITLES.stream()
+                .filter(title -> title.words.matcher(name).find())
+                .map(title -> levels.stream().filter(level -> title.levels.contains(level.level())).toList()));
+        return Stream.concat(spelled, titled).filter(found -> !found.isEmpty()).findFirst().orElse(List.of());
+    }
+
+    /** In lower case, without its ending, and with a hyphen between words. */
+    private static String plain(String name) {
+        return name.replaceFirst("\\.[A-Za-z]+$", "").replaceAll("([a-z])([A-Z])", "$1-$2").toLowerCase(Locale.ROOT)
+                .replaceAll("[^a-z0-9]+", "-");
+    }
+
+    private static boolean hasNumber(String name, String level) {
+        return NUMBERED.matcher(name).results().anyMatch(match -> level.startsWith(match.group(1))
+                && Objects.requireNonNullElse(match.group(2), match.group(3)).contains(level.substring(1)));
+    }
+
+    private static boolean hasLetter(String name, String level) {
+        Matcher letters = LETTERS.matcher(name);
+        return level.length() > 1 && letters.find() && letters.group(1).contains(level.substring(1));
+    }
+}

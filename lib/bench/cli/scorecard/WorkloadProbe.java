@@ -1,0 +1,137 @@
+package bench.cli.scorecard;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.os.Children;
+import bench.node.LaunchSpec;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Asks a program which workloads it serves, by sending it {@code init} and a request of each. Every workload gets a
+ * process of its own, because many nodes exit on a request that they do not know.
+ */
+record WorkloadProbe(Context context, LaunchSpec launch) {
+
+    private static final String INIT = "{\"type\":\"init\",\"node_id\":\"n0\",\"node_ids\":[\"n0\"]}";
+    private static final Map<String, List<String>> REQUESTS = Map.of(
+            "echo", List.of("{\"type\":\"echo\",\"echo\":\"Please echo 1\"}"),
+            "unique-ids", List.of("{\"type\":\"generate\"}"),
+            "broadcast", List.of("{\"type\":\"topology\",\"topology\":{\"n0\":[]}}",
+                    "{\"type\":\"broadcast\",\"message\":1}"),
+            "g-counter", List.of("{\"type\":\"add\",\"delta\":1}"),
+            "kafka", List.of("{\"type\":\"send\",\"key\":\"1\",\"msg\":1}"),
+            "txn-rw-register", List.of("{\"type\":\"txn\",\"txn\":[[\"w\",1,1]]}"));
+
+    /** Some nodes ignore unknown requests, so silence has to end. This is the timeout of Maelstrom's clients. */
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final int KEY_DOES_NOT_EXIST = 20;
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    boolean answersInit() throws IOException, InterruptedException {
+        return answers(List.of());
+    }
+
+    /** The workloads whose requests the program acknowledges. */
+    Set<String> workloads() throws IOException, InterruptedException {
+        Map<String, Future<Boolean>> answers = new TreeMap<>();
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            REQUESTS.forEach((workload, requests) -> answers.put(workload, threads.submit(() -> answers(requests))));
+            Set<String> served = new TreeSet<>();
+            for (String workload : answers.keySet()) {
+                if (answers.get(workload).get()) {
+                    served.add(workload);
+                }
+            }
+            return served;
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause().getMessage(), e.getCause());
+        }
+    }
+
+    private boolean answers(List<String> requests) throws IOException, InterruptedException {
+        Process node = Children.start(context.in(launch.folder()).process(launch.words())
+                .redirectError(ProcessBuilder.Redirect.DISCARD));
+        try {
+            Conversation conversation = new Conversation(node);
+            boolean isAnswered = conversation.isAcknowledged(INIT, context.patience());
+            for (String request : requests) {
+                isAnswered = isAnswered && conversation.isAcknowledged(request, REPLY_TIMEOUT);
+            }
+            return isAnswered;
+        } finally {
+            Children.kill(node);
+        }
+    }
+
+    /** The client of one node. It also stands in for the key-value services, which a node may need for its reply. */
+    private static final class Conversation {
+
+        private final Process node;
+        private final Map<List<JsonNode>, JsonNode> stored = new HashMap<>();
+        private int lastId;
+
+        Conversation(Process node) {
+            this.node = node;
+        }
+
+        boolean isAcknowledged(String request, Duration timeout) throws InterruptedException {
+            ObjectNode body = ((ObjectNode) JSON.readTree(request)).put("msg_id", ++lastId);
+            FutureTask<String> reply = new FutureTask<>(() -> replyType(body));
+            Thread.ofPlatform().daemon().start(reply);
+            try {
+                return reply.get(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                        .equals(body.get("type").asString() + "_ok");
+            } catch (ExecutionException | TimeoutException e) {
+                return false; // the node has closed its stdin, or stays silent
+            }
+        }
+
+        /** Empty if the node exits without a reply. */
+        private String replyType(ObjectNode request) throws IOException {
+            send("c1", request);
+            for (String line; (line = node.inputReader().readLine()) != null; ) {
+                JsonNode message = parse(line);
+                String destination = message.path("dest").asString("");
+                if (destination.endsWith("-kv")) {
+                    send(destination, serve(message).set("in_reply_to", message.at("/body").get("msg_id")));
+                } else if (destination.equals("c1") && message.at("/body/in_reply_to").asInt(0) == lastId) {
+                    return message.at("/body/type").asString("");
+                }
+            }
+            return "";
+        }
+
+        /** The test reports a line that is not JSON; here it does not matter. */
+        private static JsonNode parse(String line) {
+            try {
+                return JSON.readTree(line);
+            } catch (JacksonException e) {
+                return JSON.missingNode();
+            }
+        }
+
+        /** There is only one client, so every compare-and-set may succeed. */
+        private ObjectNode serve(JsonNode message) {
+            JsonNode body = message.path("body");
+            List<JsonNode> key = List.of(message.path("dest"), body.path("key"));
+            String type = body.path("type").asString("");
+            ObjectNode reply = JSON.createObjectNode().put("type", type + "_ok");
+            if (!type.equals("read")) {
+                stored.put(key, body.path(type.equals("cas") ? "to" : "value"));
+                return reply;
+            }
+            return stored.containsKey(key) ? reply.set("value", stored.get(key))
+                    : reply.put("type", "error").put("code", KEY_DOES_NOT_EXIST).put("text", "key does not exist");
+        }
+
+        private void send(String source, ObjectNode body) throws IOException {
+            node.outputWriter().write(JSON.createObjectNode().put("id", lastId).put("src", source).put("dest", "n0")
+                    .set("body", body) + "\n");
+            node.outputWriter().flush();
+        }
+    }
+}

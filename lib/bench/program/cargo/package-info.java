@@ -1,0 +1,2 @@
+/** Builds the programs of a Rust project with Cargo. */
+package bench.program.cargo;

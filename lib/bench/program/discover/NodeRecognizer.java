@@ -1,0 +1,118 @@
+package bench.program.discover;
+
+import module java.base;
+import bench.base.io.LenientText;
+import bench.program.ExecDiagnostics;
+import bench.program.discover.ProgramFinder.Found;
+import bench.program.go.GoSource;
+
+/**
+ * Tells from its content whether a program is probably a Maelstrom node. A repository also has scripts that install,
+ * clean or deploy, and those must never be started to find out what they are.
+ */
+public final class NodeRecognizer {
+
+    /** A reply of Maelstrom's protocol, or the use of a library for it. */
+    private static final Pattern PROTOCOL = Pattern.compile("(init|echo|generate|broadcast|add|send|txn)_ok"
+            + "|(Init|Echo|Generate|Broadcast|Add|Send|Txn)Ok|jepsen-io/maelstrom|Maelstrom\\.serve"
+            + "|(from|import) maelstrom\\b");
+
+    /** Tests and build files mention the protocol, too. */
+    private static final Pattern TOOL = Pattern.compile("(?i)(.*[^a-z])?(tests?|spec|bench|check|setup)([^a-z].*)?");
+
+    /** An entry point may leave the protocol to the modules around it. */
+    private static final Pattern ENTRY_POINT = Pattern.compile("(?i)(_*main_*|index|app|server|node)\\.\\w+");
+
+    private static final Pattern MAIN = Pattern.compile("\\b[Mm]ain\\s*\\(");
+    private static final Pattern SHELL_SCRIPT = Pattern.compile("#!.*\\b(ba|da|z|k)?sh\\b");
+    private static final Pattern GRADLE_LAUNCHER = Pattern.compile(".*/build/install/[^/]+/bin/[^/.]+");
+
+    private static final int SOURCE_BYTES = 1 << 20;
+
+    /** A debug build of a Rust node with tokio has about 50 MB. */
+    private static final int BINARY_BYTES = 200 << 20;
+
+    private NodeRecognizer() {
+    }
+
+    public static boolean isLikelyNode(Found program) {
+        Path file = program.file();
+        try {
+            if (TOOL.matcher(program.name()).matches() || program.sign() == ProgramFinder.Sign.UNBUILT) {
+                return false;
+            } else if (Files.isDirectory(file)) {
+                return sourcesMentionProtocol(module(file));
+            } else if (file.toString().endsWith(".go")) {
+                return GoSource.hasMain(file) && sourcesMentionProtocol(module(file.getParent()));
+            } else if (ExecDiagnostics.isNative(file)) {
+                return binaryMentionsProtocol(Files.newInputStream(file));
+            } else if (file.toString().endsWith(".jar")) {
+                return jarMentionsProtocol(file);
+            }
+            return GRADLE_LAUNCHER.matcher(file.toString()).matches() || isLikelyNodeScript(program);
+        } catch (IOException e) {
+            return false; // nothing is known about a file that cannot be read
+        }
+    }
+
+    /** Whether this is the source file with the main function of a program that has to be compiled first. */
+    public static boolean isUnbuiltMain(Found program) {
+        try {
+            return program.sign() == ProgramFinder.Sign.UNBUILT && !TOOL.matcher(program.name()).matches()
+                    && hasMain(program.file());
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    static boolean hasMain(Path source) throws IOException {
+        return MAIN.matcher(LenientText.head(source, SOURCE_BYTES)).find();
+    }
+
+    private static boolean isLikelyNodeScript(Found program) throws IOException {
+        Path file = program.file();
+        String text = LenientText.head(file, SOURCE_BYTES);
+        boolean hasInterpreter = program.words().size() > 1 || text.startsWith("#!")
+                || program.name().endsWith(".java");
+        if (!hasInterpreter || SHELL_SCRIPT.matcher(text).lookingAt()) {
+            return false;
+        }
+        boolean isEntryPoint = ENTRY_POINT.matcher(program.name()).matches() || file.endsWith("pyproject.toml");
+        return isEntryPoint ? sourcesMentionProtocol(file.getParent())
+                : !file.endsWith("package.json") && PROTOCOL.matcher(text).find();
+    }
+
+    /** The root of the Go module around a package, or the package's folder if it is in none. */
+    private static Path module(Path folder) {
+        return Stream.iterate(folder, Objects::nonNull, Path::getParent)
+                .filter(each -> Files.exists(each.resolve("go.mod"))).findFirst().orElse(folder);
+    }
+
+    private static boolean sourcesMentionProtocol(Path folder) throws IOException {
+        for (Path source : WatchedFiles.sourcesIn(folder)) {
+            if (PROTOCOL.matcher(LenientText.head(source, SOURCE_BYTES)).find()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean jarMentionsProtocol(Path file) throws IOException {
+        try (ZipFile jar = new ZipFile(file.toFile())) {
+            for (ZipEntry entry : Collections.list(jar.entries())) {
+                if (binaryMentionsProtocol(jar.getInputStream(entry))) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    /** Closes the stream. Every node replies to {@code init}, and a plain search is much faster than a pattern. */
+    public static boolean binaryMentionsProtocol(InputStream binary) throws IOException {
+        try (binary) {
+            String bytes = new String(binary.readNBytes(BINARY_BYTES), StandardCharsets.ISO_8859_1);
+            return bytes.contains("init_ok") || bytes.contains("InitOk");
+        }
+    }
+}

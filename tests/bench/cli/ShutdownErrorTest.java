@@ -1,0 +1,35 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.os.CommandLauncher;
+import bench.cli.Cli;
+import org.junit.jupiter.api.Test;
+
+/** After a signal, the main thread goes on while the JVM shuts down. What fails then is no error to report. */
+class ShutdownErrorTest {
+
+    /** Runs a command that fails while its JVM shuts down, until the command has ended or has been halted. */
+    static final class FailingDuringShutdown {
+
+        public static void main(String... args) {
+            Context context = Context.ofProcess();
+            CommandLauncher launcher = ProcessBuilder::start;
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                Thread command = Thread.ofPlatform().daemon().start(() -> Cli.run(context, launcher,
+                        "test", "-w", "echo", "--bin", "./missing"));
+                while (command.isAlive() && !Arrays.toString(command.getStackTrace()).contains("haltIfEnding")) {
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+                }
+            }));
+        }
+    }
+
+    @Test
+    void anErrorDuringShutdownIsNotPrinted() throws IOException {
+        Process jvm = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1",
+                "-Dbench.home=" + Shell.home(), "-cp", System.getProperty("java.class.path"),
+                FailingDuringShutdown.class.getName()).redirectErrorStream(true).start();
+        assertEquals(List.of(), jvm.inputReader().lines().filter(line -> !line.startsWith("Picked up ")).toList());
+    }
+}

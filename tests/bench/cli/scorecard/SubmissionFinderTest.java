@@ -1,0 +1,130 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.base.Context;
+import bench.cli.course.Catalogue.Challenge;
+import bench.cli.scorecard.SubmissionFinder;
+import bench.program.Builder;
+import bench.program.StaleBinary;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which levels each program of a repository gets: from names, from probing, and after a build with Cargo. */
+class SubmissionFinderTest {
+
+    /** Acknowledges init and the given types of requests, and exits on any other, as Maelstrom's Go library does. */
+    private static final String NODE = """
+            import json, sys
+            def send(dest, **body): print(json.dumps({"src": "n0", "dest": dest, "body": body}), flush=True)
+            for line in sys.stdin:
+                message = json.loads(line)
+                kind = message["body"]["type"]
+                if kind + "_ok" not in "init_ok %s".split(): sys.exit(1)
+                if kind == "add":
+                    send("seq-kv", type="read", key="sum", msg_id=7)
+                    assert json.loads(next(sys.stdin))["body"]["code"] == 20
+                send(message["src"], type=kind + "_ok", in_reply_to=message["body"]["msg_id"])
+            """;
+
+    private static final String RUST_NODE = """
+            fn main() {
+                for (i, line) in std::io::stdin().lines().enumerate() {
+                    let kind = if i == 0 { "init_ok" } else { "generate_ok" };
+                    line.unwrap();
+                    println!(r#"{{"dest":"c1","body":{{"type":"{}","in_reply_to":{}}}}}"#, kind, i + 1);
+                }
+            }
+            """;
+
+    @TempDir
+    private Path folder;
+    @TempDir
+    private Path cache;
+    private List<String> notes;
+
+    private Path write(String name, String text) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        return Files.writeString(folder.resolve(name), text);
+    }
+
+    private String find() throws Exception {
+        Builder builder = new Builder(Contexts.in(folder), Contexts.cache(cache), Path.of("jbang"));
+        SubmissionFinder finder = new SubmissionFinder(builder, folder);
+        notes = finder.notes();
+        return finder.find().stream().map(each -> each.shown() + ": " + each.levels().stream().map(Challenge::level)
+                .collect(Collectors.joining(" "))).collect(Collectors.joining(", "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ch3a-broadcast/main.py ch3c/main.py       | ch3a-broadcast/main.py: 3a, ch3c/main.py: 3c
+            6bc-txn.py Broadcast3D.py 05_a_kafka.py   | 05_a_kafka.py: 5a, 6bc-txn.py: 6b 6c, Broadcast3D.py: 3d
+            broadcast.py broadcast_d.py               | broadcast.py: 3a 3b 3c 3e, broadcast_d.py: 3d
+            kafka/a/main.py kafka/c/main.py           | kafka/a/main.py: 5a, kafka/c/main.py: 5c
+            3a/broadcast.py 3b/broadcast.py           | 3a/broadcast.py: 3a, 3b/broadcast.py: 3b
+            kafka/multi-node-efficient/main.py        | kafka/multi-node-efficient/main.py: 5c
+            txn_read_uncommitted.py txn_single.py     | txn_read_uncommitted.py: 6b, txn_single.py: 6a
+            3e-multi-node-broadcast.py                | 3e-multi-node-broadcast.py: 3e
+            5-bad-kafka.py                            | 5-bad-kafka.py: 5a 5b 5c
+            counter/cas/main.py counter/crdt/main.py  | counter/cas/main.py: 4, counter/crdt/main.py: 4
+            """)
+    void aNameWithALevelGetsOnlyThatLevel(String files, String levels) throws Exception {
+        for (String name : files.split(" ")) {
+            write(name, "");
+        }
+        assertEquals(levels, find());
+    }
+
+    @Test
+    void aProgramWithoutAWorkloadInItsNameIsProbed() throws Exception {
+        write("main.py", NODE.formatted("echo_ok add_ok send_ok"));
+        write("handlers/echo.py", "");
+        write("kafka_5c.py", NODE.formatted("send_ok"));
+        assertEquals("kafka_5c.py: 5c, main.py: 1 4 5a 5b", find());
+        assertEquals(List.of("handlers/echo.py was not tested: it does not answer init, and another program serves "
+                + "its workload."), notes);
+    }
+
+    @Test
+    void scriptsThatAreNoNodesAreNeverStarted() throws Exception {
+        Path trace = folder.resolve("started");
+        write("deploy.py", "open('%s', 'w')\n".formatted(trace));
+        write("run_tests.py", "open('%s', 'w') # expects echo_ok\n".formatted(trace));
+        Shell.program(folder.resolve("demo.sh"), "touch '%s' # prints init_ok\n".formatted(trace));
+        write("expected.snap", "touch '%s' # init_ok\n".formatted(trace)).toFile().setExecutable(true);
+        assertEquals("", find());
+        assertFalse(Files.exists(trace));
+    }
+
+    @Test
+    void classesOfAnUnbuiltProjectAreNoPrograms() throws Exception {
+        write("build.gradle", "");
+        write("src/main/java/app/Echo.java", "package app;\nrecord Echo(String echo) {}");
+        write("src/main/java/app/Node.java", "package app;\nclass Node { void main() {} }");
+        assertEquals("", find());
+        assertEquals(List.of("src/main/java/app/Node.java was not tested: build it first (gradle installDist)."),
+                notes);
+    }
+
+    @Test
+    void aCargoProjectIsBuiltAsFarAsItCompiles() throws Exception {
+        Shell.assumeThereIs("cargo");
+        write("Cargo.toml", "[package]\nname = \"nodes\"\nversion = \"0.1.0\"\nedition = \"2021\"\n");
+        Path source = write("src/bin/ids.rs", RUST_NODE);
+        assertEquals("target/debug/ids: 2", find());
+        assertEquals(List.of(), notes);
+
+        Context context = Contexts.in(folder);
+        Path program = folder.resolve("target/debug/ids");
+        Files.setLastModifiedTime(source, FileTime.fromMillis(program.toFile().lastModified() + 1000));
+        assertTrue(StaleBinary.warning(program, context).orElseThrow().startsWith("target/debug/ids is older than"));
+
+        write("src/bin/echo.rs", "fn main() { missing() }");
+        assertEquals("src/bin/echo.rs: 1, target/debug/ids: 2", find());
+        assertTrue(notes.getFirst().startsWith("Cargo.toml could not be built: src/bin/echo.rs:1:"), notes.getFirst());
+    }
+}
