@@ -9,9 +9,9 @@
 //RUNTIME_OPTIONS -Djdk.virtualThreadScheduler.parallelism=1 -Djdk.trackAllThreads=false -XX:+UseSerialGC
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 
+import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.run.TestOptions;
-import bench.search.CostModel;
 import bench.search.pool.SimulationPool;
 import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;

@@ -4,12 +4,12 @@ import bench.base.shell.Words;
 import bench.cli.course.Catalogue.Challenge;
 import bench.cli.course.Catalogue;
 import bench.cli.course.OwnTest;
+import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.Engines;
 import bench.engine.sim.Player;
 import bench.node.jvm.NodeConsole;
 import bench.run.TestOptions;
-import bench.search.CostModel;
 import bench.search.pool.SimulationPool;
 
 /**

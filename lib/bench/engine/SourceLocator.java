@@ -24,7 +24,12 @@ import bench.run.Simulator;
 /** Finds the source lines behind the explanations of a simulated run, by a {@link StackReplay} of that run. */
 public record SourceLocator(SimEngine engine, Request request) {
 
-    /** Limits that keep a replay below a second. The wall clock must not decide what is printed. */
+    /** A run is replayed to its end if that is estimated to take no longer. The wall clock must not decide. */
+    private static final int MAX_MILLIS_OF_WHOLE_RUN = 1_000;
+    /** The estimate does not know how much the nodes send, so a whole run has a limit too. */
+    private static final int MAX_EVENTS_OF_WHOLE_RUN = 50_000;
+
+    /** Of any other run, only the start is replayed. These limits keep that below a second. */
     private static final int MAX_EVENTS_IN_JVM = 10_000;
     private static final int MAX_EVENTS_OF_PROCESSES = 5_000;
 
@@ -38,7 +43,7 @@ public record SourceLocator(SimEngine engine, Request request) {
     /**
      * Explanations with their source lines.
      *
-     * @param note why they have none, although this kind of program can have them
+     * @param note why they have none
      */
     public record Located(List<Story> stories, Optional<String> note) {
 
@@ -51,8 +56,12 @@ public record SourceLocator(SimEngine engine, Request request) {
     public Located locate(List<Story> stories, Consumer<Journal> events) {
         boolean pointsIntoRun = stories.stream()
                 .anyMatch(story -> !story.operations().isEmpty() || !story.clues().messages().isEmpty());
-        return pointsIntoRun ? locate(stories, events, Optional.empty(), annotator -> annotator.annotate(stories))
-                : Located.unchanged(stories);
+        if (!pointsIntoRun) {
+            return Located.unchanged(stories);
+        }
+        boolean isCheap = CostModel.of(engine, request).millis(request.options()) <= MAX_MILLIS_OF_WHOLE_RUN;
+        return locate(stories, events, isCheap ? MAX_EVENTS_OF_WHOLE_RUN : eventsOfStart(), Optional.empty(),
+                annotator -> annotator.annotate(stories));
     }
 
     /**
@@ -63,10 +72,11 @@ public record SourceLocator(SimEngine engine, Request request) {
         List<Story> stories = List.of(story);
         Optional<String> turn = Simulator.loopingTurn(broken);
         if (turn.isPresent() && !engine.sharesJvm(request) && !engine.programs().hasClockInside(request)) {
-            return locate(stories, events, turn, annotator -> annotator.annotate(stories));
+            return locate(stories, events, eventsOfStart(), turn, annotator -> annotator.annotate(stories));
         }
         return turn.isPresent() || !isFlooded(events) ? Located.unchanged(stories)
-                : locate(stories, events, turn, annotator -> List.of(story.withSource(annotator.busiestSender())));
+                : locate(stories, events, eventsOfStart(), turn,
+                        annotator -> List.of(story.withSource(annotator.busiestSender())));
     }
 
     private static boolean isFlooded(Consumer<Journal> events) {
@@ -79,41 +89,48 @@ public record SourceLocator(SimEngine engine, Request request) {
         return excess.sum() > FLOOD_MESSAGES;
     }
 
-    private Located locate(List<Story> stories, Consumer<Journal> events, Optional<String> loopingTurn,
+    private Located locate(List<Story> stories, Consumer<Journal> events, int maxEvents, Optional<String> loopingTurn,
                            Function<SourceAnnotator, List<Story>> annotation) {
         boolean isInJvm = engine.sharesJvm(request);
         Optional<LaunchSpec> preloaded = isInJvm ? Optional.empty() : engine.programs().preloadedLaunch(request);
-        if (context().isDebugged() || preloaded.isPresent() && !StackHook.existsFor(preloaded.get())) {
+        if (context().isDebugged()) {
             return Located.unchanged(stories);
+        } else if (preloaded.isPresent() && !StackHook.existsFor(preloaded.get())) {
+            return without(stories, "stacks cannot be recorded for this kind of program (C, C++ and Rust need "
+                    + "debug information)");
         }
-        StackReplay replay = new StackReplay(events, isInJvm ? MAX_EVENTS_IN_JVM : MAX_EVENTS_OF_PROCESSES,
-                loopingTurn);
+        StackReplay replay = new StackReplay(events, maxEvents, loopingTurn);
         RecordedStacks stacks = new RecordedStacks();
         Duration patience = loopingTurn.isPresent() ? LOOP_PATIENCE : context().patience();
         Predicate<NodeFactory> play = nodes -> replay.play(request.options(), new Player(nodes, patience), stacks);
+        boolean isSame;
         try {
-            if (!(preloaded.isPresent() ? playWithHook(preloaded.get(), play)
-                    : play.test(engine.player(request).nodes()))) {
-                return without(stories, "the replay that records stacks differed from this run");
-            }
+            isSame = preloaded.isPresent() ? playWithHook(preloaded.get(), play)
+                    : play.test(engine.player(request).nodes());
         } catch (IOException | UncheckedIOException e) {
             return without(stories, "stacks could not be recorded: " + e.getMessage());
         }
-        if (replay.isPartial()) {
+        if (!isSame || replay.isPartial()) {
             stacks.forgetThreads();
         }
-        List<Story> annotated = annotation.apply(new SourceAnnotator(replay::events, stacks, sourceFiles()));
-        return replay.isPartial() && annotated.equals(stories)
-                ? without(stories, "only the start of a long run is replayed. maelstrom why shrinks it first")
-                : new Located(annotated, Optional.empty());
+        SourceAnnotator annotator = new SourceAnnotator(replay::events, stacks, sourceFiles());
+        List<Story> annotated = annotation.apply(annotator);
+        if (!annotated.equals(stories)) {
+            return new Located(annotated, Optional.empty());
+        }
+        return without(stories, !isSame ? "the replay that records stacks differed from this run"
+                : replay.isPartial() ? "only the start of a long run is replayed. Add --shrink to get a short run"
+                : annotator.whyNoLines());
+    }
+
+    private int eventsOfStart() {
+        return engine.sharesJvm(request) ? MAX_EVENTS_IN_JVM : MAX_EVENTS_OF_PROCESSES;
     }
 
     private boolean playWithHook(LaunchSpec launch, Predicate<NodeFactory> play) throws IOException {
         try (StackHook hook = StackHook.open(launch, context(), engine.programs().builder().cache())) {
             boolean isSame = play.test(engine.programs().nodes(request, hook));
-            if (isSame) {
-                hook.report();
-            }
+            hook.report();
             return isSame;
         }
     }

@@ -117,7 +117,7 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
     public String describe(List<String> nodes) {
         List<List<String>> sides = sides(nodes);
         if (!sides.isEmpty()) {
-            return sides.size() == 1 ? "nothing"
+            return sides.size() == 1 ? "no nodes were separated"
                     : sides.stream().map(side -> String.join(" ", side)).collect(Collectors.joining(" | "));
         }
         List<String> some = nodes.stream().filter(node -> !drops.getOrDefault(node, Set.of()).isEmpty()).toList();

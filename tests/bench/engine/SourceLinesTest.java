@@ -170,6 +170,68 @@ class SourceLinesTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    void aReplayMayBeShiftedInTime() throws IOException {
+        String out = runPythonEcho("""
+                import time; time.sleep(0.01 if "faulthandler" in sys.modules else 0)
+                reply(request, type="echo_ok", echo="x")""");
+        assertTrue(out.contains("handled \"echo\" at node.py:11"), out);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void pythonShowsWhoCreatedTheTaskThatSentAMessage() throws IOException {
+        Python.assumeInstalled();
+        Path program = Files.writeString(folder.resolve("node.py"), """
+                import asyncio, json, sys
+                async def reply(request, **body):
+                    body["in_reply_to"] = request["body"]["msg_id"]
+                    print(json.dumps({"src": "n0", "dest": request["src"], "body": body}), flush=True)
+                async def main():
+                    while request := json.loads(await asyncio.to_thread(sys.stdin.readline)):
+                        if "node_ids" in request["body"]:
+                            await reply(request, type="init_ok")
+                        else:
+                            asyncio.create_task(reply(request, type="echo_ok", echo="x"))
+                asyncio.run(main())
+                """);
+        assertNames(run(TWO_ECHOES, "python3 node.py"), "at", program, "create_task");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aNoteSaysWhyOneLineThatSendsEverythingIsNotNamed() throws IOException {
+        Python.assumeInstalled();
+        Files.writeString(folder.resolve("node.py"), """
+                import json, sys
+                for request in map(json.loads, sys.stdin):
+                    body = {"type": request["body"]["type"] + "_ok", "in_reply_to": request["body"]["msg_id"]}
+                    print(json.dumps({"src": "n0", "dest": request["src"], "body": body}), flush=True)
+                """);
+        String out = run(TWO_ECHOES, "python3 node.py");
+        assertTrue(out.contains("because no line sends only the messages in question"), out);
+    }
+
+    @Test
+    void aCheapRunIsReplayedToItsEnd() throws IOException {
+        Path script = Files.writeString(folder.resolve("late.java"), """
+                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //SOURCES %s
+                record Echo(Object echo) {}
+                record EchoOk(Object echo) {}
+                int count;
+                void main() {
+                    Maelstrom.serve(node -> {
+                        node.on(Echo.class, request -> new EchoOk(++count < 2_000 ? request.echo() : "late"));
+                    });
+                }
+                """.formatted(Shell.home().resolve("lib/Maelstrom.java")));
+        String out = MaelstromCommand.run(folder, "test", "--engine", "sim", "--once", "-w", "echo", "--bin",
+                "late.java", "--node-count", "1", "--time-limit", "10", "--rate", "220", "--seed", "1").out();
+        assertNames(out, "at", script, "node.on(Echo.class");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
     void aProgramInCShowsItsLinesIfItHasDebugInformation() throws IOException {
         assumeTrue(Stream.of("cc", "addr2line").allMatch(tool -> Contexts.in(folder).onPath(tool).isPresent()));
         Path source = Files.writeString(folder.resolve("node.c"), """

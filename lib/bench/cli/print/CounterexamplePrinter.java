@@ -82,6 +82,11 @@ public final class CounterexamplePrinter implements CounterexampleSearch.Listene
                 });
     }
 
+    /** Says why there are no source lines. */
+    public void noSource(String note) {
+        out.printf("%s%n%n", note);
+    }
+
     /** No replay can show what no seed decides. */
     public void notRepeated(Object before, Object now) {
         out.printf("%nThis run is not reproducible: it was %s, and is %s now. The node depends on something "

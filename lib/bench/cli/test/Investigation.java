@@ -178,8 +178,10 @@ final class Investigation {
         RunResult run = player.play(options, steps);
         List<Story> stories = new Stories(options.workload(), run.history(), steps::replay)
                 .tell(reason.shownBy(run.verdicts()));
-        printer.source(new SourceLocator(engine, request.withOptions(options)).locate(stories, steps::replay)
-                .stories());
+        SourceLocator.Located located = new SourceLocator(engine, request.withOptions(options))
+                .locate(stories, steps::replay);
+        printer.source(located.stories());
+        located.note().ifPresent(printer::noSource);
     }
 
     private static String broken(TestRun.Outcome outcome) {

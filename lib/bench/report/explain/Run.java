@@ -237,6 +237,11 @@ public final class Run {
                         .collect(Collectors.joining(", ")))).toList();
     }
 
+    /** Why a node became deaf; empty if it never did. */
+    public Optional<String> deafness(String node) {
+        return Optional.ofNullable(deafness.get(node)).map(Deafness::why);
+    }
+
     /** Why the node of an operation was deaf before the operation ended; empty if it was not. */
     Optional<String> deafness(Op op) {
         return Optional.ofNullable(deafness.get(nodeOf(op))).filter(deaf -> deaf.nanos <= op.time())

@@ -235,7 +235,7 @@ public final class Stories {
                     first == null ? usual : usual.withHint(Hints.ofFailure(first, run, workload));
             case "unseen" -> SlowPollExplainer.in(run.history)
                     .map(line -> usual.and(List.of(line)).withHint(Hints.named("slow-polls")))
-                    .orElseGet(() -> usual.and(failedPoll(first)));
+                    .orElseGet(() -> withLastPoll(usual, first).and(failedPoll(first)));
             default -> TxnAnomalyExplainer.areIn(violation)
                     ? new TxnAnomalyExplainer(violation, run).tell(withHintOfRun(usual, violation))
                     : withHintOfRun(usual, violation);
@@ -279,6 +279,12 @@ public final class Stories {
                 .reduce((_, last) -> last).stream()
                 .map(last -> "Messages in a failed poll do not count. One such poll was that of "
                         + run.clients().at(last) + Phrases.because(last) + ".").toList();
+    }
+
+    /** Also points to the last poll, which should have returned the message of a send. */
+    private Story withLastPoll(Story usual, Op send) {
+        return run.history.clientOps().filter(op -> op.f().equals("poll") && !op.isInvoke() && op.time() > send.time())
+                .reduce((_, last) -> last).map(poll -> usual.withOperations(List.of(send, poll))).orElse(usual);
     }
 
     /** Whether the node of a poll had acknowledged the skipped message before the poll began. */

@@ -3,12 +3,12 @@ package bench.search.shrink;
 import module java.base;
 import bench.check.Status;
 import bench.check.Violation;
+import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
-import bench.search.CostModel;
 import bench.search.Deadline;
 import bench.search.RecordedRun;
 

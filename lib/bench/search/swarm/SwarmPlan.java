@@ -1,8 +1,8 @@
 package bench.search.swarm;
 
 import module java.base;
+import bench.engine.CostModel;
 import bench.run.TestOptions;
-import bench.search.CostModel;
 import bench.workload.StressConfiguration;
 
 /**

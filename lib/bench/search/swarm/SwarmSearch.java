@@ -2,10 +2,10 @@ package bench.search.swarm;
 
 import module java.base;
 import bench.check.Status;
+import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
-import bench.search.CostModel;
 import bench.search.RecordedRun;
 import bench.search.SearchProgress;
 import bench.search.pool.SimulationPool;

@@ -113,7 +113,7 @@ final class JournalClaims {
                 .allMatch(finalReadsBeside(story)::contains));
         claims.put("^The counter is .*: at the end", _ -> operations.values().stream().noneMatch(each ->
                 each.op().f().equals("add") && each.op().index() > story.operations().getFirst()));
-        claims.put("(n\\d+) logged at [\\d.]+ s: ", said -> events.stream().anyMatch(each ->
+        claims.put("(n\\d+) logged at [\\d.]+ s .possibly unrelated.: ", said -> events.stream().anyMatch(each ->
                 each.event() instanceof Event.Log log && log.node().equals(said.group(1))));
         return claims;
     }

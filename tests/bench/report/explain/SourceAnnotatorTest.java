@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
 import bench.history.Event;
+import bench.history.Op;
 import bench.node.stack.Frame;
 import bench.node.stack.ThreadState;
 import bench.node.stack.ThreadState.Kind;
@@ -48,7 +49,11 @@ class SourceAnnotatorTest {
 
     /** The excerpts of an explanation whose decisive message is the first. */
     private List<SourceExcerpt> excerpts() {
-        Story story = new Story(List.of("Wrong."), List.of(), List.of(), new Story.Clues("", List.of(0L), List.of()));
+        return excerpts(new Story(List.of("Wrong."), List.of(), List.of(),
+                new Story.Clues("", List.of(0L), List.of())));
+    }
+
+    private List<SourceExcerpt> excerpts(Story story) {
         return new SourceAnnotator(journal -> events.forEach(event -> journal.record(0, event)), stacks,
                 new SourceFiles(List.of(file), folder)).annotate(List.of(story)).getFirst().clues().source();
     }
@@ -66,6 +71,33 @@ class SourceAnnotatorTest {
         send("n0", "c1", "read_ok", frames(3, 15, 30));
         send("n0", "c1", "error", frames(3, 10, 30));
         assertEquals(List.of("n0 sent \"gossip\" to n1 at main.go:10, reached from main.go:20."), sentences());
+    }
+
+    @Test
+    void anotherGoModuleIsALibrary() throws IOException {
+        source("main.go", "code\n".repeat(30));
+        Files.writeString(folder.resolve("go.mod"), "module node\nreplace wire => ./wire\n");
+        Files.writeString(Files.createDirectory(folder.resolve("wire")).resolve("go.mod"), "module wire\n");
+        Path library = Files.writeString(folder.resolve("wire/send.go"), "code");
+        Path own = Files.writeString(Files.createDirectory(folder.resolve("peers")).resolve("tell.go"), "code");
+        send("n0", "n1", "gossip", List.of(new Frame(library.toString(), 1), new Frame(own.toString(), 1)));
+        assertEquals(List.of("n0 sent \"gossip\" to n1 at peers/tell.go:1."), sentences());
+    }
+
+    @Test
+    void aPollLeadsToItsOwnHandlerAndNotToThatOfTheCommitAfterIt() throws IOException {
+        source("main.go", "n.Handle(\"commit_offsets\", a)\nn.Handle(\"poll\", b)\n");
+        events.add(poll(0, Op.Type.INVOKE));
+        send("c1", "n0", "poll", List.of());
+        send("c1", "n0", "commit_offsets", List.of());
+        events.add(poll(1, Op.Type.OK));
+        assertEquals(List.of("n0 handled \"poll\" at main.go:2."),
+                excerpts(new Story(List.of("Wrong."), List.of(), List.of(1))).stream().map(SourceExcerpt::text)
+                        .toList());
+    }
+
+    private static Event poll(int index, Op.Type type) {
+        return new Event.Operation(new Op(index, 0, type, 0, "poll", null, null, List.of()), "n0", "c1");
     }
 
     @Test

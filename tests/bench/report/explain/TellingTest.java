@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <li>{@code @1 n0 > n1 {...}}: a message that arrives at once. {@code @1 @9 n0 > n1 {...}}: one that arrives at 9 s.
  * <li>{@code @1 n0 x n1 {...}}: a message that a partition drops.
  * <li>{@code @1 begin partition [...]}, {@code @3 end partition}: a fault with its value in the history.
- * <li>{@code @1 n2 RESUMED}: a node's new state. {@code @1 n2 logs text}: a line in its log.
+ * <li>{@code @1 n2 RESUMED}: a node's new state, and perhaps why. {@code @1 n2 logs text}: a line in its log.
  * </ul>
  *
  * <p>A question asks for the {@code story}, the {@code hint} or the {@code clues} of a value that is {@code lost}, of a
@@ -81,7 +81,8 @@ class TellingTest {
                         FaultTarget.read(words.length < 3 ? null : Edn.read(words[2])));
                 case "end" -> new Event.Fault(words[1], false, FaultTarget.ALL);
                 default -> words[1].equals("logs") ? new Event.Log(words[0], words[2])
-                        : new Event.NodeChange(words[0], Event.State.valueOf(words[1]), null);
+                        : new Event.NodeChange(words[0], Event.State.valueOf(words[1]),
+                                words.length < 3 ? null : words[2]);
             }));
             return;
         }

@@ -3,10 +3,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.cli.course.Catalogue;
+import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.node.SimulationAbortedException;
 import bench.run.TestOptions;
-import bench.search.CostModel;
 import bench.search.pool.SimulationPool;
 import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;

@@ -3,8 +3,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.cli.course.Catalogue;
+import bench.engine.CostModel;
 import bench.run.TestOptions;
-import bench.search.CostModel;
 import bench.search.swarm.SwarmPlan;
 import bench.workload.StressConfiguration;
 import org.junit.jupiter.api.Test;

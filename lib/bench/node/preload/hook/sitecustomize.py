@@ -11,8 +11,11 @@ import os
 import queue
 import signal
 import sys
+import weakref
 
 origins = {}  # by the id of a queued object: the object, which keeps its id in use, and the stack that queued it
+task_origins = weakref.WeakKeyDictionary()
+plain_create_task = None
 
 
 def stack():
@@ -40,6 +43,7 @@ def record(value, text, frames):
         return
     body = value.get("body") if isinstance(value, dict) else None
     _, origin = origins.get(id(value)) or origins.get(id(body)) or (None, "")
+    origin = origin or task_origin()
     fields = f"{text}\n\0{frames}\0{origin}\0".encode(errors="replace")
     if trace.tell() + len(fields) < len(trace):
         trace.write(fields)
@@ -50,6 +54,30 @@ def put(self, item, *args, plain=queue.Queue.put, **options):
     for part in item if type(item) is tuple else [item]:  # such as (dest, body)
         origins[id(part)] = part, frames
     return plain(self, item, *args, **options)
+
+
+def create_task(self, *args, **options):
+    task = plain_create_task(self, *args, **options)
+    task_origins[task] = stack()
+    return task
+
+
+def task_origin():
+    """The stack that created the running asyncio task, which may have no frame of the program itself.
+
+    Importing asyncio is slow, so tasks are only watched from the first message of a program that uses it.
+    """
+    global plain_create_task
+    asyncio = sys.modules.get("asyncio")
+    if not asyncio:
+        return ""
+    if not plain_create_task:
+        plain_create_task, asyncio.BaseEventLoop.create_task = asyncio.BaseEventLoop.create_task, create_task
+    try:
+        task = asyncio.current_task()
+    except RuntimeError:  # this thread has no event loop
+        return ""
+    return task_origins.get(task, "") if task else ""
 
 
 def load_shadowed_module():

@@ -67,7 +67,8 @@ public final class LostValue {
             lines.add(run.silence().orElseGet(() -> whyUntold(untold)));
         }
         Optional<String> hint = hintOfReceivers().or(() -> sending.map(RootCause::hint)).or(() -> hintOfUntold(untold));
-        return usual.withText(lines).withHint(run.log.hint().or(() -> hint.map(Hints::named)).orElse(usual.hint()))
+        return usual.withText(lines).withHint(run.log.hint().or(() -> hintOfDeafSender(untold))
+                        .or(() -> hint.map(Hints::named)).orElse(usual.hint()))
                 .withClues(new Story.Clues(usual.clues().value(), decisive, List.of()));
     }
 
@@ -103,6 +104,14 @@ public final class LostValue {
                 .flatMap(node -> retries.after(carriers.to(node)).stream()).findFirst()
                 .or(() -> untold.stream().flatMap(node -> retries.silence(run.nodeOf(known), node).stream())
                         .findFirst());
+    }
+
+    /** A deaf node that had the value may have sent it, because the journal lacks what such a node writes. */
+    private Optional<List<String>> hintOfDeafSender(List<String> untold) {
+        return untold.isEmpty() ? Optional.empty()
+                : run.nodes().stream().filter(node -> hadIt(node) || firstArrival(node).isPresent())
+                        .flatMap(node -> run.deafness(node).map(why -> Hints.named("deaf-sender", node, why)).stream())
+                        .findFirst();
     }
 
     /** Advice if no message carried the value. Nodes may encode values, such as in ranges, which proves nothing. */

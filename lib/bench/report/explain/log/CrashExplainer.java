@@ -17,6 +17,9 @@ public final class CrashExplainer implements Journal {
     /** What the simulator says of a script that threw an exception. */
     private static final Pattern WITH_CAUSE = Pattern.compile("exited with status \\d+: (.+)", Pattern.DOTALL);
 
+    /** The journal also has a crash for a node that the simulator gave up on and killed, but the reason differs. */
+    private static final Pattern ENDING = Pattern.compile("exited with status|ended by itself");
+
     /** How a program reports an error that is no exception, as Rust does when main returns one. */
     private static final Pattern ERROR = Pattern.compile("\\S+ s {2}((?i:error|fatal): .*)");
 
@@ -80,7 +83,8 @@ public final class CrashExplainer implements Journal {
         Optional<String> cause = withCause.matches() ? Optional.of(withCause.group(1))
                 : thrown.map(exception -> Phrases.plain(exception.text())).or(() -> errorIn(log));
         List<String> lines = new ArrayList<>();
-        if (ended.isPresent() && cause.isPresent()) {
+        boolean hasCrashed = ended.isPresent() && ENDING.matcher(broken.reason()).lookingAt();
+        if (hasCrashed && cause.isPresent()) {
             lines.add("%s crashed: %s".formatted(broken.node(), cause.get()));
             lines.add("It %s at %s.".formatted(broken.reason().replaceFirst("(?s): .*", ""),
                     Times.seconds(thrown.map(LoggedMistakes.Thrown::nanos).orElse(ended.getAsLong()))));
@@ -90,10 +94,10 @@ public final class CrashExplainer implements Journal {
         }
         if (last != null) {
             lines.add("%s came from %s at %s: %s".formatted(
-                    ended.isPresent() ? BEFORE_THE_CRASH : "The last message that it received", last.src(),
+                    hasCrashed ? BEFORE_THE_CRASH : "The last message that it received", last.src(),
                     Times.seconds(lastNanos), Phrases.plain(last.body())));
         }
-        if (!others.isEmpty()) {
+        if (hasCrashed && !others.isEmpty()) {
             lines.add("%s crashed, too.".formatted(Nouns.list(others, 2)));
         }
         String whole = String.join("\n", log);

@@ -23,7 +23,8 @@ public final class LogExcerpt {
     private record Line(long nanos, String node, String text) {
 
         String quote() {
-            return "%s logged at %s: %s".formatted(node, Times.seconds(nanos), Phrases.plain(text.strip()));
+            return "%s logged at %s (possibly unrelated): %s".formatted(node, Times.seconds(nanos),
+                    Phrases.plain(text.strip()));
         }
     }
 

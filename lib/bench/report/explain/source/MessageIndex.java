@@ -3,6 +3,7 @@ package bench.report.explain.source;
 import module java.base;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.history.Op;
 import bench.net.Message;
 import bench.net.Service;
 import bench.report.explain.source.SourceFiles.Line;
@@ -18,7 +19,7 @@ final class MessageIndex implements Journal {
     private final Map<RequestKey, Sent> requestsByKey = new HashMap<>();
     private final Map<Long, Sent> replies = new HashMap<>();
     private final Set<Long> received = new HashSet<>();
-    private final Map<String, Sent> lastRequests = new HashMap<>();
+    private final Map<String, List<Sent>> pendingRequests = new HashMap<>();
     private final Map<String, Integer> lastInvocations = new HashMap<>();
     private final Map<Integer, Sent> requestsByOperation = new HashMap<>();
     private final Map<Line, Set<String>> typesByLine = new HashMap<>();
@@ -63,14 +64,21 @@ final class MessageIndex implements Journal {
             case Event.Recv recv -> received.add(recv.id());
             case Event.Operation(var op, _, String client) when op.isInvoke() ->
                     lastInvocations.put(client, op.index());
-            case Event.Operation(var op, _, String client) -> {
-                requestsByOperation.put(op.index(), lastRequests.get(client));
-                requestsByOperation.put(lastInvocations.get(client), lastRequests.remove(client));
-            }
+            case Event.Operation(var op, _, String client) -> complete(op, client);
             case Event.NodeChange(String node, Event.State state, _) when state == Event.State.KILLED ->
                     killedNanos.put(node, nanos);
             default -> { }
         }
+    }
+
+    /** An operation can take several requests: a Kafka client commits its offsets as part of each poll. */
+    private void complete(Op op, String client) {
+        List<Sent> requests = Objects.requireNonNullElse(pendingRequests.remove(client), List.<Sent>of()).reversed();
+        requests.stream().filter(request -> request.type.equals(op.f())).findFirst()
+                .or(() -> requests.stream().findFirst()).ifPresent(request -> {
+                    requestsByOperation.put(op.index(), request);
+                    requestsByOperation.put(lastInvocations.get(client), request);
+                });
     }
 
     private void add(long nanos, Event.Send send) {
@@ -84,7 +92,7 @@ final class MessageIndex implements Journal {
             requestsByKey.put(new RequestKey(send.src(), send.dest(), body.path("msg_id").toString()), sent);
         }
         if (Message.isClient(send.src())) {
-            lastRequests.put(send.src(), sent);
+            pendingRequests.computeIfAbsent(send.src(), _ -> new ArrayList<>()).add(sent);
         }
         if (!sent.type.equals("error")) { // any handler may answer with one
             sent.stack.forEach(line -> typesByLine.computeIfAbsent(line, _ -> new HashSet<>()).add(sent.type));
@@ -99,7 +107,7 @@ final class MessageIndex implements Journal {
         return Optional.ofNullable(messages.get(id));
     }
 
-    /** The last request that a client sent for the operation with this index. */
+    /** The request that is named after the operation with this index, or else the operation's last request. */
     Optional<Sent> requestOf(int operation) {
         return Optional.ofNullable(requestsByOperation.get(operation));
     }

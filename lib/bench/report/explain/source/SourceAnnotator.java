@@ -56,6 +56,13 @@ public final class SourceAnnotator {
         return annotated;
     }
 
+    /** Why no explanation got a line, as the end of a sentence. */
+    public String whyNoLines() {
+        return messages.all().stream().allMatch(sent -> sent.stack().isEmpty())
+                ? "no recorded stack has a line in the program's own source files"
+                : "no line sends only the messages in question, and their handler was not found in the source";
+    }
+
     /** The line that sent the most messages between nodes; empty if there is none. */
     public List<SourceExcerpt> busiestSender() {
         List<Sent> all = messages.all().stream().filter(sent -> sent.isFromNode() && sent.isToNode()).toList();

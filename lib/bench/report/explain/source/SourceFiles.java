@@ -23,6 +23,8 @@ public final class SourceFiles {
 
     private final List<Path> named;
     private final Path workingFolder;
+    /** Empty unless the program was given as Go source in a module. */
+    private final Optional<Path> goModule;
     private final Map<String, Optional<Path>> resolved = new HashMap<>();
     private final Map<Path, List<String>> texts = new TreeMap<>();
 
@@ -34,6 +36,8 @@ public final class SourceFiles {
     public SourceFiles(List<Path> named, Path workingFolder) {
         this.named = named;
         this.workingFolder = workingFolder;
+        this.goModule = named.stream().filter(file -> file.toString().endsWith(".go")).findFirst()
+                .flatMap(SourceFiles::goModuleOf);
         named.stream().map(Path::toString).filter(SOURCE.asMatchPredicate()).forEach(this::resolve);
     }
 
@@ -59,7 +63,20 @@ public final class SourceFiles {
         });
     }
 
-    private static boolean isLibrary(Path file) {
+    /** The real path of the nearest {@code go.mod} above a file. */
+    private static Optional<Path> goModuleOf(Path file) {
+        try {
+            return Stream.iterate(file.toRealPath().getParent(), Objects::nonNull, Path::getParent)
+                    .map(folder -> folder.resolve("go.mod")).filter(Files::exists).findFirst();
+        } catch (IOException e) {
+            return Optional.empty(); // the program was built elsewhere
+        }
+    }
+
+    private boolean isLibrary(Path file) {
+        if (goModule.isPresent() && !goModule.equals(goModuleOf(file))) {
+            return true;
+        }
         for (Path folder = file.getParent(); folder != null; folder = folder.getParent()) {
             if (folder.endsWith("src") && Files.exists(folder.resolve(GO_RUNTIME))) {
                 return true;

@@ -55,6 +55,13 @@ class CrashExplainerTest {
                 story("exited with status 1: IllegalStateException: boom at node.java:9").text().subList(0, 2));
     }
 
+    @Test
+    void aNodeThatWasKilledForAFloodDidNotCrash() {
+        Story story = story("got too many messages", "Traceback (most recent call last):", "KeyError: 'value'");
+        assertEquals(List.of("n1 got too many messages", "It had logged: KeyError: 'value'",
+                "The last message that it received came from n0 at 0.001 s: {\"type\":\"news\"}"), story.text());
+    }
+
     /** Each is what a language prints; of Python's and Ruby's places, only those of the program itself count. */
     @ParameterizedTest
     @ValueSource(strings = {

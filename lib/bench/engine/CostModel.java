@@ -1,4 +1,4 @@
-package bench.search;
+package bench.engine;
 
 import bench.engine.Engine.Request;
 import bench.engine.Engines.SimEngine;
