@@ -64,6 +64,12 @@ class SourceLinesTest {
         return run(TWO_ECHOES, "python3 node.py");
     }
 
+    /** A node whose handler cannot be found in the text, so that only a stack can lead to it. */
+    private static String unnamedHandler(String body) {
+        return PYTHON_ECHO.replace("on_echo", "wrong")
+                .replace("for line in", "globals()['on_' + 'echo'] = wrong\nfor line in").replace("BODY", body);
+    }
+
     /** Asserts that the output has this sentence, followed by the place of the file's first line with this code. */
     private static void assertNames(String out, String sentence, Path file, String code) throws IOException {
         List<String> lines = Files.readAllLines(file);
@@ -139,9 +145,8 @@ class SourceLinesTest {
     @EnabledOnOs(OS.LINUX)
     void pythonShowsWhoQueuedAMessage() throws IOException {
         Python.assumeInstalled();
-        Path program = Files.writeString(folder.resolve("node.py"), PYTHON_ECHO.replace("on_echo", "wrong")
-                .replace("for line in", "globals()['on_' + 'echo'] = wrong\nfor line in")
-                .replace("BODY", "reply(request, type='echo_ok', echo='x')"));
+        Path program = Files.writeString(folder.resolve("node.py"),
+                unnamedHandler("reply(request, type='echo_ok', echo='x')"));
         assertNames(run(TWO_ECHOES, "python3 node.py"), "at", program, "echo='x'");
     }
 
@@ -163,18 +168,24 @@ class SourceLinesTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aReplayThatDiffersNamesNoLine() throws IOException {
-        String out = runPythonEcho("reply(request, type='echo_ok', echo=os.environ.get('PYTHONPATH', ''))");
+        Python.assumeInstalled();
+        Files.writeString(folder.resolve("node.py"), unnamedHandler(
+                "reply(request, type='echo_ok', echo=os.environ.get('PYTHONPATH', ''))"));
+        String out = run(TWO_ECHOES, "python3 node.py");
         assertTrue(out.contains("the replay that records stacks differed from this run"), out);
         assertFalse(out.contains("node.py:"), out);
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aReplayMayBeShiftedInTime() throws IOException {
-        String out = runPythonEcho("""
-                import time; time.sleep(0.01 if "faulthandler" in sys.modules else 0)
-                reply(request, type="echo_ok", echo="x")""");
-        assertTrue(out.contains("handled \"echo\" at node.py:11"), out);
+    void aReplayMayShiftNodesAgainstEachOther() throws IOException {
+        Python.assumeInstalled();
+        Path program = Files.writeString(folder.resolve("node.py"), unnamedHandler(
+                "reply(request, type='echo_ok', echo='x')").replace("def on_init(request):", """
+                def on_init(request):
+                    import time; time.sleep(0.01 * (request["dest"] == "n0" and "faulthandler" in sys.modules))"""));
+        assertNames(run(TWO_ECHOES.replace("--nodes n0", "--nodes n0,n1"), "python3 node.py"), "at", program,
+                "echo='x'");
     }
 
     @Test

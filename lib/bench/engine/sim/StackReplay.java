@@ -12,11 +12,8 @@ import bench.run.TestOptions;
 import bench.run.TestRun;
 
 /**
- * Replays a run, or the start of a long one, while its nodes record their stacks, and checks how far it has the same
- * events in the same order.
- *
- * <p>Log lines are not compared, because they may contain addresses and temporary paths. Neither are times: each read
- * of the clock takes virtual time, and Python reads it for every import, so loading a hook can shift a whole run.
+ * Replays a run, or the start of a long one, while its nodes record their stacks. A stack is kept only if the
+ * {@link ReplayMatcher} shows that it belongs to a message of the original run.
  */
 public final class StackReplay {
 
@@ -24,9 +21,9 @@ public final class StackReplay {
     private final List<Timed> original = new ArrayList<>();
     private final int maxEvents;
     private final Optional<String> loopingTurn;
+    private final ReplayMatcher matcher = new ReplayMatcher();
     private boolean isCut;
-    private int matched;
-    private boolean hasDiverged;
+    private int replayedEvents;
     private boolean isOver;
     private EventLoop loop;
 
@@ -47,6 +44,7 @@ public final class StackReplay {
                 isCut |= isCrash(event) || original.size() == maxEvents;
                 if (!isCut) {
                     original.add(new Timed(nanos, event));
+                    matcher.expect(event);
                 }
             }
         });
@@ -61,18 +59,13 @@ public final class StackReplay {
         return isCut && loopingTurn.isEmpty();
     }
 
-    /** Passes on the original journal. From where the replay differed, it only says which messages arrived. */
-    public synchronized void events(Journal journal) {
-        for (int i = 0; i < original.size(); i++) {
-            Timed each = original.get(i);
-            if (i < matched || !hasDiverged || each.event instanceof Event.Recv) {
-                journal.record(each.nanos, each.event);
-            }
-        }
+    /** Passes on the part of the journal that is replayed. */
+    public void events(Journal journal) {
+        original.forEach(each -> journal.record(each.nanos, each.event));
     }
 
     /**
-     * Plays the run again, once, and returns whether it had the events of the original. After a looping node is killed,
+     * Plays the run again, once, and returns whether no node behaved differently. After a looping node is killed,
      * the others go on for a moment that depends on the machine. Such runs must agree as far as both go, and must be
      * given up in the same turn.
      */
@@ -87,9 +80,9 @@ public final class StackReplay {
                     player.patience());
         }
         synchronized (this) {
-            hasDiverged |= loopingTurn.isEmpty() ? matched < original.size()
-                    : !loopingTurn.equals(Optional.ofNullable(outcome.broken()).flatMap(Simulator::loopingTurn));
-            return !hasDiverged;
+            stacks.forgetMessages(matcher.unmatched());
+            return !matcher.hasDiverged() && (loopingTurn.isEmpty() ? isCut || matcher.isComplete()
+                    : loopingTurn.equals(Optional.ofNullable(outcome.broken()).flatMap(Simulator::loopingTurn)));
         }
     }
 
@@ -97,23 +90,13 @@ public final class StackReplay {
         if (isOver || event instanceof Event.Log) {
             return;
         }
-        if (matched < original.size() && isSame(original.get(matched).event, event)) {
-            matched++;
-            return;
+        isOver = loopingTurn.isPresent() && isCrash(event);
+        if (!isOver) {
+            matcher.observe(event);
+            isOver = ++replayedEvents > original.size();
         }
-        isOver = true;
-        hasDiverged = !(isCut && matched == original.size() || loopingTurn.isPresent() && isCrash(event));
-        if (loop != null && (hasDiverged || loopingTurn.isEmpty() || matched == maxEvents)) {
+        if (isOver && loop != null && (matcher.hasDiverged() || loopingTurn.isEmpty() || replayedEvents > maxEvents)) {
             loop.stop();
         }
-    }
-
-    /** Leaves out the times inside events. An operation's values are compared as part of its messages. */
-    private static boolean isSame(Event one, Event other) {
-        if (one instanceof Event.Operation(var op, _, _) && other instanceof Event.Operation(var again, _, _)) {
-            return op.index() == again.index() && op.process() == again.process() && op.type() == again.type();
-        }
-        return one instanceof Event.Late late && other instanceof Event.Late again ? late.id() == again.id()
-                : one.equals(other);
     }
 }

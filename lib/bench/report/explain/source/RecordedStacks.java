@@ -13,6 +13,7 @@ public final class RecordedStacks {
 
     private final Map<Content, Deque<List<Frame>>> stacks = new HashMap<>();
     private final Map<String, List<ThreadState>> threads = new TreeMap<>();
+    private final Set<Long> forgotten = new HashSet<>();
 
     /** What a line on stdout and a message in the journal have in common. */
     private record Content(String src, String dest, String body) {
@@ -61,7 +62,12 @@ public final class RecordedStacks {
      */
     synchronized List<Frame> take(Event.Send send) {
         Deque<List<Frame>> equal = stacks.get(new Content(send.src(), send.dest(), send.body()));
-        return equal == null || equal.isEmpty() ? List.of() : equal.remove();
+        return equal == null || equal.isEmpty() || forgotten.contains(send.id()) ? List.of() : equal.remove();
+    }
+
+    /** Drops the stacks of these messages, which a replay has not repeated, although it may have sent equal ones. */
+    public synchronized void forgetMessages(Set<Long> ids) {
+        forgotten.addAll(ids);
     }
 
     /** Drops the threads, for a replay that has stopped early: they do not show the end of the run. */
