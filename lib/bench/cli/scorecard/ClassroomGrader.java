@@ -81,8 +81,7 @@ final class ClassroomGrader {
 
     private void judge(String person, Submission program) {
         String shown = person + "/" + program.shown();
-        program.makeExecutable();
-        TestResult refused = null;
+        TestResult refused = program.refusedAt(program.levels().getFirst(), shown).orElse(null);
         for (Challenge level : program.levels()) {
             TestResult result;
             try {

@@ -56,10 +56,11 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
         Map<String, TestResult> refused = new LinkedHashMap<>();
         for (Challenge level : Catalogue.challenges()) {
             List<Submission> scripts = folder.isEmpty() ? List.of(new Submission(level.script(),
-                    home.resolve(level.script()), List.of(level.script()), List.of(level)))
+                    home.resolve(level.script()), List.of(level.script()), List.of(level), Optional.empty()))
                     : own.stream().filter(each -> each.levels().contains(level)).toList();
             for (Submission submission : scripts) {
                 String script = submission.shown();
+                submission.refusedAt(level, script).ifPresent(result -> refused.put(script, result));
                 TestResult result = refused.containsKey(script) ? refused.get(script).as(level.level())
                         : processes.run(folder.orElse(home),
                                 new Words(submission.challenge(level, folder.orElse(home))).with(judge),
@@ -84,10 +85,9 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
         SubmissionFinder finder = new SubmissionFinder(builder, top);
         List<Submission> found = finder.find();
         finder.notes().forEach(note -> builder.context().err().println("Note: " + Printable.lines(note)));
-        require(!found.isEmpty(), "No program for any level was found in " + top + ". Put the level or its workload "
+        require(!found.isEmpty(), "Found no program in " + top + " for any level. Put the level or its workload "
                 + "into the name of a program (my_broadcast.java) or of its folder (3a/main.py), or add a line such "
                 + "as: // test: -w broadcast");
-        found.forEach(Submission::makeExecutable);
         return found;
     }
 
@@ -157,8 +157,8 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
                 script.length() <= SCRIPT_COLUMNS ? script
                         : "…" + script.substring(script.length() - SCRIPT_COLUMNS + 1),
                 shown(figures.msgsPerOp()), millis(figures.medianMillis()), millis(figures.maxMillis()),
-                shown(figures.okFraction()), result.engine(), isGood ? "" : result.isValid() ? "warning" : result.ending())
-                .stripTrailing();
+                shown(figures.okFraction()), result.engine(),
+                isGood ? "" : result.isValid() ? "warning" : result.ending()).stripTrailing();
         return isGood ? out.good(row) : out.bad(row);
     }
 

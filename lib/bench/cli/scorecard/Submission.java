@@ -2,7 +2,9 @@ package bench.cli.scorecard;
 
 import module java.base;
 import bench.base.Context;
+import bench.check.Status;
 import bench.cli.course.Catalogue.Challenge;
+import bench.cli.print.TestResult;
 import bench.program.ShellWords;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.ProgramFinder;
@@ -10,21 +12,26 @@ import bench.program.discover.ProgramFinder;
 /**
  * A program that somebody has written for some levels.
  *
- * @param shown its path in the person's folder
- * @param words what starts it, with absolute paths
+ * @param shown   its path in the person's folder
+ * @param words   what starts it, with absolute paths
+ * @param refusal why it cannot be run, if that is known before any test
  */
-public record Submission(String shown, Path file, List<String> words, List<Challenge> levels) {
-
-    /** Gives a compiled program back the run bit that it loses in many a download. */
-    void makeExecutable() {
-        if (words.size() == 1 && Files.isRegularFile(file) && !Files.isExecutable(file)) {
-            file.toFile().setExecutable(true); // if it may not, the test says what is missing
-        }
-    }
+public record Submission(String shown, Path file, List<String> words, List<Challenge> levels,
+                         Optional<String> refusal) {
 
     /** What to give {@code --bin} in any folder. */
     String bin() {
+        return bin(words);
+    }
+
+    static String bin(List<String> words) {
         return words.size() == 1 ? words.getFirst() : ShellWords.join(words);
+    }
+
+    /** Its result at a level, if it cannot be run. */
+    Optional<TestResult> refusedAt(Challenge level, String name) {
+        return refusal.map(why -> new TestResult(level.level(), name, "", Status.REFUSED, why.lines().toList(),
+                Duration.ZERO));
     }
 
     /** What to give {@code --bin} in the person's folder. */
@@ -33,7 +40,7 @@ public record Submission(String shown, Path file, List<String> words, List<Chall
         List<String> relative = words.stream().map(word -> word.equals(top) ? "."
                 : word.startsWith(top + "/") ? word.substring(top.length() + 1)
                 : word.replace('"' + top, "\".")).toList(); // a path in the code behind python3 -c
-        return relative.size() == 1 ? relative.getFirst() : ShellWords.join(relative);
+        return bin(relative);
     }
 
     /** The arguments of the command that tests it at a level, in the person's folder. */
@@ -52,12 +59,14 @@ public record Submission(String shown, Path file, List<String> words, List<Chall
         for (Found program : ProgramFinder.in(top, isDeep, context)) {
             Candidate.byName(context.home(), top, program).ifPresent(candidates::add);
         }
-        return of(top, Candidate.assign(candidates));
+        return of(top, Candidate.assign(candidates), _ -> Optional.empty());
     }
 
-    static List<Submission> of(Path top, Map<Found, List<Challenge>> levels) {
+    static List<Submission> of(Path top, Map<Found, List<Challenge>> levels,
+                               Function<Found, Optional<String>> refusal) {
         return levels.keySet().stream().map(program -> new Submission(shown(top, program), program.file(),
-                program.words(), levels.get(program))).sorted(Comparator.comparing(Submission::shown)).toList();
+                        program.words(), levels.get(program), refusal.apply(program)))
+                .sorted(Comparator.comparing(Submission::shown)).toList();
     }
 
     private static String shown(Path top, Found program) {

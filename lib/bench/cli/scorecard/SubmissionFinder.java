@@ -8,6 +8,8 @@ import bench.engine.Engine.Request;
 import bench.node.LaunchSpec;
 import bench.program.BuildException;
 import bench.program.Builder;
+import bench.program.ExecDiagnostics;
+import bench.program.Program;
 import bench.program.StaleBinary;
 import bench.program.cargo.CargoBuild;
 import bench.program.discover.NodeRecognizer;
@@ -28,6 +30,8 @@ public final class SubmissionFinder {
     private final Context context;
     private final Path top;
     private final List<String> notes = new ArrayList<>();
+    /** By the folder of each Cargo project that was not built completely. */
+    private final Map<Path, String> cargoErrors = new HashMap<>();
 
     public SubmissionFinder(Builder builder, Path folder) throws IOException {
         this.builder = builder;
@@ -70,7 +74,7 @@ public final class SubmissionFinder {
             programs.stream().filter(program -> !levels.containsKey(program) && NodeRecognizer.isUnbuiltMain(program))
                     .forEach(this::noteUnbuilt);
         }
-        return Submission.of(top, levels);
+        return Submission.of(top, levels, this::refusal);
     }
 
     private void noteUnbuilt(Found program) {
@@ -83,16 +87,15 @@ public final class SubmissionFinder {
     private List<Found> programs() throws IOException, InterruptedException {
         List<Found> programs = new ArrayList<>(ProgramFinder.in(top, true, context));
         Set<Path> included = new HashSet<>();
-        List<Path> failed = new ArrayList<>();
         for (Path manifest : ProgramFinder.cargoManifests(top)) {
-            if (included.contains(manifest) || failed.stream().anyMatch(manifest::startsWith)) {
+            if (included.contains(manifest) || cargoErrors.keySet().stream().anyMatch(manifest::startsWith)) {
                 continue;
             }
             Path project = manifest.getParent();
             CargoBuild build = CargoBuild.of(manifest, context);
             included.addAll(build.manifests());
             if (build.error().isPresent()) {
-                failed.add(project);
+                cargoErrors.put(project, build.error().get());
                 notes.add("%s could not be built: %s".formatted(context.shown(manifest), build.error().get()));
             } else {
                 programs.removeIf(each -> each.file().startsWith(project.resolve("target"))
@@ -131,7 +134,7 @@ public final class SubmissionFinder {
             problem = answersInit ? "it answers init, but no request of any level. It may need an argument."
                     : "it does not answer init. It may be a library, or need an argument.";
         } catch (BuildException | IOException e) {
-            problem = context.shown(e.getMessage()).replaceFirst("^--bin: ", "");
+            problem = reason(e);
         }
         if (explains) {
             notes.add(context.shown(program.file()) + " was not tested: " + problem);
@@ -168,8 +171,33 @@ public final class SubmissionFinder {
     }
 
     private LaunchSpec launch(Found program) {
-        Submission submission = new Submission(program.name(), program.file(), program.words(), List.of());
-        submission.makeExecutable();
-        return Request.of(submission.bin(), builder, List.of(), null).launch(builder);
+        return Request.of(prepare(program), builder, List.of(), null).launch(builder);
+    }
+
+    /** Why a program cannot be started at all. Finding that out here saves a process for each of its levels. */
+    private Optional<String> refusal(Found program) {
+        try {
+            Program.parse(prepare(program), context);
+            return Optional.empty();
+        } catch (BuildException e) {
+            return cargoErrors.keySet().stream()
+                    .filter(project -> program.name().endsWith(".rs") && program.file().startsWith(project))
+                    .findFirst().map(project -> "Cargo could not build it: " + cargoErrors.get(project))
+                    .or(() -> Optional.of(reason(e)));
+        }
+    }
+
+    /** Restores the executable bit that a compiled program loses in many downloads, and returns its {@code --bin}. */
+    private static String prepare(Found program) {
+        if (program.words().size() == 1 && ExecDiagnostics.isNative(program.file())
+                && !Files.isExecutable(program.file())) {
+            program.file().toFile().setExecutable(true); // if that is not allowed, the refusal says what is missing
+        }
+        return Submission.bin(program.words());
+    }
+
+    /** Without the option, which the user has not typed, and without the line in which Go names the package. */
+    private String reason(Exception e) {
+        return context.shown(e.getMessage()).replaceFirst("^(--bin: |# \\S+\n)", "");
     }
 }

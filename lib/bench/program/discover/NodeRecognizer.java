@@ -15,7 +15,7 @@ public final class NodeRecognizer {
     /** A reply of Maelstrom's protocol, or the use of a library for it. */
     private static final Pattern PROTOCOL = Pattern.compile("(init|echo|generate|broadcast|add|send|txn)_ok"
             + "|(Init|Echo|Generate|Broadcast|Add|Send|Txn)Ok|jepsen-io/maelstrom|Maelstrom\\.serve"
-            + "|(from|import) maelstrom\\b");
+            + "|in_reply_to|(from|import) maelstrom\\b");
 
     /** Tests and build files mention the protocol, too. */
     private static final Pattern TOOL = Pattern.compile("(?i)(.*[^a-z])?(tests?|spec|bench|check|setup)([^a-z].*)?");
@@ -112,7 +112,7 @@ public final class NodeRecognizer {
     public static boolean binaryMentionsProtocol(InputStream binary) throws IOException {
         try (binary) {
             String bytes = new String(binary.readNBytes(BINARY_BYTES), StandardCharsets.ISO_8859_1);
-            return bytes.contains("init_ok") || bytes.contains("InitOk");
+            return bytes.contains("init_ok") || bytes.contains("in_reply_to") && bytes.contains("node_id");
         }
     }
 }
