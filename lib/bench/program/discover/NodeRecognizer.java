@@ -65,6 +65,10 @@ public final class NodeRecognizer {
         }
     }
 
+    static boolean mentionsProtocol(String source) {
+        return PROTOCOL.matcher(source).find();
+    }
+
     static boolean hasMain(Path source) throws IOException {
         return MAIN.matcher(LenientText.head(source, SOURCE_BYTES)).find();
     }
@@ -79,7 +83,7 @@ public final class NodeRecognizer {
         }
         boolean isEntryPoint = ENTRY_POINT.matcher(program.name()).matches() || file.endsWith("pyproject.toml");
         return isEntryPoint ? sourcesMentionProtocol(file.getParent())
-                : !file.endsWith("package.json") && PROTOCOL.matcher(text).find();
+                : !file.endsWith("package.json") && mentionsProtocol(text);
     }
 
     /** The root of the Go module around a package, or the package's folder if it is in none. */
@@ -90,7 +94,7 @@ public final class NodeRecognizer {
 
     private static boolean sourcesMentionProtocol(Path folder) throws IOException {
         for (Path source : WatchedFiles.sourcesIn(folder)) {
-            if (PROTOCOL.matcher(LenientText.head(source, SOURCE_BYTES)).find()) {
+            if (mentionsProtocol(LenientText.head(source, SOURCE_BYTES))) {
                 return true;
             }
         }

@@ -59,7 +59,7 @@ public final class ProgramFinder {
             + "|scenario|o|a|so(\\.[0-9]+)*|dylib|rlib|rmeta|d|pdb|class|hi|cm[ioxat]+|beam|pyc)"
             + "|(?i)[^.]*(readme|license|makefile)");
 
-    /** A shell script that starts Maelstrom is no node. */
+    /** A script that starts Maelstrom is not a node. But a node may quote that command in a comment. */
     private static final Pattern TESTER = Pattern.compile("(?m)^[^#\\n]*\\bmaelstrom\\S*\\s+test\\s");
 
     private static final Pattern PACKAGE = Pattern.compile("(?m)^package\\s");
@@ -157,7 +157,8 @@ public final class ProgramFinder {
 
     private static boolean isTester(Path file) {
         try {
-            return TESTER.matcher(LenientText.head(file, HEAD_BYTES)).find();
+            String head = LenientText.head(file, HEAD_BYTES);
+            return TESTER.matcher(head).find() && !NodeRecognizer.mentionsProtocol(head);
         } catch (IOException e) {
             return false; // it can be started, but not read
         }

@@ -71,6 +71,15 @@ class SubmissionTest {
     }
 
     @Test
+    void aNodeThatQuotesItsTestCommandIsFoundButAScriptThatRunsItIsNot() throws IOException {
+        MaelstromCommand.run(folder, "new", "echo.py");
+        MaelstromCommand.run(folder, "new", "broadcast.js");
+        Files.writeString(folder.resolve("kafka.sh"), "#!/bin/sh\nmaelstrom test -w kafka --bin ./node\n");
+        assertEquals(List.of("broadcast.js", "echo.py"),
+                Submission.in(Contexts.in(folder), folder, true).stream().map(Submission::shown).toList());
+    }
+
+    @Test
     void ofTwoBuildsTheNewerOneCounts() throws IOException {
         write("!target/debug/echo");
         write("!target/release/echo");
