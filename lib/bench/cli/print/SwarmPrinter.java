@@ -39,9 +39,13 @@ public record SwarmPrinter(TerminalStream out) {
                 () -> out.println(out.good(afterOfficialRun
                         ? "✓ Valid, also in " + Nouns.count(result.valid(), "randomized run")
                         : "✓ Valid in " + Nouns.count(result.valid(), "simulated run"))));
-        if (result.unjudged() > 0) {
-            out.println("Note        %s had no verdict: there was nothing to check, or the simulator gave up"
-                    .formatted(Nouns.count(result.unjudged(), "more run")));
+        if (result.unjudged() > result.givenUp()) {
+            out.println("Note        %s had no verdict, because the history gave the checker too little to check"
+                    .formatted(Nouns.count(result.unjudged() - result.givenUp(), "more run")));
+        }
+        if (result.givenUp() > 0) {
+            out.println("Note        %s had no verdict, because the simulator gave up"
+                    .formatted(Nouns.count(result.givenUp(), "more run")));
         }
     }
 

@@ -39,8 +39,8 @@ import picocli.CommandLine.Parameters;
         description = "Simulates levels on many seeds, both as specified and with varied load. Faults and latencies "
                 + "stay those of the level, so a correct node has no violation.",
         footer = {"",
-            "--nemesis kill also kills nodes, which no level asks for: a node that keeps everything in memory then",
-            "loses its data, even if it is correct for its level.",
+            "--nemesis kill also kills nodes, which fly.io's levels never do: a node that keeps everything in",
+            "memory then loses its data, even if it is correct for its level.",
             "",
             "--nemesis all tries everything that the solutions in this repository tolerate:",
             "  - all faults of 'maelstrom test --nemesis'; kill only for unique ids and counters",

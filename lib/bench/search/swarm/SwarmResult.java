@@ -8,11 +8,12 @@ import bench.search.RecordedRun;
  *
  * @param played   how many runs have ended
  * @param unjudged how many of them came to no verdict
+ * @param givenUp  how many of those the simulator gave up on
  * @param failures the runs that failed, in the order of the plan
  * @param isChance whether a correct node can fail that often, too
  * @param shortIds evidence against the node that needs no failing run
  */
-public record SwarmResult(int played, int unjudged, List<Failure> failures, boolean isChance,
+public record SwarmResult(int played, int unjudged, int givenUp, List<Failure> failures, boolean isChance,
                           Optional<IdEntropyEstimator> shortIds) {
 
     /** @param number which run it was, from 1 */

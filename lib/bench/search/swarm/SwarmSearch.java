@@ -26,7 +26,7 @@ public final class SwarmSearch {
     private final List<Failure> failures = new ArrayList<>();
     private int played;
     private int unjudged;
-    private boolean hasSimulatorGivenUp;
+    private int givenUp;
 
     /** @param run is kept only if it failed */
     private record Ended(Status status, boolean gaveUp, Optional<RecordedRun> run) {
@@ -53,7 +53,7 @@ public final class SwarmSearch {
      */
     public SwarmResult playEarlyRuns(int count, SimulationPool pool, SearchProgress progress)
             throws InterruptedException {
-        return play(Math.min(count, plan.earlyRuns()), () -> hasSimulatorGivenUp, pool, progress);
+        return play(Math.min(count, plan.earlyRuns()), () -> givenUp > 0, pool, progress);
     }
 
     private SwarmResult play(int count, BooleanSupplier stops, SimulationPool pool, SearchProgress progress)
@@ -68,7 +68,7 @@ public final class SwarmSearch {
             Ended ended = SimulationPool.await(pending.remove());
             played++;
             unjudged += ended.status() == Status.UNKNOWN ? 1 : 0;
-            hasSimulatorGivenUp |= ended.gaveUp();
+            givenUp += ended.gaveUp() ? 1 : 0;
             ended.run().ifPresent(run -> failures.add(new Failure(played, run)));
             progress.update(played, failures.size());
         }
@@ -78,7 +78,7 @@ public final class SwarmSearch {
     private SwarmResult soFar() {
         boolean isChance = failures.size() < mix.fewestFailures()
                 && failures.stream().allMatch(failure -> RunsPerWorkload.canBeChance(failure.run().result()));
-        return new SwarmResult(played, unjudged, List.copyOf(failures), isChance, mix.shortIds());
+        return new SwarmResult(played, unjudged, givenUp, List.copyOf(failures), isChance, mix.shortIds());
     }
 
     private Ended playOne(TestOptions test, Player player) {
