@@ -27,8 +27,9 @@ class PartitionTest {
 
     /** Some of Jepsen's partitions part nobody, and scenarios have them. */
     @ParameterizedTest
-    @CsvSource({"n0 n1 n2 |, nothing", "| n0 n1 n2, nothing", "n2 | n0 n1, n2 | n0 n1", "'n0,n1|n2', n2 | n0 n1",
-        "{}, nothing", "'{\"n0\" [\"n1\"]}', n0 does not hear n1"})
+    @CsvSource({"n0 n1 n2 |, no nodes were separated", "| n0 n1 n2, no nodes were separated",
+        "n2 | n0 n1, n2 | n0 n1", "'n0,n1|n2', n2 | n0 n1",
+        "{}, no nodes were separated", "'{\"n0\" [\"n1\"]}', n0 does not hear n1"})
     void sidesAreReadAsPeopleWriteThem(String text, String description) {
         assertEquals(description, Partition.parse(text).describe(NODES));
     }

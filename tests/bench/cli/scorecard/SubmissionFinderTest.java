@@ -1,6 +1,7 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import bench.base.Context;
@@ -112,7 +113,8 @@ class SubmissionFinderTest {
 
     @Test
     void aCargoProjectIsBuiltAsFarAsItCompiles() throws Exception {
-        Shell.assumeThereIs("cargo");
+        // That of rustup is on the PATH, but fails, where the home folder has no toolchain.
+        assumeTrue(Shell.in(folder).run("", "sh", "-c", "cargo --version").status() == 0, "there is no working cargo");
         write("Cargo.toml", "[package]\nname = \"nodes\"\nversion = \"0.1.0\"\nedition = \"2021\"\n");
         Path source = write("src/bin/ids.rs", RUST_NODE);
         assertEquals("target/debug/ids: 2", find());

@@ -331,17 +331,12 @@ class SimulationProbeTest {
     void aRunThatDoesNotRepeatItselfIsNotShrunk() throws IOException {
         Files.writeString(folder.resolve("moody.py"), """
                 import pathlib
-                starts = pathlib.Path("%s")
-                starts.write_text(starts.read_text() + "1")
-                """.formatted(folder.resolve("starts")) + Python.ECHO.replace("    print(",
-                "    if len(starts.read_text()) % 2: body['echo'] = 'wrong'\n    print("));
-        StringBuilder said = new StringBuilder();
-        for (String starts : List.of("", "1")) {
-            Files.writeString(folder.resolve("starts"), starts);
-            said.append(test("python3 moody.py", ECHO, "--rate", "20", "--shrink").out());
-        }
-        assertTrue(said.toString().contains("This run is not reproducible: it was invalid, and is valid now."),
-                said::toString);
+                echoed = pathlib.Path("%s")
+                is_first = not echoed.exists()
+                """.formatted(folder.resolve("echoed")) + Python.ECHO.replace("    print(",
+                "    if is_first and 'echo' in body: echoed.touch(); body['echo'] = 'wrong'\n    print("));
+        String said = test("python3 moody.py", ECHO, "--rate", "20", "--shrink").out();
+        assertTrue(said.contains("This run is not reproducible: it was invalid, and is valid now."), said);
     }
 
     @Test
