@@ -14,8 +14,11 @@ record Shell(Path folder, Map<String, String> environment) {
     /** How a command ended. */
     record Result(int status, String out, String err) {
 
-        Result { // which waits a command mentions depends on the load of the machine
-            err = err.replaceAll("(?m)^ *\\d+ s  [\\w ]+\n", "");
+        /** Says what a slow command is doing. Whether it appears depends on the load of the machine. */
+        static final String PROGRESS_LINE = "(?m)^ *\\d+ s  [\\w ]+\n";
+
+        Result {
+            err = err.replaceAll(PROGRESS_LINE, "");
         }
     }
 

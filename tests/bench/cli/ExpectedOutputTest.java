@@ -108,7 +108,7 @@ class ExpectedOutputTest {
     private String everywhereAlike(String output) {
         return output.replaceAll("\\d{8}T\\d{6}\\.\\d{3}", "TIME").replaceAll("\\d{4}-\\d\\d-\\d\\d", "DATE")
                 .replaceAll("(runs? in )[\\d.]+ s, .*", "$1…")
-                .replaceAll("(?m)^ *\\d+ s  [\\w ]+\n", "") // how far a slow run is
+                .replaceAll(Shell.Result.PROGRESS_LINE, "")
                 .replaceAll(MaelstromCommand.INCIDENTAL + "+", "")
                 .replace(folder + "/", "").replace(folder.relativize(Shell.home()).toString(), "CLONE");
     }

@@ -77,7 +77,7 @@ class SwarmSearchTest {
             assertEquals(1, result.status(), result.out());
             assertTrue(result.out().contains("--search-seed 42 repeats it"), result.out());
             assertTrue(Files.readString(own.resolve("result.json")).contains("\"search-seed\" : 42,"));
-            outputs.add(result.out().replaceAll("\\d{8}T[\\d.]+|(?m)^ *\\d+ s  [\\w ]+\n", ""));
+            outputs.add(result.out().replaceAll("\\d{8}T[\\d.]+|" + Shell.Result.PROGRESS_LINE, ""));
         }
         assertEquals(1, outputs.size(), () -> String.join("\n----\n", outputs));
     }
