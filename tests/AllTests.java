@@ -38,6 +38,9 @@ static final List<String> THRIFTY_COMPILER = List.of("-XX:Tier4InvocationThresho
         "-XX:Tier4BackEdgeThreshold=400000", "-XX:MaxInlineLevel=5", "-XX:FreqInlineSize=100",
         "-XX:InlineSmallCode=800");
 
+/** The tests' commands end before C2 pays off, and before they need what the start-up archive would have compiled. */
+static final String BRIEF_COMMANDS = "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining";
+
 void main(String... names) throws Exception {
     Path home = home();
     Map<String, Path> all = testsIn(home.resolve("tests"));
@@ -152,7 +155,7 @@ int run(String classpath, String... names) throws IOException, InterruptedExcept
     builder.environment().put("MAELSTROM_OTHER_RUNS", OTHER_RUNS);
     builder.environment().put("MAELSTROM_RACES", "off"); // only RaceSearchTest pays for a race build
     builder.environment().put("CI", "true"); // searches have a fixed seed
-    builder.environment().put("MAELSTROM_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1"); // workers end before C2 pays off
+    builder.environment().put("MAELSTROM_JAVA_OPTIONS", BRIEF_COMMANDS);
     Process tests = builder.start();
     Runtime.getRuntime().addShutdownHook(new Thread(tests::destroy));
     return tests.waitFor();

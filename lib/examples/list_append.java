@@ -31,7 +31,6 @@ record Batch(String id, List<Txn> txns) {}
 final Batch NONE = new Batch("none", List.of());
 final int MOST_READ_AHEAD = 64;
 final long PATIENCE_MILLIS = 3_000; // the helper sends no reply to a client after 3.3 s
-final long POLL_MILLIS = 2;
 
 Maelstrom.Node node;
 final Map<Object, List<Object>> lists = new HashMap<>();
@@ -42,10 +41,7 @@ final Map<Txn, TxnOk> replies = new IdentityHashMap<>(); // two requests may be 
 TxnOk answer(Txn txn) {
     waiting.add(txn);
     replies.put(txn, null);
-    long patienceEnd = node.now() + PATIENCE_MILLIS;
-    while (replies.get(txn) == null && node.now() < patienceEnd) {
-        node.sleep(POLL_MILLIS);
-    }
+    node.waitUntil(() -> replies.get(txn) != null, PATIENCE_MILLIS);
     TxnOk reply = replies.remove(txn);
     if (reply == null) { // it may still get into the log
         throw new Maelstrom.RpcError(Maelstrom.Code.TIMEOUT, "this node is behind the log, or lin-kv does not answer");
@@ -55,9 +51,7 @@ TxnOk answer(Txn txn) {
 
 /** Puts all that waits into the log, as one batch. The further behind a node is, the more batches it reads at once. */
 void append() {
-    if (waiting.isEmpty()) {
-        return;
-    }
+    node.waitUntil(() -> !waiting.isEmpty(), Long.MAX_VALUE);
     Batch mine = new Batch(node.id() + "-" + node.random().nextLong(Long.MAX_VALUE), waiting);
     waiting = new ArrayList<>();
     int start = size;

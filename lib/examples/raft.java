@@ -72,7 +72,7 @@ Object commit(Registers.Request request) {
                 network.send(leader, command);
             }
         }
-        node.sleep(5);
+        node.waitUntil(() -> replies.get(command.id()).isPresent(), ROUND_MILLIS / 5);
     }
     return replies.remove(command.id()).orElseGet(() ->
             new Maelstrom.RpcError(Maelstrom.Code.TIMEOUT, "no majority of the nodes can be reached"));

@@ -9,7 +9,8 @@ record Shell(Path folder, Map<String, String> environment) {
     /** Starts a JVM that ends too soon for the optimizing compiler or a concurrent collector to pay off. */
     static final List<String> SHORT_LIVED_JAVA = List.of(System.getProperty("java.home") + "/bin/java",
             "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+IgnoreUnrecognizedVMOptions",
-            "-XX:+UseTransparentHugePages", "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
+            "-XX:+UseTransparentHugePages", "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0",
+            "-XX:-AOTReplayTraining");
 
     /** How a command ended. */
     record Result(int status, String out, String err) {

@@ -6,6 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import bench.base.io.FileTree;
+import bench.engine.sim.Player;
+import bench.history.Journal;
+import bench.node.LaunchSpec;
+import bench.node.NodeFactory;
+import bench.node.external.ExternalSimNode;
+import bench.node.preload.ShimBuild;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -407,6 +413,22 @@ class SimulationProbeTest {
                 "    if body[\"type\"] == \"init\": friend = body[\"node_ids\"][1]\n    body[\"in_reply_to\"]"));
         String echo = valid("python3 social.py", List.of("-w", "echo", "--node-count", "2", "--time-limit", "1")).out();
         assertTrue(echo.startsWith("Engine: sim "), echo);
+    }
+
+    /** Killing the node ends its turn. The simulator must not then go on with the test, which would never end. */
+    @Test
+    void theSimulatorStopsWhenItHasGivenUpOnANode() throws InterruptedException {
+        Path library = new ShimBuild(Contexts.in(folder), Contexts.cache(Contexts.installation().cache())).library()
+                .file();
+        LaunchSpec launch = new LaunchSpec(List.of("python3", "-c", "while True: pass"), folder, System.getenv());
+        NodeFactory nodes = ExternalSimNode.factory(launch, library);
+        CompletableFuture<Thread> simulator = new CompletableFuture<>();
+        Player player = new Player(nodes.madeBy(around -> {
+            simulator.complete(Thread.currentThread());
+            return nodes.create(around);
+        }), Duration.ofMillis(300));
+        assertTrue(player.play(Scripts.parse("any", ECHO, 1), Journal.NOBODY).gaveUp());
+        assertTrue(simulator.join().join(Duration.ofMinutes(1)));
     }
 
     /** Such as one that sends again whatever it could not write as JSON. */

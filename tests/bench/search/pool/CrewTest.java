@@ -24,7 +24,8 @@ class CrewTest {
     private Path folder;
 
     private Crew crew(String worker) throws IOException {
-        return new Crew(Contexts.of(Shell.in(folder), System.out, System.err, 2, Context.NodeLimits.DEFAULT),
+        Shell shell = Shell.in(folder).with(Context.JAVA_OPTIONS, ""); // not those of the suite
+        return new Crew(Contexts.of(shell, System.out, System.err, 2, Context.NodeLimits.DEFAULT),
                 CommandLauncher.PROCESSES, List.of(Shell.program(folder.resolve("worker"), worker).toString()),
                 Variants.only(Scripts.parse("echo", List.of("-w", "echo"), 1)));
     }
