@@ -1,49 +1,78 @@
 package bench.engine;
 
+import module java.base;
 import bench.engine.Engine.Request;
 import bench.engine.Engines.SimEngine;
+import bench.net.Network;
+import bench.program.ExecDiagnostics;
 import bench.run.TestOptions;
+import bench.run.result.RunResult;
 import bench.run.stress.Stress;
 
 /**
- * Estimates the processor time of a run from its options alone, for each kind of node. Searches count their work with
- * it and not with a clock, so that they do the same work on every machine.
+ * Estimates the processor time of a run for each kind of node: beforehand from its options, and afterwards from its
+ * messages. Searches count their work with it and not with a clock, so that they do the same work on every machine.
+ * All numbers are milliseconds, measured with simple nodes on a slow core.
  */
 public enum CostModel {
 
-    IN_JVM(1, 0.15, 0.5, 6_000),
-    PATCHED_GO(5, 0.2, 1, 8_000),
-    PROCESS(30, 0.25, 2, 10_000),
-    /** A JVM or .NET, which takes long to start. */
-    MANAGED_PROCESS(700, 0.5, 3, 15_000);
+    IN_JVM(1, 0.5, 0.075, 6_000, 2_000),
+    PATCHED_GO(7, 1, 0.1, 5_000, 2_500),
+    /** Machine code with the preloaded library, such as C or Rust. */
+    NATIVE(12, 2, 0.125, 5_000, 2_000),
+    /** Python, JavaScript and the like. Starting them is most of a short run, so they get more time. */
+    INTERPRETED(110, 2, 0.175, 8_000, 6_000),
+    /** A JVM or .NET, which takes longer still to start. */
+    MANAGED(700, 3, 0.25, 15_000, 2_000);
+
+    private static final Pattern VIRTUAL_MACHINE = Pattern.compile("java|dotnet");
+    private static final Pattern INTERPRETER = Pattern.compile(
+            "(python|pypy|node|nodejs|deno|bun|ruby|perl|php|lua|luajit|bb|julia|racket)[\\d.]*");
+
+    /** Writing and parsing JSON, in the node and in the bench together. It is about the same in every language. */
+    private static final double CHARACTER_MILLIS = 0.000_1;
+    /** What the cost of a message includes. */
+    private static final int USUAL_CHARACTERS = 100;
 
     /** A client waits for each reply, so it gets no more operations done in a second of virtual time. */
     private static final int MOST_OPERATIONS_OF_A_CLIENT = 1_600;
-    /** What each further node adds to the cost of an operation. */
-    private static final double REPLICATION = 0.25;
+    /** The messages that each further node adds to the request and the reply of an operation. */
+    private static final double REPLICATION = 0.5;
     /** About how long a scenario lasts, in seconds. */
     private static final int SCENARIO_SECONDS = 5;
 
     private final double startMillis;
-    private final double operationMillis;
     private final double nodeSecondMillis;
+    private final double messageMillis;
     private final double searchMillis;
+    private final double shrinkMillis;
 
-    CostModel(double startMillis, double operationMillis, double nodeSecondMillis, double searchMillis) {
+    CostModel(double startMillis, double nodeSecondMillis, double messageMillis, double searchMillis,
+              double shrinkMillis) {
         this.startMillis = startMillis;
-        this.operationMillis = operationMillis;
         this.nodeSecondMillis = nodeSecondMillis;
+        this.messageMillis = messageMillis;
         this.searchMillis = searchMillis;
+        this.shrinkMillis = shrinkMillis;
     }
 
+    /** The kind is that of the process that answers, which a script may have started. */
     public static CostModel of(SimEngine engine, Request request) {
         if (engine.sharesJvm(request)) {
             return IN_JVM;
+        } else if (request.build().isPresent()) {
+            return MANAGED;
         }
-        if (request.build().isPresent() || request.file().endsWith("java") || request.file().endsWith("dotnet")) {
-            return MANAGED_PROCESS;
+        return engine.programs().preloadedLaunch(request).map(launch -> of(Path.of(launch.words().getFirst())))
+                .orElse(PATCHED_GO);
+    }
+
+    private static CostModel of(Path program) {
+        String name = program.getFileName().toString();
+        if (VIRTUAL_MACHINE.matcher(name).matches()) {
+            return MANAGED;
         }
-        return engine.canStall(request) ? PATCHED_GO : PROCESS;
+        return INTERPRETER.matcher(name).matches() || !ExecDiagnostics.isNative(program) ? INTERPRETED : NATIVE;
     }
 
     /** What the short runs of a search may cost together. */
@@ -51,18 +80,31 @@ public enum CostModel {
         return searchMillis;
     }
 
-    public double millis(TestOptions test) {
-        if (test.plan() != null) {
-            return millis(test, SCENARIO_SECONDS, test.plan().calls().size());
-        }
-        double seconds = test.timeLimitSeconds() * (1.0 + Stress.of(test).extraRounds(test.newWorkload()));
-        double rate = Math.min(test.rate(), test.settings().concurrency() * MOST_OPERATIONS_OF_A_CLIENT);
-        return millis(test, seconds, seconds * rate);
+    /** What shrinking a failure may cost. That is little, because the user is waiting for the explanation. */
+    public double shrinkMillis() {
+        return shrinkMillis;
     }
 
-    private double millis(TestOptions test, double seconds, double operations) {
-        int nodes = test.settings().nodes().size();
-        return nodes * (startMillis + seconds * nodeSecondMillis)
-                + operations * operationMillis * (1 + (nodes - 1) * REPLICATION);
+    /** What a run will cost if its nodes send few messages. */
+    public double millis(TestOptions test) {
+        double rate = Math.min(test.rate(), test.settings().concurrency() * MOST_OPERATIONS_OF_A_CLIENT);
+        double operations = test.plan() != null ? test.plan().calls().size() : seconds(test) * rate;
+        return idleMillis(test) + operations * (2 + (test.settings().nodes().size() - 1) * REPLICATION) * messageMillis;
+    }
+
+    /** What a run has cost. */
+    public double millis(RunResult run) {
+        Network.Stats traffic = run.outcome().stats();
+        return idleMillis(run.test()) + traffic.sent() * messageMillis
+                + Math.max(0, traffic.characters() - traffic.sent() * USUAL_CHARACTERS) * CHARACTER_MILLIS;
+    }
+
+    private double idleMillis(TestOptions test) {
+        return test.settings().nodes().size() * (startMillis + seconds(test) * nodeSecondMillis);
+    }
+
+    private static double seconds(TestOptions test) {
+        return test.plan() != null ? SCENARIO_SECONDS
+                : test.timeLimitSeconds() * (1.0 + Stress.of(test).extraRounds(test.newWorkload()));
     }
 }

@@ -165,7 +165,7 @@ public final class Cluster {
             return "it sent a message to '" + line.dest() + "', " + network.whyUnknown(line.dest(), line.body());
         }
         if (!overload.isCausedBy(line)) {
-            network.send(line.src(), line.dest(), line.body());
+            network.send(line.src(), line.dest(), line.body(), line.bodyText());
         }
         return null;
     }

@@ -5,6 +5,7 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Partition;
 import bench.history.format.Keyword;
+import bench.history.format.MessageText;
 import bench.net.Node.Load;
 import bench.net.nemesis.Fates;
 import tools.jackson.databind.node.ObjectNode;
@@ -69,8 +70,13 @@ public final class Network {
 
     /** Sends a message between two ids that the network knows. */
     public void send(String src, String dest, ObjectNode body) {
-        Message message = new Message(lastId++, src, dest, body);
-        stats = stats.with(message, Count.SENT);
+        send(src, dest, body, MessageText.of(body));
+    }
+
+    /** @param text the body as {@link MessageText} writes it */
+    void send(String src, String dest, ObjectNode body, String text) {
+        Message message = new Message(lastId++, src, dest, body, text);
+        stats = stats.with(message, new Count(1, 0, text.length()));
         journal.record(loop.now(), new Event.Send(message.id(), src, dest, message.text()));
         Inbox inbox = inboxes.get(dest);
         if (message.involvesClient()) {
@@ -278,7 +284,7 @@ public final class Network {
      */
     public record Stats(Count clients, Count servers) {
 
-        public static final Stats NONE = new Stats(new Count(0, 0), new Count(0, 0));
+        public static final Stats NONE = new Stats(new Count(0, 0, 0), new Count(0, 0, 0));
 
         private Stats with(Message message, Count more) {
             return message.involvesClient() ? new Stats(clients.plus(more), servers)
@@ -288,6 +294,11 @@ public final class Network {
         /** All messages, those of clients included. */
         public long sent() {
             return clients.sent + servers.sent;
+        }
+
+        /** The length of the bodies of all these messages. */
+        public long characters() {
+            return clients.characters + servers.characters;
         }
 
         /** Messages between servers for each operation that clients invoked. */
@@ -302,13 +313,12 @@ public final class Network {
         }
     }
 
-    private record Count(long sent, long received) {
+    private record Count(long sent, long received, long characters) {
 
-        private static final Count SENT = new Count(1, 0);
-        private static final Count RECEIVED = new Count(0, 1);
+        private static final Count RECEIVED = new Count(0, 1, 0);
 
         private Count plus(Count other) {
-            return new Count(sent + other.sent, received + other.received);
+            return new Count(sent + other.sent, received + other.received, characters + other.characters);
         }
 
         private Map<Keyword, Object> toMap(long operations) {

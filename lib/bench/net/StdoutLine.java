@@ -1,6 +1,8 @@
 package bench.net;
 
 import module java.base;
+import bench.history.format.MessageText;
+import bench.history.format.PlainJsonReader;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
@@ -14,7 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
  * A line that a node printed on stdout, as Maelstrom reads it: a message, after which something may go on that is not
  * read, or a mistake that makes the node deaf.
  */
-public record StdoutLine(String text, String src, String dest, ObjectNode body, boolean goesOn, String mistake) {
+public record StdoutLine(String text, String src, String dest, ObjectNode body, String bodyText, boolean goesOn,
+                         String mistake) {
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS) // Maelstrom reads the first value of a line,
@@ -24,7 +27,7 @@ public record StdoutLine(String text, String src, String dest, ObjectNode body, 
 
     /** A line that is wrong for a reason other than its text. */
     public static StdoutLine wrong(String text, String mistake) {
-        return new StdoutLine(text, null, null, null, false, mistake);
+        return new StdoutLine(text, null, null, null, null, false, mistake);
     }
 
     /** Parses a line. It needs no state, so any thread can call it. */
@@ -33,9 +36,13 @@ public record StdoutLine(String text, String src, String dest, ObjectNode body, 
             return wrong(text, "it printed an empty line on stdout, where each line must be a message "
                     + "(do two threads print at once?)");
         }
+        Optional<PlainJsonReader.Line> plain = PlainJsonReader.read(text);
+        if (plain.isPresent()) {
+            return parse(text, plain.get().json(), plain.get().body(), false);
+        }
         try (JsonParser parser = JSON.createParser(text)) {
             JsonNode json = JSON.readTree(parser);
-            return parse(text, json, goesOn(parser));
+            return parse(text, json, null, goesOn(parser));
         } catch (UnexpectedEndOfInputException e) {
             return wrong(text, "it printed the start of a message on stdout without its end (a message is one line)");
         } catch (JacksonException e) {
@@ -63,7 +70,8 @@ public record StdoutLine(String text, String src, String dest, ObjectNode body, 
         }
     }
 
-    private static StdoutLine parse(String text, JsonNode json, boolean goesOn) {
+    /** @param bodyText null if it has to be written again */
+    private static StdoutLine parse(String text, JsonNode json, String bodyText, boolean goesOn) {
         if (!json.isObject()) {
             return wrong(text, "it printed JSON on stdout that is not a message (an object with src, dest and body)");
         }
@@ -88,8 +96,9 @@ public record StdoutLine(String text, String src, String dest, ObjectNode body, 
         if (!body.isObject() && !empty) {
             return wrong(text, "it sent a message whose body is not an object");
         }
-        return new StdoutLine(text, json.path("src").stringValue(), json.path("dest").stringValue(),
-                body instanceof ObjectNode object ? object : JSON.createObjectNode(), goesOn, null);
+        ObjectNode fields = body instanceof ObjectNode object ? object : JSON.createObjectNode();
+        return new StdoutLine(text, json.path("src").stringValue(), json.path("dest").stringValue(), fields,
+                bodyText != null ? bodyText : MessageText.of(fields), goesOn, null);
     }
 
     private static String insteadOfAString(JsonNode json, String field) {

@@ -23,9 +23,6 @@ import bench.search.why.RaceDiagnosis;
  */
 record FailureDisplay(Context context, SimEngine engine, Request request, String bin, List<String> args) {
 
-    /** In the time of a {@link CostModel}. It is short, because the user is waiting for the explanation. */
-    private static final double SHRINKING_MILLIS = 2_000;
-
     /** A counterexample with more operations is worth more time with {@code --shrink}. */
     private static final int FEW_OPERATIONS = 5;
 
@@ -40,7 +37,7 @@ record FailureDisplay(Context context, SimEngine engine, Request request, String
     Optional<Shown> show(RecordedRun run, Runnable headline, boolean ranAlone) throws IOException {
         CounterexamplePrinter printer = new CounterexamplePrinter(context);
         CounterexampleSearch search = CounterexampleSearch.withWork(run, engine.player(request), printer,
-                CostModel.of(engine, request), SHRINKING_MILLIS);
+                CostModel.of(engine, request));
         boolean isShrinkable = isWorthShrinking(run) && search.failsAgain();
         printer.endProgress();
         if (!isShrinkable) {

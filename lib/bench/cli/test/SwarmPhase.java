@@ -178,7 +178,8 @@ final class SwarmPhase {
             return official.get();
         }
         Optional<RaceCheck> raceCheck = failsEarly ? Optional.empty() : RaceCheck.begin(engine, request, isSeedFixed);
-        SwarmResult others = play(search::playUntil, count);
+        SwarmResult others = play(wanted.isPresent() ? search::playUntil
+                : (_, pool, progress) -> search.playPlan(pool, progress), count);
         Optional<Engine.Result> verdict = others.showsBug() ? fail(others, official) : Optional.of(
                 judge(others, raceCheck.isPresent() ? raceCheck.get().play(cores) : Optional.empty(), official));
 

@@ -50,6 +50,9 @@ public final class ProgramFinder {
             "site-packages", "__pycache__", "__MACOSX", "incremental", "CMakeFiles", "obj", "test", "tests", "spec",
             "doc", "docs", "examples", "benches", "scripts", "tools");
 
+    /** A copy of upstream Maelstrom has demo nodes, and one of these files: its jar is often not committed. */
+    private static final List<String> UPSTREAM_FILES = List.of("lib/maelstrom.jar", "demo/ruby/echo.rb");
+
     /** Swift builds into this one. */
     private static final String HIDDEN_OUTPUT = ".build";
 
@@ -123,7 +126,7 @@ public final class ProgramFinder {
     private static boolean isLeftOut(Path folder) {
         String name = folder.getFileName().toString();
         return name.startsWith(".") && !name.equals(HIDDEN_OUTPUT) || LEFT_OUT.contains(name)
-                || Files.exists(folder.resolve("lib/maelstrom.jar")) // upstream Maelstrom, with its demo nodes
+                || UPSTREAM_FILES.stream().map(folder::resolve).anyMatch(Files::exists)
                 || name.equals("build") && folder.getParent().endsWith("debug") // Cargo's own
                 || name.equals("build") && folder.getParent().endsWith("release");
     }

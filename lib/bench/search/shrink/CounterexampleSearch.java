@@ -39,10 +39,9 @@ public final class CounterexampleSearch {
     }
 
     /** A search that ends after an estimated processor time, and so finds the same on every machine. */
-    public static CounterexampleSearch withWork(RecordedRun large, Player player, Listener listener, CostModel costs,
-                                                double millis) {
+    public static CounterexampleSearch withWork(RecordedRun large, Player player, Listener listener, CostModel costs) {
         return new CounterexampleSearch(large, player, listener,
-                runs -> runs.mapToDouble(costs::millis).sum() > millis);
+                runs -> runs.mapToDouble(costs::millis).sum() > costs.shrinkMillis());
     }
 
     private CounterexampleSearch(RecordedRun large, Player player, Listener listener,

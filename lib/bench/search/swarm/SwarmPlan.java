@@ -66,10 +66,15 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, int early
                 .takeWhile(sum -> sum <= millis).count();
     }
 
-    /** The run with this index, from 0. After its last test, the plan begins again with other draws. */
+    /** What the run with this index, from 0, is drawn from. After its last test, the plan begins again. */
+    TestOptions test(int index) {
+        return tests.get(index % tests.size());
+    }
+
+    /** The run with this index. */
     public TestOptions run(int index) {
         RandomGenerator random = new SplittableRandom(new SplittableRandom(official.seed()).nextLong() + index);
-        return vary(tests.get(index % tests.size()), random).withSeed(random.nextInt(SEEDS));
+        return vary(test(index), random).withSeed(random.nextInt(SEEDS));
     }
 
     /** Draws a run near a test under stress. Its rate stays within that of the test or of the official one. */

@@ -23,28 +23,39 @@ public final class SwarmSearch {
 
     private final RunsPerWorkload mix;
     private final SwarmPlan plan;
+    private final CostModel costs;
+    private final WorkBudget budget;
     private final List<Failure> failures = new ArrayList<>();
+    /** The index in the plan of the next run that counts. */
+    private int next;
     private int played;
     private int unjudged;
     private int givenUp;
 
     /** @param run is kept only if it failed */
-    private record Ended(Status status, boolean gaveUp, Optional<RecordedRun> run) {
+    private record Ended(Status status, boolean gaveUp, double millis, Optional<RecordedRun> run) {
     }
 
     /** @param official its seed decides the search */
     public SwarmSearch(TestOptions official, RunsPerWorkload mix, CostModel costs) {
         this.mix = mix;
         this.plan = SwarmPlan.of(official, mix.tests(), costs);
+        this.costs = costs;
+        this.budget = new WorkBudget(plan, costs);
     }
 
     public SwarmPlan plan() {
         return plan;
     }
 
-    /** Goes on until this many runs have ended in all, or one shows a bug. */
+    /** Plays the rest of the plan, as far as its {@link WorkBudget} allows, or until a run shows a bug. */
+    public SwarmResult playPlan(SimulationPool pool, SearchProgress progress) throws InterruptedException {
+        return play(plan.size(), budget::allows, () -> false, pool, progress);
+    }
+
+    /** Goes on until this many runs have ended in all, whatever they cost, or until one shows a bug. */
     public SwarmResult playUntil(int count, SimulationPool pool, SearchProgress progress) throws InterruptedException {
-        return play(count, () -> false, pool, progress);
+        return play(count, _ -> true, () -> false, pool, progress);
     }
 
     /**
@@ -53,26 +64,35 @@ public final class SwarmSearch {
      */
     public SwarmResult playEarlyRuns(int count, SimulationPool pool, SearchProgress progress)
             throws InterruptedException {
-        return play(Math.min(count, plan.earlyRuns()), () -> givenUp > 0, pool, progress);
+        return play(Math.min(count, plan.earlyRuns()), _ -> true, () -> givenUp > 0, pool, progress);
     }
 
-    private SwarmResult play(int count, BooleanSupplier stops, SimulationPool pool, SearchProgress progress)
-            throws InterruptedException {
+    /** @param allows whether the runs of a test still count. A thread may have begun one that no longer does */
+    private SwarmResult play(int count, Predicate<TestOptions> allows, BooleanSupplier stops, SimulationPool pool,
+                             SearchProgress progress) throws InterruptedException {
         int end = soFar().showsBug() ? Math.min(count, 1) : count; // one run may still show ids that are too short
         Queue<Future<Ended>> pending = new ArrayDeque<>();
-        while (played < end && soFar().failure().isEmpty() && !stops.getAsBoolean()) {
-            while (pending.size() < WINDOW && played + pending.size() < end) {
-                TestOptions test = plan.run(played + pending.size());
-                pending.add(pool.submit(player -> playOne(test, player)));
+        while (next < end && soFar().failure().isEmpty() && !stops.getAsBoolean()) {
+            while (pending.size() < WINDOW && next + pending.size() < end) {
+                int index = next + pending.size();
+                pending.add(pool.submit(player -> allows.test(plan.test(index)) ? playOne(index, player) : null));
             }
-            Ended ended = SimulationPool.await(pending.remove());
-            played++;
-            unjudged += ended.status() == Status.UNKNOWN ? 1 : 0;
-            givenUp += ended.gaveUp() ? 1 : 0;
-            ended.run().ifPresent(run -> failures.add(new Failure(played, run)));
-            progress.update(played, failures.size());
+            Future<Ended> run = pending.remove();
+            TestOptions test = plan.test(next++);
+            if (allows.test(test)) {
+                count(test, SimulationPool.await(run));
+            }
+            progress.update(next, failures.size());
         }
         return soFar();
+    }
+
+    private void count(TestOptions test, Ended ended) {
+        played++;
+        unjudged += ended.status() == Status.UNKNOWN ? 1 : 0;
+        givenUp += ended.gaveUp() ? 1 : 0;
+        budget.charge(test, ended.millis());
+        ended.run().ifPresent(run -> failures.add(new Failure(played, run)));
     }
 
     private SwarmResult soFar() {
@@ -81,10 +101,11 @@ public final class SwarmSearch {
         return new SwarmResult(played, unjudged, givenUp, List.copyOf(failures), isChance, mix.shortIds());
     }
 
-    private Ended playOne(TestOptions test, Player player) {
-        RecordedRun run = RecordedRun.of(test, player);
+    private Ended playOne(int index, Player player) {
+        RecordedRun run = RecordedRun.of(plan.run(index), player);
         Status status = status(run.result(), plan.official());
-        return new Ended(status, run.result().gaveUp(), Optional.of(run).filter(_ -> status.isFailure()));
+        return new Ended(status, run.result().gaveUp(), costs.millis(run.result()),
+                Optional.of(run).filter(_ -> status.isFailure()));
     }
 
     /**

@@ -63,7 +63,7 @@ class RunsPerWorkloadTest {
         TestOptions endless = Scripts.parse(wrong, List.of("-w", "lin-kv", "--node-count", "1", "--time-limit",
                 "1000000", "--rate", "100", "--concurrency", "2n"), 1);
         SwarmSearch search = new SwarmSearch(official,
-                new RunsPerWorkload(List.of(official.stressed(100, 100, 1), endless), 1), CostModel.MANAGED_PROCESS);
+                new RunsPerWorkload(List.of(official.stressed(100, 100, 1), endless), 1), CostModel.MANAGED);
         try (SimulationPool pool = pool(2, wrong)) {
             assertEquals(1, search.playUntil(2, pool, (_, _) -> { }).failure().orElseThrow().number());
         }

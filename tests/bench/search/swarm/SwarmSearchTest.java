@@ -5,6 +5,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import bench.base.Context;
+import bench.engine.CostModel;
+import bench.run.TestOptions;
+import bench.search.pool.SimulationPool;
+import bench.search.swarm.RunsPerWorkload;
+import bench.search.swarm.SwarmResult;
+import bench.search.swarm.SwarmSearch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,6 +108,29 @@ class SwarmSearchTest {
         assertEquals(0, result.status(), result.out());
         assertTrue(result.out().matches("(?s).*✓ Valid, also in [\\d,]+ randomized runs\n\nEverything looks good!.*"),
                 result.out());
+    }
+
+    /** Each reply has a megabyte that nobody reads, so that a few runs use up the work of the search. */
+    @Test
+    void aNodeThatSendsMuchGetsFewerRunsAndTheSameOnAnyNumberOfCores(@TempDir Path folder) throws Exception {
+        Scripts scripts = Scripts.compile("bulky", """
+                record Echo(Object echo) {}
+                record EchoOk(Object echo, String padding) {}
+                void main() {
+                    Maelstrom.serve(node -> node.on(Echo.class, it -> new EchoOk(it.echo(), "x".repeat(1 << 20))));
+                }""", folder);
+        TestOptions official = Scripts.parse("any", List.of("-w", "echo", "--node-count", "1", "--time-limit", "2"), 1);
+        RunsPerWorkload mix = new RunsPerWorkload(List.of(official.stressed(1, 20, 1)), 1);
+        Set<Integer> counts = new HashSet<>();
+        for (int cores : List.of(1, 3)) {
+            SwarmSearch search = new SwarmSearch(official, mix, CostModel.IN_JVM);
+            try (SimulationPool pool = new SimulationPool(cores, () -> scripts.player("bulky"))) {
+                SwarmResult result = search.playPlan(pool, (_, _) -> { });
+                assertTrue(result.valid() >= 2 && result.played() < search.plan().size() / 100, result::toString);
+                counts.add(result.played());
+            }
+        }
+        assertEquals(1, counts.size(), counts::toString);
     }
 
     @Test

@@ -1,0 +1,33 @@
+package bench.search.swarm;
+
+import module java.base;
+import bench.engine.CostModel;
+import bench.run.TestOptions;
+
+/**
+ * How much work is left for each test of a {@link SwarmPlan}. A plan assumes nodes that send few messages, and one that
+ * sends its whole state to every peer can cost fifty times as much. It then gets fewer runs of each test, but at least
+ * one. The work is counted in messages, so a seed gives the same runs on every machine.
+ */
+final class WorkBudget {
+
+    /** Runs vary around their estimate. With this much room, a node that sends few messages gets all of its runs. */
+    private static final double TOLERANCE = 1.25;
+
+    /** Read by the threads that play runs. */
+    private final Map<TestOptions, Double> millisLeft = new ConcurrentHashMap<>();
+
+    WorkBudget(SwarmPlan plan, CostModel costs) {
+        plan.tests().forEach(test -> millisLeft.merge(test, TOLERANCE * costs.millis(test), Double::sum));
+    }
+
+    /** Once this is false for a test, it stays false. */
+    boolean allows(TestOptions test) {
+        return millisLeft.get(test) > 0;
+    }
+
+    /** @param millis the cost of a run that was drawn from this test */
+    void charge(TestOptions test, double millis) {
+        millisLeft.merge(test, -millis, Double::sum);
+    }
+}
