@@ -8,6 +8,7 @@ import bench.engine.jepsen.JepsenEngine;
 import bench.engine.jepsen.RealMaelstrom;
 import bench.engine.sim.Player;
 import bench.engine.sim.ProcessParityCheck;
+import bench.engine.sim.ScriptCache;
 import bench.engine.sim.SimulationProbe;
 import bench.history.Journal;
 import bench.net.nemesis.Faults;
@@ -15,7 +16,6 @@ import bench.node.LaunchSpec;
 import bench.node.jvm.InJvmEligibility;
 import bench.node.jvm.JavaOptions;
 import bench.node.jvm.Purity;
-import bench.node.jvm.Script;
 import bench.program.Builder;
 import bench.program.NotSimulatableException;
 import bench.program.java.Build;
@@ -34,7 +34,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
     public static final List<String> NAMES = List.of("jepsen", "live", "sim");
 
     public Engines(Builder builder, Optional<Path> maelstrom) {
-        this(builder, new SimEngine(new SimulationProbe(builder), new FallbackPrinter()),
+        this(builder, new SimEngine(new SimulationProbe(builder), new ScriptCache(), new FallbackPrinter()),
                 new LiveEngine(builder, _ -> { }, false),
                 new JepsenEngine(builder, maelstrom, new Summary(builder.context())), maelstrom);
     }
@@ -138,7 +138,8 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
     }
 
     /** Runs nodes in virtual time: those of most scripts that use lib/Maelstrom.java share this JVM. */
-    public record SimEngine(SimulationProbe programs, FallbackPrinter fallbacks) implements Engine {
+    public record SimEngine(SimulationProbe programs, ScriptCache scripts, FallbackPrinter fallbacks)
+            implements Engine {
 
         @Override
         public String name() {
@@ -278,12 +279,8 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
 
         /** A player that runs this program as fast as possible. */
         public Player player(Request request) {
-            if (!sharesJvm(request)) {
-                return new Player(programs.nodes(request), context().patience());
-            }
-            Build build = request.build().orElseThrow();
-            return new Player(new Script(build.classpath(), build.mainClass(), request.args(),
-                    new JavaOptions(build.options())), context().patience());
+            return new Player(sharesJvm(request) ? scripts.load(request.build().orElseThrow(), request.args())
+                    : programs.nodes(request), context().patience());
         }
     }
 }
