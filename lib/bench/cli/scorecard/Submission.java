@@ -39,7 +39,7 @@ public record Submission(String shown, Path file, List<String> words, List<Chall
         String top = folder.toRealPath().toString();
         List<String> relative = words.stream().map(word -> word.equals(top) ? "."
                 : word.startsWith(top + "/") ? word.substring(top.length() + 1)
-                : word.replace('"' + top, "\".")).toList(); // a path in the code behind python3 -c
+                : word.replace('"' + top, "\".").replace("=" + top, "=.")).toList(); // behind python3 -c, or PYTHONPATH
         return bin(relative);
     }
 

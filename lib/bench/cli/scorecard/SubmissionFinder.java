@@ -11,32 +11,38 @@ import bench.program.Builder;
 import bench.program.ExecDiagnostics;
 import bench.program.Program;
 import bench.program.StaleBinary;
-import bench.program.cargo.CargoBuild;
 import bench.program.discover.NodeRecognizer;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.ProgramFinder.Sign;
-import bench.program.discover.ProgramFinder;
 import bench.program.go.GoBuildInfo;
 import bench.program.go.GoSource;
 import bench.program.java.MavenOrGradleProject;
+import bench.search.pool.SimulationPool;
 
 /**
- * Finds the programs in one person's folder, and the levels of each. It builds Cargo projects, reads names, and probes
+ * Finds the programs in one person's folder, and the levels of each. It builds projects, reads names, and probes
  * the programs whose names do not say what they are for.
  */
 public final class SubmissionFinder {
+
+    /** Each probe starts up to six processes. */
+    private static final int MOST_PROBES = 12;
 
     private final Builder builder;
     private final Context context;
     private final Path top;
     private final List<String> notes = new ArrayList<>();
-    /** By the folder of each Cargo project that was not built completely. */
-    private final Map<Path, String> cargoErrors = new HashMap<>();
+    private final ProjectBuilds builds;
+
+    /** @param problem why the program serves no workload, if the user should know */
+    private record Probed(Found program, Set<String> workloads, Optional<String> problem) {
+    }
 
     public SubmissionFinder(Builder builder, Path folder) throws IOException {
         this.builder = builder;
         this.context = builder.context();
         this.top = context.absoluteFolder().resolve(folder).toRealPath();
+        this.builds = new ProjectBuilds(context, top, notes::add);
     }
 
     /** What the user should know about programs that were not built, are not tested, or are out of date. */
@@ -45,23 +51,21 @@ public final class SubmissionFinder {
     }
 
     public List<Submission> find() throws IOException, InterruptedException {
-        List<Candidate> named = new ArrayList<>();
-        List<Candidate> probed = new ArrayList<>();
-        List<Found> programs = programs();
+        List<Found> programs = builds.programs();
+        Map<Found, Candidate> named = new LinkedHashMap<>();
+        List<Found> unclear = new ArrayList<>();
         for (Found program : programs) {
             Optional<Candidate> byName = Candidate.byName(context.home(), top, program);
+            byName.ifPresent(candidate -> named.put(program, candidate));
             // A repository often keeps the name of its first challenge, such as maelstrom-echo.
-            boolean isUnclear = byName.map(each -> each.namedBy().equals(top)
-                    && each.evidence() != Evidence.LEVEL_IN_NAME).orElse(true);
-            byName.ifPresent(named::add);
-            if (isUnclear && NodeRecognizer.isLikelyNode(program) && !isBuiltFromGoSourceHere(program)) {
-                workloads(program, byName.isEmpty()).stream()
-                        .filter(workload -> byName.filter(each -> each.workload().equals(workload)).isEmpty())
-                        .forEach(workload -> probed.add(Candidate.probed(top, program, workload)));
+            if (byName.map(each -> each.namedBy().equals(top) && each.evidence() != Evidence.LEVEL_IN_NAME).orElse(true)
+                    && NodeRecognizer.isLikelyNode(program) && !isBuiltFromGoSourceHere(program)) {
+                unclear.add(program);
             }
         }
+        List<Candidate> probed = probeAll(unclear, named);
         List<Candidate> candidates = new ArrayList<>(probed);
-        for (Candidate candidate : named) {
+        for (Candidate candidate : named.values()) {
             if (!isModule(candidate, probed)) {
                 candidates.add(candidate);
             }
@@ -72,6 +76,7 @@ public final class SubmissionFinder {
         levels.keySet().forEach(program -> StaleBinary.warning(program.file(), context).ifPresent(notes::add));
         if (levels.keySet().stream().allMatch(program -> program.sign() == Sign.UNBUILT)) {
             programs.stream().filter(program -> !levels.containsKey(program) && NodeRecognizer.isUnbuiltMain(program))
+                    .filter(program -> builds.errorOf(program).isEmpty())
                     .forEach(this::noteUnbuilt);
         }
         return Submission.of(top, levels, this::refusal);
@@ -83,63 +88,54 @@ public final class SubmissionFinder {
                 + ".");
     }
 
-    /** All programs, with the results of Cargo's builds in place of their sources and of earlier builds. */
-    private List<Found> programs() throws IOException, InterruptedException {
-        List<Found> programs = new ArrayList<>(ProgramFinder.in(top, true, context));
-        Set<Path> included = new HashSet<>();
-        for (Path manifest : ProgramFinder.cargoManifests(top)) {
-            if (included.contains(manifest) || cargoErrors.keySet().stream().anyMatch(manifest::startsWith)) {
-                continue;
-            }
-            Path project = manifest.getParent();
-            CargoBuild build = CargoBuild.of(manifest, context);
-            included.addAll(build.manifests());
-            if (build.error().isPresent()) {
-                cargoErrors.put(project, build.error().get());
-                notes.add("%s could not be built: %s".formatted(context.shown(manifest), build.error().get()));
-            } else {
-                programs.removeIf(each -> each.file().startsWith(project.resolve("target"))
-                        || each.file().startsWith(project) && each.name().endsWith(".rs"));
-            }
-            build.programs().forEach((executable, source) -> {
-                programs.removeIf(each -> each.file().equals(executable) || each.file().equals(source));
-                programs.add(new Found(executable.getFileName().toString(), executable,
-                        List.of(executable.toString()), Sign.CERTAIN, source));
-            });
-        }
-        return programs;
-    }
-
     /** The source of such a program is probed instead, because it is never out of date. */
     private boolean isBuiltFromGoSourceHere(Found program) throws IOException {
         return GoBuildInfo.of(program.file()).map(GoBuildInfo::source).filter(source -> source.startsWith(top))
                 .isPresent();
     }
 
-    /** @param explains whether to add a note if the program serves no workload */
-    private Set<String> workloads(Found program, boolean explains) throws InterruptedException {
+    /** Returns the workloads that names have not told. A library may take seconds to stay silent, so probes overlap. */
+    private List<Candidate> probeAll(List<Found> programs, Map<Found, Candidate> named) throws InterruptedException {
+        List<Future<Probed>> results;
+        try (ExecutorService threads = Executors.newFixedThreadPool(MOST_PROBES)) {
+            results = threads.invokeAll(programs.stream().<Callable<Probed>>map(each -> () -> probe(each)).toList());
+        }
+        List<Candidate> candidates = new ArrayList<>();
+        Map<String, List<String>> untested = new LinkedHashMap<>();
+        for (Future<Probed> result : results) {
+            Probed probed = SimulationPool.await(result);
+            Candidate byName = named.get(probed.program);
+            probed.workloads.stream().filter(workload -> byName == null || !byName.workload().equals(workload))
+                    .forEach(workload -> candidates.add(Candidate.probed(top, probed.program, workload)));
+            probed.problem.filter(_ -> byName == null).ifPresent(problem -> untested.computeIfAbsent(problem,
+                    _ -> new ArrayList<>()).add(context.shown(probed.program.file()).toString()));
+        }
+        untested.forEach((problem, files) -> notes.add(files.getFirst() + " was not tested: " + problem
+                + (files.size() == 1 ? "" : " The same holds for " + String.join(", ", files.subList(1, files.size()))
+                + ".")));
+        return candidates;
+    }
+
+    private Probed probe(Found program) throws InterruptedException {
         String problem;
         try {
             LaunchSpec launch = launch(program);
             if (isGo(program) && !NodeRecognizer.binaryMentionsProtocol(
                     Files.newInputStream(Path.of(launch.words().getFirst())))) {
-                return Set.of(); // a tool in the same module
+                return new Probed(program, Set.of(), Optional.empty()); // a tool in the same module
             }
             WorkloadProbe probe = new WorkloadProbe(context, launch);
             boolean answersInit = probe.answersInit();
             Set<String> workloads = answersInit ? probe.workloads() : Set.of();
             if (!workloads.isEmpty()) {
-                return workloads;
+                return new Probed(program, workloads, Optional.empty());
             }
             problem = answersInit ? "it answers init, but no request of any level. It may need an argument."
                     : "it does not answer init. It may be a library, or need an argument.";
         } catch (BuildException | IOException e) {
             problem = reason(e);
         }
-        if (explains) {
-            notes.add(context.shown(program.file()) + " was not tested: " + problem);
-        }
-        return Set.of();
+        return new Probed(program, Set.of(), Optional.of(problem));
     }
 
     /** Whether a file such as {@code handlers/echo.py} is only a part of a program that serves the same workload. */
@@ -178,12 +174,9 @@ public final class SubmissionFinder {
     private Optional<String> refusal(Found program) {
         try {
             Program.parse(prepare(program), context);
-            return Optional.empty();
+            return builds.errorOf(program);
         } catch (BuildException e) {
-            return cargoErrors.keySet().stream()
-                    .filter(project -> program.name().endsWith(".rs") && program.file().startsWith(project))
-                    .findFirst().map(project -> "Cargo could not build it: " + cargoErrors.get(project))
-                    .or(() -> Optional.of(reason(e)));
+            return builds.errorOf(program).or(() -> Optional.of(reason(e)));
         }
     }
 

@@ -3,6 +3,7 @@ package bench.cli.scorecard;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.Children;
+import bench.base.os.CpuActivityProbe;
 import bench.node.LaunchSpec;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -25,8 +26,12 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
             "kafka", List.of("{\"type\":\"send\",\"key\":\"1\",\"msg\":1}"),
             "txn-rw-register", List.of("{\"type\":\"txn\",\"txn\":[[\"w\",1,1]]}"));
 
-    /** Some nodes ignore unknown requests, so silence has to end. This is the timeout of Maelstrom's clients. */
+    /**
+     * Some nodes ignore unknown requests, so silence has to end. This is the timeout of Maelstrom's clients. It counts
+     * only while the node is idle, so that a busy machine finds the same.
+     */
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TICK = Duration.ofMillis(250);
 
     private static final int KEY_DOES_NOT_EXIST = 20;
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -56,10 +61,10 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
         Process node = Children.start(context.in(launch.folder()).process(launch.words())
                 .redirectError(ProcessBuilder.Redirect.DISCARD));
         try {
-            Conversation conversation = new Conversation(node);
-            boolean isAnswered = conversation.isAcknowledged(INIT, context.patience());
+            Conversation conversation = new Conversation(node, context.patience());
+            boolean isAnswered = conversation.isAcknowledged(INIT);
             for (String request : requests) {
-                isAnswered = isAnswered && conversation.isAcknowledged(request, REPLY_TIMEOUT);
+                isAnswered = isAnswered && conversation.isAcknowledged(request);
             }
             return isAnswered;
         } finally {
@@ -71,23 +76,32 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     private static final class Conversation {
 
         private final Process node;
+        private final Duration patience;
+        private final CpuActivityProbe cpu = new CpuActivityProbe();
         private final Map<List<JsonNode>, JsonNode> stored = new HashMap<>();
         private int lastId;
 
-        Conversation(Process node) {
+        /** @param patience how much processor time the node may use */
+        Conversation(Process node, Duration patience) {
             this.node = node;
+            this.patience = patience;
         }
 
-        boolean isAcknowledged(String request, Duration timeout) throws InterruptedException {
+        boolean isAcknowledged(String request) throws InterruptedException {
             ObjectNode body = ((ObjectNode) JSON.readTree(request)).put("msg_id", ++lastId);
             FutureTask<String> reply = new FutureTask<>(() -> replyType(body));
-            Thread.ofPlatform().daemon().start(reply);
-            try {
-                return reply.get(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                        .equals(body.get("type").asString() + "_ok");
-            } catch (ExecutionException | TimeoutException e) {
-                return false; // the node has closed its stdin, or stays silent
+            Thread reader = Thread.ofPlatform().daemon().start(reply);
+            Duration idle = Duration.ZERO;
+            while (!reader.join(TICK)) {
+                List<ProcessHandle> all = Stream.concat(Stream.of(node.toHandle()), node.descendants()).toList();
+                idle = all.stream().anyMatch(cpu::computes) ? idle : idle.plus(TICK);
+                Duration computed = all.stream().map(cpu::processorTime).reduce(Duration.ZERO, Duration::plus);
+                if (idle.compareTo(REPLY_TIMEOUT) >= 0 || computed.compareTo(patience) >= 0) {
+                    return false;
+                }
             }
+            return reply.state() == Future.State.SUCCESS // otherwise the node has closed its stdin
+                    && reply.resultNow().equals(body.get("type").asString() + "_ok");
         }
 
         /** Empty if the node exits without a reply. */

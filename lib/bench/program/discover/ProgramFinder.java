@@ -92,13 +92,14 @@ public final class ProgramFinder {
                     program));
             named.addAll(ManifestEntryPoints.of(file));
         }
-        return Stream.concat(found.values().stream(), named.stream()).toList();
+        return Stream.concat(found.values().stream().map(program -> PythonPath.addIfNeeded(program, top)),
+                named.stream()).toList();
     }
 
-    /** Each {@code Cargo.toml} in and below this folder. That of a workspace comes before those of its members. */
-    public static List<Path> cargoManifests(Path top) throws IOException {
-        return files(top, true).stream().filter(file -> file.endsWith("Cargo.toml"))
-                .sorted(Comparator.comparing(Path::getParent)).toList();
+    /** The files in and below this folder that may belong to a project. Those of a folder come before deeper ones. */
+    public static List<Path> projectFiles(Path top) throws IOException {
+        return files(top, true).stream().sorted(Comparator.comparing(Path::getParent).thenComparing(Path::getFileName))
+                .toList();
     }
 
     private static List<Path> files(Path top, boolean isDeep) throws IOException {

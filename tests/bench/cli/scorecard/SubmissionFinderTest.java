@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which levels each program of a repository gets: from names, from probing, and after a build with Cargo. */
+/** Which levels each program of a repository gets: from names, from probing, and after a build. */
 class SubmissionFinderTest {
 
     /** Acknowledges init and the given types of requests, and exits on any other, as Maelstrom's Go library does. */
@@ -52,8 +52,12 @@ class SubmissionFinderTest {
         return Files.writeString(folder.resolve(name), text);
     }
 
+    /** Fake tools belong into {@code .bin}. */
     private String find() throws Exception {
-        Builder builder = new Builder(Contexts.in(folder), Contexts.cache(cache), Path.of("jbang"));
+        Shell shell = Shell.in(folder).with("PATH", folder.resolve(".bin") + ":" + System.getenv("PATH"));
+        Context context = Contexts.of(shell, OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), 1,
+                Context.NodeLimits.DEFAULT);
+        Builder builder = new Builder(context, Contexts.cache(cache), Path.of("jbang"));
         SubmissionFinder finder = new SubmissionFinder(builder, folder);
         notes = finder.notes();
         return finder.find().stream().map(each -> each.shown() + ": " + each.levels().stream().map(Challenge::level)
@@ -102,13 +106,63 @@ class SubmissionFinderTest {
     }
 
     @Test
-    void classesOfAnUnbuiltProjectAreNoPrograms() throws Exception {
+    void librariesShareOneNote() throws Exception {
+        write("main.py", NODE.formatted("echo_ok"));
+        write("messages.py", "FIELD = 'in_reply_to'");
+        write("protocol.py", "FIELD = 'in_reply_to'");
+        assertEquals("main.py: 1", find());
+        assertEquals(List.of("messages.py was not tested: it does not answer init. It may be a library, or need an "
+                + "argument. The same holds for protocol.py."), notes);
+    }
+
+    @Test
+    void aScriptFindsALibraryAtTheTopOfItsRepository() throws Exception {
+        write("maelstrom.py", "if __name__ != '__main__':\n" + NODE.formatted("generate_ok").indent(4));
+        write("second/main.py", "import maelstrom # answers init_ok\n");
+        assertEquals("second/main.py: 2", find());
+    }
+
+    @Test
+    void aGradleProjectIsBuiltByItsWrapperAndItsClassesAreNoPrograms() throws Exception {
         write("build.gradle", "");
         write("src/main/java/app/Echo.java", "package app;\nrecord Echo(String echo) {}");
         write("src/main/java/app/Node.java", "package app;\nclass Node { void main() {} }");
+        write("gradlew", "echo 'Starting'; echo 'src/main/java/app/Node.java:2: error: cannot find symbol'; exit 1");
         assertEquals("", find());
-        assertEquals(List.of("src/main/java/app/Node.java was not tested: build it first (gradle installDist)."),
-                notes);
+        assertEquals(List.of("build.gradle could not be built: src/main/java/app/Node.java:2: error: cannot find "
+                + "symbol"), notes);
+
+        Files.writeString(Shell.program(folder.resolve(".bin/app"), ""), "#!/usr/bin/env python3\n"
+                + NODE.formatted("add_ok"));
+        write("gradlew", "bin=build/install/app/bin; [ $3 = installDist ] && mkdir -p $bin && cp .bin/app $bin");
+        assertEquals("build/install/app/bin/app: 4", find());
+    }
+
+    @Test
+    void makeRunsOnlyIfItOnlyCompiles() throws Exception {
+        Shell.assumeThereIs("make");
+        Shell.assumeThereIs("cc");
+        write("node.c", "int main(void) { return 0; }");
+        write("Makefile", "all:\n\tcc -o kafka node.c\n\ttouch installed\n");
+        assertEquals("", find());
+        assertEquals(List.of("Makefile could not be built: make would do more than compile (touch installed), so "
+                + "build it yourself"), notes);
+        assertFalse(Files.exists(folder.resolve("installed")));
+
+        write("Makefile", "all:\n\tcc -o kafka \\\n\tnode.c\n");
+        assertEquals("kafka: 5a 5b 5c", find());
+    }
+
+    @Test
+    void npmInstallsOnlyWhatIsMissing() throws Exception {
+        Shell.program(folder.resolve(".bin/npm"), "mkdir node_modules && echo \"$1\" >>calls.txt");
+        write("package.json", "{\"dependencies\": {}}");
+        find();
+        write("package.json", "{\"dependencies\": {\"debug\": \"4\"}}");
+        find();
+        find();
+        assertEquals(List.of("install"), Files.readAllLines(folder.resolve("calls.txt")));
+        assertEquals(List.of(), notes);
     }
 
     @Test

@@ -1,0 +1,96 @@
+package bench.cli.scorecard;
+
+import module java.base;
+import bench.base.Context;
+import bench.program.cargo.CargoBuild;
+import bench.program.discover.NodeRecognizer;
+import bench.program.discover.ProgramFinder.Found;
+import bench.program.discover.ProgramFinder.Sign;
+import bench.program.discover.ProgramFinder;
+import bench.program.project.BuildTool;
+
+/** Builds the projects in one person's folder as their author would, and remembers which of them do not build. */
+final class ProjectBuilds {
+
+    private final Context context;
+    private final Path top;
+    private final Consumer<String> notes;
+    private final List<Failure> failures = new ArrayList<>();
+
+    /** @param affects which files of the project cannot run because of it */
+    private record Failure(Path project, Predicate<Found> affects, String error) {
+    }
+
+    ProjectBuilds(Context context, Path top, Consumer<String> notes) {
+        this.context = context;
+        this.top = top;
+        this.notes = notes;
+    }
+
+    /** Builds all projects, and returns the programs that are in the folder afterwards. */
+    List<Found> programs() throws IOException, InterruptedException {
+        List<Path> files = ProgramFinder.projectFiles(top);
+        List<Found> programs = new ArrayList<>(ProgramFinder.in(top, true, context));
+        if (buildWithTools(files, programs)) {
+            programs = new ArrayList<>(ProgramFinder.in(top, true, context));
+        }
+        buildWithCargo(files.stream().filter(file -> file.endsWith("Cargo.toml")).toList(), programs);
+        return programs;
+    }
+
+    /** The error of the build that this program needs, if that build has failed. */
+    Optional<String> errorOf(Found program) {
+        return failures.stream().filter(each -> program.file().startsWith(each.project) && each.affects.test(program))
+                .map(Failure::error).findFirst();
+    }
+
+    /** Returns whether any tool has run. A project includes those inside it, unless only one of them is for npm. */
+    private boolean buildWithTools(List<Path> files, List<Found> sources) throws IOException, InterruptedException {
+        List<Path> compiled = new ArrayList<>();
+        List<Path> installed = new ArrayList<>();
+        for (Path manifest : files.stream().filter(file -> BuildTool.of(file).isPresent()).toList()) {
+            Path project = manifest.getParent();
+            BuildTool tool = BuildTool.of(manifest).orElseThrow();
+            List<Path> done = tool == BuildTool.NPM ? installed : compiled;
+            List<Found> mains = sources.stream().filter(source -> source.file().startsWith(project))
+                    .filter(NodeRecognizer::isUnbuiltMain).toList();
+            if (done.stream().noneMatch(project::startsWith) && tool.isNeededBy(manifest, mains)) {
+                done.add(project);
+                tool.build(project, context).ifPresent(error -> fail(manifest, tool::isNeededFor, error));
+            }
+        }
+        return !compiled.isEmpty() || !installed.isEmpty();
+    }
+
+    /** Cargo names its executables, which replace their sources and earlier builds. */
+    private void buildWithCargo(List<Path> manifests, List<Found> programs) throws IOException, InterruptedException {
+        Predicate<Found> isRust = program -> program.name().endsWith(".rs");
+        Set<Path> included = new HashSet<>();
+        List<Path> failed = new ArrayList<>();
+        for (Path manifest : manifests) {
+            if (included.contains(manifest) || failed.stream().anyMatch(manifest::startsWith)) {
+                continue;
+            }
+            Path project = manifest.getParent();
+            CargoBuild build = CargoBuild.of(manifest, context);
+            included.addAll(build.manifests());
+            if (build.error().isPresent()) {
+                failed.add(project);
+                fail(manifest, isRust, build.error().get());
+            } else {
+                programs.removeIf(each -> each.file().startsWith(project.resolve("target"))
+                        || each.file().startsWith(project) && isRust.test(each));
+            }
+            build.programs().forEach((executable, source) -> {
+                programs.removeIf(each -> each.file().equals(executable) || each.file().equals(source));
+                programs.add(new Found(executable.getFileName().toString(), executable,
+                        List.of(executable.toString()), Sign.CERTAIN, source));
+            });
+        }
+    }
+
+    private void fail(Path manifest, Predicate<Found> affects, String error) {
+        failures.add(new Failure(manifest.getParent(), affects, "Its project does not build: " + context.shown(error)));
+        notes.accept("%s could not be built: %s".formatted(context.shown(manifest), context.shown(error)));
+    }
+}

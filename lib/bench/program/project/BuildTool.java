@@ -1,0 +1,131 @@
+package bench.program.project;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.io.LenientText;
+import bench.base.io.TemporaryFolder;
+import bench.base.os.Children;
+import bench.base.term.WaitNotice;
+import bench.program.ExecDiagnostics;
+import bench.program.discover.ProgramFinder.Found;
+
+/** A tool that builds a project inside the project's folder, with the command that its author would type. */
+public enum BuildTool {
+
+    MAVEN("pom\\.xml", "mvnw", "mvn --batch-mode --quiet package -DskipTests"),
+    GRADLE("(build|settings)\\.gradle(\\.kts)?", "gradlew", "gradle --quiet --no-daemon installDist"),
+    CMAKE("CMakeLists\\.txt", null, "cmake -S . -B build", "cmake --build build"),
+    MAKE("(GNUm|[Mm])akefile", null, "make"),
+    NPM("package\\.json", null, "npm install --no-save --ignore-scripts --no-audit --no-fund");
+
+    /** Enough for a first build with its downloads. A build that hangs must not block a class. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    /** The lines that tell most, in this order: a compiler's error with its place, and any other error. */
+    private static final List<Pattern> ERRORS = List.of(
+            Pattern.compile("(?i).*\\.\\w+:\\[?\\d+\\b.*\\berror\\b.*|(\\[ERROR]|e:) \\S+\\.\\w+:.*"),
+            Pattern.compile("(?i).*\\b(error|err!|not found)\\W.*[a-z]{3}.*[^:]"));
+    /** The first target of a Makefile may also install packages or start Maelstrom. Only these commands are run. */
+    private static final Pattern COMPILING = Pattern.compile(
+            "(\\S*/)?(\\S+-)?(cc|gcc|clang|[cg]\\+\\+|clang\\+\\+|ar|ranlib|mkdir|echo)(-\\d+)? [^;&|`]*"
+                    + "|make(\\[\\d+])?: .*");
+    private static final Pattern COLOUR = Pattern.compile("\\e\\[[\\d;]*m");
+    private static final Pattern HAS_DEPENDENCIES = Pattern.compile("\"dependencies\"\\s*:\\s*\\{\\s*\"");
+
+    private final Pattern manifest;
+    /** The script with which a project may bring its own version of the tool; null if there is no such thing. */
+    private final String wrapper;
+    private final List<String> commands;
+
+    BuildTool(String manifest, String wrapper, String... commands) {
+        this.manifest = Pattern.compile(manifest);
+        this.wrapper = wrapper;
+        this.commands = List.of(commands);
+    }
+
+    /** The tool that this file describes a project for. */
+    public static Optional<BuildTool> of(Path file) {
+        return Stream.of(values()).filter(tool -> tool.manifest.matcher(file.getFileName().toString()).matches())
+                .findFirst();
+    }
+
+    /** @param mains the project's source files with a main function that must be compiled */
+    public boolean isNeededBy(Path manifest, List<Found> mains) throws IOException {
+        return this != NPM ? mains.stream().anyMatch(this::compiles)
+                : !Files.exists(manifest.resolveSibling("node_modules"))
+                        && HAS_DEPENDENCIES.matcher(LenientText.head(manifest, 1 << 20)).find();
+    }
+
+    /** Whether a program cannot run if the build fails: a source, or a script that starts what is built from it. */
+    public boolean isNeededFor(Found program) {
+        return compiles(program) || !program.name().contains(".") && Files.isRegularFile(program.file())
+                && !ExecDiagnostics.isNative(program.file());
+    }
+
+    private boolean compiles(Found source) {
+        return source.name().matches(switch (this) {
+            case MAVEN, GRADLE -> ".*\\.(java|kt|scala)";
+            case CMAKE, MAKE -> ".*\\.(c|cc|cpp|cxx)";
+            case NPM -> ".*\\.[cm]?[jt]s";
+        });
+    }
+
+    /** Builds the project in a folder. Returns the first error; empty if there is none. */
+    public Optional<String> build(Path folder, Context context) throws IOException, InterruptedException {
+        for (String command : commands) {
+            List<String> words = new ArrayList<>(List.of(command.split(" ")));
+            String name = words.getFirst();
+            if (wrapper != null && Files.exists(folder.resolve(wrapper))) {
+                words.set(0, wrapper);
+                words.addFirst("sh"); // the script loses its executable bit in many downloads
+            } else if (context.onPath(name).isEmpty()) {
+                return Optional.of("there is no " + name + " on the PATH");
+            } else {
+                words.set(0, context.onPath(name).orElseThrow().toString());
+            }
+            Optional<String> error = this == MAKE ? otherWork(words, context.in(folder)) : Optional.empty();
+            error = error.isPresent() ? error : run(name, words, context.in(folder)).error(name);
+            if (error.isPresent()) {
+                return error;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Asks Make what it would do, and names the first command that is not part of compiling. */
+    private static Optional<String> otherWork(List<String> make, Context project)
+            throws IOException, InterruptedException {
+        Output plan = run("make", List.of(make.getFirst(), "--dry-run"), project);
+        return plan.error("make").or(() -> plan.lines.stream().filter(COMPILING.asMatchPredicate().negate()).findFirst()
+                .map("make would do more than compile (%s), so build it yourself"::formatted));
+    }
+
+    private static Output run(String name, List<String> command, Context project)
+            throws IOException, InterruptedException {
+        try (TemporaryFolder work = TemporaryFolder.create("build-");
+                WaitNotice _ = WaitNotice.of(project.err(), "building with " + name)) {
+            Path log = work.path().resolve("log");
+            Process process = Children.start(project.process(command).redirectErrorStream(true)
+                    .redirectOutput(log.toFile()));
+            process.getOutputStream().close();
+            OptionalInt status = Children.await(process, TIMEOUT);
+            String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8).replace("\\\n", " ");
+            return new Output(status, COLOUR.matcher(text).replaceAll("").lines().map(String::strip)
+                    .filter(line -> !line.isEmpty()).toList());
+        }
+    }
+
+    /** @param status empty if the command did not finish in time */
+    private record Output(OptionalInt status, List<String> lines) {
+
+        Optional<String> error(String name) {
+            if (status.isEmpty()) {
+                return Optional.of("%s did not finish within %d minutes".formatted(name, TIMEOUT.toMinutes()));
+            }
+            return status.getAsInt() == 0 ? Optional.empty() : Optional.of(ERRORS.stream()
+                    .flatMap(error -> lines.stream().filter(error.asMatchPredicate())).findFirst()
+                    .or(() -> lines.stream().reduce((_, last) -> last))
+                    .orElse(name + " exited with status " + status.getAsInt()));
+        }
+    }
+}

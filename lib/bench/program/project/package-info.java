@@ -1,0 +1,2 @@
+/** Builds a project of Maven, Gradle, CMake, Make or npm with its own tool, so that its programs can be found. */
+package bench.program.project;
