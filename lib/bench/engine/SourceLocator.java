@@ -15,7 +15,9 @@ import bench.node.NodeFailure;
 import bench.node.preload.hook.StackHook;
 import bench.program.Program;
 import bench.program.java.Sources;
+import bench.report.explain.SourceExcerpt;
 import bench.report.explain.Story;
+import bench.report.explain.log.CrashExplainer;
 import bench.report.explain.source.RecordedStacks;
 import bench.report.explain.source.SourceAnnotator;
 import bench.report.explain.source.SourceFiles;
@@ -65,18 +67,34 @@ public record SourceLocator(SimEngine engine, Request request) {
     }
 
     /**
-     * For the explanation of a broken run, if a node loops or floods the network. The loop of a script in this JVM or
-     * of a Go program needs no replay, because the explanation names its line already.
+     * For the explanation of a broken run, if a node has crashed, is deaf, loops, or floods the network. The loop of a
+     * script in this JVM or of a Go program needs no replay, because the explanation names its line already.
      */
     Located locateBroken(Story story, NodeFailure broken, Consumer<Journal> events) {
         List<Story> stories = List.of(story);
+        List<SourceExcerpt> crash = SourceAnnotator.ofLoggedStack(CrashExplainer.loggedStack(story, broken),
+                sourceFiles());
+        if (!crash.isEmpty()) {
+            return Located.unchanged(List.of(story.withSource(crash)));
+        }
         Optional<String> turn = Simulator.loopingTurn(broken);
-        if (turn.isPresent() && !engine.sharesJvm(request) && !engine.programs().hasClockInside(request)) {
+        if (!engine.sharesJvm(request) && (turn.isPresent() ? !engine.programs().hasClockInside(request)
+                : isDeaf(broken.node(), events))) {
             return locate(stories, events, eventsOfStart(), turn, annotator -> annotator.annotate(stories));
         }
         return turn.isPresent() || !isFlooded(events) ? Located.unchanged(stories)
                 : locate(stories, events, eventsOfStart(), turn,
                         annotator -> List.of(story.withSource(annotator.busiestSender())));
+    }
+
+    private static boolean isDeaf(String node, Consumer<Journal> events) {
+        Set<String> deaf = new HashSet<>();
+        events.accept((_, event) -> {
+            if (event instanceof Event.NodeChange change && change.state() == Event.State.DEAF) {
+                deaf.add(change.node());
+            }
+        });
+        return deaf.contains(node);
     }
 
     private static boolean isFlooded(Consumer<Journal> events) {

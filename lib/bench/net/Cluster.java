@@ -162,12 +162,18 @@ public final class Cluster {
             return "it sent a message in the name of '" + line.src() + "', which does not exist";
         }
         if (!network.knows(line.dest())) {
-            return "it sent a message to '" + line.dest() + "', " + network.whyUnknown(line.dest(), line.body());
+            return network.whyDeparted(line.dest(), line.body())
+                    .map(why -> "it sent a message to '" + line.dest() + "', " + why).orElse(toNobody(line.dest()));
         }
         if (!overload.isCausedBy(line)) {
             network.send(line.src(), line.dest(), line.body(), line.bodyText());
         }
         return null;
+    }
+
+    /** Why a node is deaf that has written to a name which the network never had. */
+    public static String toNobody(String dest) {
+        return "it sent a message to '" + dest + "', which does not exist";
     }
 
     private static String abbreviate(String line) {

@@ -59,9 +59,9 @@ public final class Network {
         departed.put(id, why);
     }
 
-    /** Why nobody receives this body at an id that the network does not know. */
-    public String whyUnknown(String id, ObjectNode body) {
-        return departed.getOrDefault(id, _ -> "which does not exist").apply(body);
+    /** Why nobody receives this body at an id that was removed; empty if the network never had it. */
+    Optional<String> whyDeparted(String id, ObjectNode body) {
+        return Optional.ofNullable(departed.get(id)).map(why -> why.apply(body));
     }
 
     public boolean knows(String id) {

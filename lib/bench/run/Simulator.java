@@ -98,7 +98,7 @@ public final class Simulator {
         try {
             Optional<NodeFailure> stuck = dog.await(simulator);
             if (stuck.isPresent()) {
-                cancel(simulator);
+                cancel(simulator); // killing the node has ended its turn, so the test would go on
                 return test.abandon(stuck.get());
             }
             return outcome(run, test);
@@ -193,8 +193,7 @@ public final class Simulator {
                 if (now == null || !now.continues(first)) {
                     first = now;
                 } else if (now.time.minus(first.time).compareTo(patience) >= 0) {
-                    String reason = reason(now, stop(nodes.get(now.node), simulator));
-                    return Optional.of(new NodeFailure(now.node, reason, true, Optional.empty()));
+                    return Optional.of(new NodeFailure(now.node, reason(now, stop(now.node)), true, Optional.empty()));
                 } else {
                     observer.progress("waiting for " + now.node, TimeUnit.NANOSECONDS.toSeconds(loop.now()), 0);
                 }
@@ -214,16 +213,12 @@ public final class Simulator {
             return null;
         }
 
-        /**
-         * Kills a node, so that it does nothing more if it returns after all. Returns where it was. That ends the
-         * node's turn, so the simulator is canceled first: it would otherwise go on with a test that nobody waits for.
-         */
-        private static List<Frame> stop(SimulatedNode node, Thread simulator) throws InterruptedException {
+        /** Kills a node, so that it does nothing more if it returns after all. Returns where it was. */
+        private List<Frame> stop(String node) throws InterruptedException {
             try {
-                return node.interrupt();
+                return nodes.get(node).interrupt();
             } finally {
-                simulator.interrupt();
-                node.kill();
+                nodes.get(node).kill();
             }
         }
 

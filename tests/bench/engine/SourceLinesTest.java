@@ -121,6 +121,40 @@ class SourceLinesTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
+    void aCrashShowsTheLineAtTheEndOfItsLog() throws IOException {
+        Python.assumeInstalled();
+        Path program = Files.writeString(folder.resolve("node.py"), Python.ECHO.replace("    print(",
+                "    if 'echo' in body: json.loads(body['echo'])\n    print("));
+        assertNames(run(TWO_ECHOES, "python3 node.py"), "The end of the log points to", program, "if 'echo' in body");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aMessageToNobodyShowsTheLineThatSentIt() throws IOException {
+        String out = runPythonEcho("print(json.dumps({'src': 'n0', 'dest': 'n9', 'body': {}}), flush=True)");
+        assertNames(out, "n0 printed the line that Maelstrom does not accept at", folder.resolve("node.py"), "'n9'");
+    }
+
+    @Test
+    void aLineOfDiagnosticsInGoIsFoundBeforeTheTestBegins() throws IOException {
+        Shell.assumeThereIs("go");
+        Path program = Files.writeString(folder.resolve("main.go"), """
+                package main
+
+                import ("bufio"; "fmt"; "os")
+
+                func main() {
+                    for in := bufio.NewScanner(os.Stdin); in.Scan(); {
+                        fmt.Println("got a message")
+                    }
+                }
+                """);
+        assertNames(run(TWO_ECHOES, "main.go"), "n0 printed the line that Maelstrom does not accept at", program,
+                "got a message");
+    }
+
+    @Test
     void aScriptShowsWhereItsHandlersWait() throws IOException {
         Path script = Files.writeString(folder.resolve("waits.java"), """
                 //DEPS tools.jackson.core:jackson-databind:3.2.4

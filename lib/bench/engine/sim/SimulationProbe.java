@@ -180,7 +180,8 @@ public final class SimulationProbe {
     /** What keeps a clock inside from working may not matter to a library. If it does, the first reason stands. */
     private Fit fitWithLibraryInstead(Fit withClock, LaunchSpec launch, TestOptions options) {
         try {
-            return fit(launch, options, whySilent(withClock));
+            Fit withLibrary = fit(launch, options, whySilent(withClock));
+            return withLibrary.answers() ? withLibrary : withClock;
         } catch (NotSimulatableException e) {
             return withClock;
         }

@@ -3,10 +3,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import module java.base;
 import bench.history.Event;
 import bench.history.Op;
+import bench.net.Cluster;
 import bench.node.stack.Frame;
-import bench.node.stack.ThreadState;
 import bench.node.stack.ThreadState.Kind;
 import bench.node.stack.ThreadState.LockHolder;
+import bench.node.stack.ThreadState;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.Story;
 import bench.report.explain.source.RecordedStacks;
@@ -128,6 +129,46 @@ class SourceAnnotatorTest {
         send("n0", "n1", "sync_all", List.of());
         assertEquals(line == 0 ? List.of() : List.of("n1 handled \"sync_all\" at " + name + ":" + line + "."),
                 sentences());
+    }
+
+    @Test
+    void aHandlerIsShownFromWhereItHasDecodedTheMessage() throws IOException {
+        source("main.go", """
+                n.Handle("sync", func(msg Message) error {
+                    var body map[string]any
+                    if err := json.Unmarshal(msg.Body, &body); err != nil {
+                        return err
+                    }
+                    key := body["key"].(string)
+                    mu.Lock()
+                    defer mu.Unlock()
+
+                    // The last one wins.
+                    old, err := store.Swap(key, body["value"])
+                    return err
+                })""");
+        send("n0", "n1", "sync", List.of());
+        assertEquals(List.of("> 11 | old, err := store.Swap(key, body[\"value\"])", "  12 | return err"),
+                excerpts().getFirst().listing());
+    }
+
+    @Test
+    void aHandlerInRustMayBeInTheLibraryCrate() throws IOException {
+        source("main.rs", "send(node.handle(message));");
+        Files.writeString(folder.resolve("lib.rs"), "\nPayload::Sync { values } => {\n}");
+        send("n0", "n1", "sync", List.of());
+        assertEquals(List.of("n1 handled \"sync\" at lib.rs:2."), sentences());
+    }
+
+    @Test
+    void aMessageToNobodyIsTracedToItsSender() throws IOException {
+        source("main.go", "code\n".repeat(30));
+        send("n0", "n1", "gossip", frames(3, 10));
+        send("n0", "c1", "read_ok", frames(3, 15));
+        stacks.listener("n0").wrote("{\"src\":\"n0\",\"dest\":\"n7\",\"body\":{}}\n".getBytes(StandardCharsets.UTF_8),
+                frames(3, 20), List.of());
+        events.add(new Event.NodeChange("n0", Event.State.DEAF, Cluster.toNobody("n7")));
+        assertEquals("n0 printed the line that Maelstrom does not accept at main.go:20.", sentences().getFirst());
     }
 
     @Test

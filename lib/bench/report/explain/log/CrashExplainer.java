@@ -7,6 +7,7 @@ import bench.check.Phrases;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.node.NodeFailure;
+import bench.node.stack.Frame;
 import bench.report.explain.Hints;
 import bench.report.explain.Run;
 import bench.report.explain.Story;
@@ -47,6 +48,12 @@ public final class CrashExplainer implements Journal {
     /** The line of an explanation that quotes the last message before a crash; empty if the node did not crash. */
     public static Optional<String> lastMessage(Story story) {
         return story.lines().stream().filter(line -> line.startsWith(BEFORE_THE_CRASH)).findFirst();
+    }
+
+    /** The stack trace at the end of a crashed node's log, innermost first; empty if the node did not crash. */
+    public static List<Frame> loggedStack(Story story, NodeFailure broken) {
+        return !ENDING.matcher(broken.reason()).lookingAt() ? List.of()
+                : SourceLocation.stackIn(String.join("\n", story.clues().log()));
     }
 
     @Override

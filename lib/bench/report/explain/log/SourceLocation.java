@@ -1,6 +1,7 @@
 package bench.report.explain.log;
 
 import module java.base;
+import bench.node.stack.Frame;
 
 /** The line of a program that failed, as the usual languages name it below an exception. */
 record SourceLocation(String file, int line) {
@@ -18,15 +19,15 @@ record SourceLocation(String file, int line) {
 
     /** The place in the program's own code that was reached last; empty if the log names none. */
     static Optional<SourceLocation> in(String log) {
-        List<SourceLocation> places = new ArrayList<>();
-        for (Matcher place = PLACE.matcher(log); place.find();) {
-            String path = place.group(1);
-            if (!OF_OTHERS.matcher(path).find() && place.group(2).length() < 7) {
-                places.add(new SourceLocation(path.substring(path.lastIndexOf('/') + 1),
-                        Integer.parseInt(place.group(2))));
-            }
-        }
-        return places.isEmpty() ? Optional.empty()
-                : Optional.of(log.contains(LAST_CALL_LAST) ? places.getLast() : places.getFirst());
+        return stackIn(log).stream().findFirst().map(frame ->
+                new SourceLocation(frame.file().substring(frame.file().lastIndexOf('/') + 1), frame.line()));
+    }
+
+    /** All such places, innermost first. */
+    static List<Frame> stackIn(String log) {
+        List<Frame> frames = PLACE.matcher(log).results()
+                .filter(place -> !OF_OTHERS.matcher(place.group(1)).find() && place.group(2).length() < 7)
+                .map(place -> new Frame(place.group(1), Integer.parseInt(place.group(2)))).toList();
+        return log.contains(LAST_CALL_LAST) ? frames.reversed() : frames;
     }
 }

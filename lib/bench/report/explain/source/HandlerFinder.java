@@ -29,6 +29,14 @@ final class HandlerFinder {
     private static final String DEFINITION = "\\b(?:func(?:\\s*\\([^)]*\\))?|def|fn)\\s+NAME\\b"
             + "|\\bNAME\\s*:?=\\s*func\\b|^\\s*(?:[\\w<>\\[\\],.*&]+\\s+)+\\*?NAME\\s*\\([^;]*\\{";
 
+    /** Lines that prepare a handler's work: they declare, decode, read a field of the message, or take a lock. */
+    private static final Pattern PREPARATION = Pattern.compile("[)}];?|(?:var|global|nonlocal|defer)\\s.*"
+            + "|.*(?:Unmarshal\\(|\\.R?Lock\\(\\)|context\\.\\w+\\().*"
+            + "|\\w+(?:, \\w+)? :?= (?:\\w+\\()?(?:body|msg|message|req|request)\\b(?!.*\\.(?!get)\\w+\\().*");
+    /** Go's check for an error, and a local type. What is indented below belongs to them. */
+    private static final Pattern PREPARING_BLOCK = Pattern.compile(
+            "if (?:.*err != nil|!ok) \\{|(?:type|var) \\w+ struct \\{");
+
     /** A branch of at most this many lines may do nothing but call the real handler. */
     private static final int MAX_DELEGATING_LINES = 4;
 
@@ -53,6 +61,20 @@ final class HandlerFinder {
 
     Optional<Block> handlerOf(String type) {
         return handlers.computeIfAbsent(type, this::find);
+    }
+
+    /** The first line of a handler that does more than prepare; its start if there is none. */
+    Line firstWork(Block handler) {
+        for (int number = handler.start.number() + 1; number <= handler.lastLine; number++) {
+            Line line = new Line(handler.start.file(), number);
+            String text = files.text(line).strip();
+            if (PREPARING_BLOCK.matcher(text).matches()) {
+                number = block(line).lastLine;
+            } else if (!text.isEmpty() && !COMMENT.matcher(text).matches() && !PREPARATION.matcher(text).matches()) {
+                return line;
+            }
+        }
+        return handler.start;
     }
 
     private Optional<Block> find(String type) {

@@ -24,6 +24,8 @@ final class MessageIndex implements Journal {
     private final Map<Integer, Sent> requestsByOperation = new HashMap<>();
     private final Map<Line, Set<String>> typesByLine = new HashMap<>();
     private final Map<String, Long> killedNanos = new HashMap<>();
+    /** By deaf node, the stack of the line that made it so. */
+    private final Map<String, List<Line>> refused = new LinkedHashMap<>();
     private long endNanos;
 
     /**
@@ -67,6 +69,8 @@ final class MessageIndex implements Journal {
             case Event.Operation(var op, _, String client) -> complete(op, client);
             case Event.NodeChange(String node, Event.State state, _) when state == Event.State.KILLED ->
                     killedNanos.put(node, nanos);
+            case Event.NodeChange(String node, Event.State state, String why) when state == Event.State.DEAF ->
+                    refused.putIfAbsent(node, files.own(stacks.ofRefusedLine(node, why)));
             default -> { }
         }
     }
@@ -118,6 +122,15 @@ final class MessageIndex implements Journal {
 
     boolean wasReceived(Sent message) {
         return received.contains(message.id);
+    }
+
+    /** By deaf node, the line that printed what made it so. A function that replies, too, is shared, and skipped. */
+    Map<String, Line> refusedOutput() {
+        Map<String, Line> lines = new LinkedHashMap<>();
+        refused.forEach((node, stack) -> stack.stream()
+                .filter(line -> typesByLine.getOrDefault(line, Set.of()).stream().noneMatch(it -> it.endsWith("_ok")))
+                .findFirst().ifPresent(line -> lines.put(node, line)));
+        return lines;
     }
 
     long endNanos() {

@@ -2,7 +2,7 @@ package bench.report.explain.source;
 
 import module java.base;
 import bench.history.Event;
-import bench.history.format.MessageText;
+import bench.net.Cluster;
 import bench.net.StdoutLine;
 import bench.node.stack.Frame;
 import bench.node.stack.StackListener;
@@ -13,6 +13,8 @@ public final class RecordedStacks {
 
     private final Map<Content, Deque<List<Frame>>> stacks = new HashMap<>();
     private final Map<String, List<ThreadState>> threads = new TreeMap<>();
+    /** By node, the stack of the first line for each reason for which the network may refuse a line. */
+    private final Map<String, Map<String, List<Frame>>> firstLines = new HashMap<>();
     private final Set<Long> forgotten = new HashSet<>();
 
     /** What a line on stdout and a message in the journal have in common. */
@@ -32,7 +34,7 @@ public final class RecordedStacks {
                         frames = Stream.concat(stack.stream(), origin.stream()).toList();
                     }
                     if (next == '\n') {
-                        add(StdoutLine.parse(line.toString(StandardCharsets.UTF_8)), frames);
+                        add(node, StdoutLine.parse(line.toString(StandardCharsets.UTF_8)), frames);
                         line.reset();
                     } else {
                         line.write(next);
@@ -49,9 +51,11 @@ public final class RecordedStacks {
         };
     }
 
-    private synchronized void add(StdoutLine line, List<Frame> frames) {
+    private synchronized void add(String node, StdoutLine line, List<Frame> frames) {
+        firstLines.computeIfAbsent(node, _ -> new HashMap<>())
+                .putIfAbsent(line.mistake() != null ? line.mistake() : Cluster.toNobody(line.dest()), frames);
         if (line.mistake() == null) {
-            stacks.computeIfAbsent(new Content(line.src(), line.dest(), MessageText.of(line.body())),
+            stacks.computeIfAbsent(new Content(line.src(), line.dest(), line.bodyText()),
                     _ -> new ArrayDeque<>()).add(frames);
         }
     }
@@ -63,6 +67,11 @@ public final class RecordedStacks {
     synchronized List<Frame> take(Event.Send send) {
         Deque<List<Frame>> equal = stacks.get(new Content(send.src(), send.dest(), send.body()));
         return equal == null || equal.isEmpty() || forgotten.contains(send.id()) ? List.of() : equal.remove();
+    }
+
+    /** The stack of the line that made a node deaf for this reason; empty if none was reported. */
+    synchronized List<Frame> ofRefusedLine(String node, String why) {
+        return firstLines.getOrDefault(node, Map.of()).getOrDefault(why, List.of());
     }
 
     /** Drops the stacks of these messages, which a replay has not repeated, although it may have sent equal ones. */

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.term.Printable;
 import bench.history.Journal;
 import bench.net.Service;
+import bench.node.stack.Frame;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.Story;
 import bench.report.explain.source.HandlerFinder.Block;
@@ -24,7 +25,8 @@ public final class SourceAnnotator {
     private final SourceFiles files;
     private final MessageIndex messages;
     private final HandlerFinder handlers;
-    private final List<SourceExcerpt> stuck;
+    /** Where nodes printed what made them deaf, and where they are stuck. That comes before all else. */
+    private final List<SourceExcerpt> causes;
 
     /** What an excerpt belongs to in the report. */
     private record Subject(List<Long> messages, List<Integer> operations) {
@@ -35,8 +37,22 @@ public final class SourceAnnotator {
         this.files = files;
         this.messages = new MessageIndex(events, stacks, files);
         this.handlers = new HandlerFinder(files);
-        this.stuck = new StuckThreads(messages, files, handlers).find(stacks.threads()).stream()
-                .limit(MAX_STUCK_EXCERPTS).toList();
+        this.causes = Stream.concat(refusedOutput().limit(1),
+                new StuckThreads(messages, files, handlers).find(stacks.threads()).stream().limit(MAX_STUCK_EXCERPTS))
+                .toList();
+    }
+
+    private Stream<SourceExcerpt> refusedOutput() {
+        return messages.refusedOutput().entrySet().stream().map(each -> files.quote(
+                "%s printed the line that Maelstrom does not accept at %s.".formatted(each.getKey(),
+                        files.name(each.getValue())), each.getValue(), 2, 1, List.of(), List.of()));
+    }
+
+    /** The innermost line of the program in a stack trace that a node has logged. It needs no replay. */
+    public static List<SourceExcerpt> ofLoggedStack(List<Frame> stack, SourceFiles files) {
+        return files.own(stack).stream().limit(1).map(line -> files.quote(
+                "The end of the log points to %s.".formatted(files.name(line)), line, 2, 1, List.of(), List.of()))
+                .toList();
     }
 
     /** Returns the explanations with their excerpts. None points to a line that is already shown. */
@@ -45,7 +61,7 @@ public final class SourceAnnotator {
         List<Story> annotated = new ArrayList<>();
         for (Story story : stories) {
             List<SourceExcerpt> excerpts = new ArrayList<>();
-            for (SourceExcerpt excerpt : Stream.concat(stuck.stream(), candidates(story).stream()).toList()) {
+            for (SourceExcerpt excerpt : Stream.concat(causes.stream(), candidates(story).stream()).toList()) {
                 if (excerpts.size() < MAX_EXCERPTS && quoted.stream().noneMatch(other -> other.showsLineOf(excerpt))) {
                     quoted.add(excerpt);
                     excerpts.add(excerpt);
@@ -88,13 +104,13 @@ public final class SourceAnnotator {
         return Stream.concat(sender(message, subject).stream(), receiver.stream());
     }
 
-    /** The line of the handler that did the operation's work at a service, or else the one that answered. */
+    /** The line that did the operation's work at a service, if there is one, and the operation's handler. */
     private Stream<SourceExcerpt> ofOperation(int index) {
-        return messages.requestOf(index).flatMap(request -> {
+        return messages.requestOf(index).stream().flatMap(request -> {
             Subject subject = new Subject(List.of(request.id()), List.of(index));
-            return lastServiceCall(request).flatMap(call -> sender(call, subject))
-                    .or(() -> handler(request, subject));
-        }).stream();
+            return Stream.concat(lastServiceCall(request).flatMap(call -> sender(call, subject)).stream(),
+                    handler(request, subject).stream());
+        });
     }
 
     /** The last message that the handler of a request sent to a service before its reply. */
@@ -123,7 +139,7 @@ public final class SourceAnnotator {
         return one.file().equals(other.file()) && Math.abs(one.number() - other.number()) <= 2;
     }
 
-    /** The start of the handler of a request. If the source does not show it, the line that sent the reply. */
+    /** Where the handler of a request begins its work. If the source does not show it, the line that sent the reply. */
     private Optional<SourceExcerpt> handler(Sent request, Subject subject) {
         Optional<Sent> reply = messages.replyTo(request).filter(sent -> !messages.specificFrames(sent).isEmpty());
         Optional<Block> handler = handlers.handlerOf(request.type());
@@ -131,13 +147,16 @@ public final class SourceAnnotator {
             return reply.flatMap(sent -> sender(sent, subject));
         }
         Line start = handler.get().start();
+        Line work = handlers.firstWork(handler.get());
+        Line shown = isNear(work, start) ? start : work;
         String answered = reply.map(sent -> messages.specificFrames(sent).getFirst())
-                .filter(line -> !isNear(line, start)).map(line -> ", and answered at " + files.name(line)).orElse("");
+                .filter(line -> !isNear(line, shown)).map(line -> ", and answered at " + files.name(line)).orElse("");
         String sentence = "%s %s %s at %s%s.".formatted(request.dest(),
-                messages.wasReceived(request) ? "handled" : "would have handled", type(request), files.name(start),
+                messages.wasReceived(request) ? "handled" : "would have handled", type(request), files.name(shown),
                 answered);
-        return Optional.of(files.quote(sentence, start, 0, Math.min(handler.get().length(), MAX_HANDLER_LINES) - 1,
-                subject.messages, subject.operations));
+        return Optional.of(files.quote(sentence, shown, 0,
+                Math.min(handler.get().lastLine() - shown.number(), MAX_HANDLER_LINES - 1), subject.messages,
+                subject.operations));
     }
 
     private static String type(Sent message) {

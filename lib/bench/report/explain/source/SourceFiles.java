@@ -55,12 +55,26 @@ public final class SourceFiles {
         return resolved.computeIfAbsent(name, _ -> {
             try {
                 Path path = Path.of(name).normalize();
-                return (path.isAbsolute() ? Optional.of(path) : named.stream().filter(file -> file.endsWith(path))
-                        .findFirst()).filter(file -> !isLibrary(file)).flatMap(this::load);
+                Optional<Path> own = (path.isAbsolute() ? Optional.of(path) : named.stream()
+                        .filter(file -> file.endsWith(path)).findFirst()).filter(file -> !isLibrary(file));
+                own.filter(file -> name.endsWith(".rs")).ifPresent(this::loadLibraryCrate);
+                return own.flatMap(this::load);
             } catch (InvalidPathException e) {
                 return Optional.empty(); // a runtime may call generated code anything
             }
         });
+    }
+
+    /** In Rust, handlers often return their messages to a main loop, so that no stack leads to their files. */
+    private void loadLibraryCrate(Path file) {
+        Path sources = file.getParent().endsWith("bin") ? file.getParent().getParent() : file.getParent();
+        if (Files.exists(sources.resolve("lib.rs"))) {
+            try (DirectoryStream<Path> modules = Files.newDirectoryStream(sources, "*.rs")) {
+                modules.forEach(this::load);
+            } catch (IOException e) {
+                // The lines on the stacks are still shown.
+            }
+        }
     }
 
     /** The real path of the nearest {@code go.mod} above a file. */
