@@ -77,12 +77,11 @@ public final class Json {
     /** Appends a string in quotes that is safe for a terminal and can be stored as UTF-8. */
     public static void quote(String text, StringBuilder out) {
         out.append('"');
-        if (needsNoEscape(text)) {
-            out.append(text).append('"');
-            return;
-        }
-        for (int c, i = 0; i < text.length(); i += Character.charCount(c)) {
-            c = text.codePointAt(i);
+        int plainStart = 0;
+        for (int i = plainUntil(text, 0); i < text.length(); i = plainUntil(text, plainStart)) {
+            int c = text.codePointAt(i);
+            out.append(text, plainStart, i);
+            plainStart = i + Character.charCount(c);
             switch (c) {
                 case '"' -> out.append("\\\"");
                 case '\\' -> out.append("\\\\");
@@ -98,18 +97,22 @@ public final class Json {
                 }
             }
         }
-        out.append('"');
+        (plainStart == 0 ? out.append(text) : out.append(text, plainStart, text.length())).append('"');
     }
 
     /** Whether a text is printable ASCII without quotes and backslashes, as most are. */
     static boolean needsNoEscape(String text) {
-        for (int i = 0; i < text.length(); i++) {
+        return plainUntil(text, 0) == text.length();
+    }
+
+    private static int plainUntil(String text, int start) {
+        for (int i = start; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c < ' ' || c >= DELETE || c == '"' || c == '\\') {
-                return false;
+                return i;
             }
         }
-        return true;
+        return text.length();
     }
 
     private static boolean isPlain(int c) {

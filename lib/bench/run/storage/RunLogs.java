@@ -70,7 +70,8 @@ public final class RunLogs {
         @Override
         public synchronized void record(long nanos, Event event) {
             if (!closed && event instanceof Event.Log(String node, String line)) {
-                String time = "%.3f s  ".formatted(nanos / 1e9);
+                // Many nodes log every message, and a format would take longer than the rest of this method.
+                String time = BigDecimal.valueOf(nanos, 9).setScale(3, RoundingMode.HALF_UP) + " s  ";
                 if (echo != null) {
                     echo.println(time + node + ": " + Printable.text(line));
                 }

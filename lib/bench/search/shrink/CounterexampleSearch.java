@@ -18,6 +18,9 @@ public final class CounterexampleSearch {
     /** However slow the nodes are, this many candidates are tried. */
     private static final int FIRST_GUESSES = 3;
 
+    /** Nodes that send much cost more than was estimated. They may take this many times as long. */
+    private static final int MOST_OVERRUN = 2;
+
     private final RecordedRun large;
     /** The large run as a scenario. */
     private final TestOptions whole;
@@ -25,8 +28,16 @@ public final class CounterexampleSearch {
     private final Listener listener;
     /** Whether each candidate fails as the large run does. */
     private final Map<TestOptions, Boolean> tried = new LinkedHashMap<>();
-    /** Whether these runs together are more than the budget allows. */
-    private final Predicate<Stream<TestOptions>> exceedsBudget;
+    private final Budget budget;
+
+    private interface Budget {
+
+        /** Whether these runs together are more than the budget allows. */
+        boolean isExceededBy(Stream<TestOptions> runs);
+
+        default void note(RunResult ended) {
+        }
+    }
 
     /** Is told about each candidate before it runs. */
     public interface Listener {
@@ -40,17 +51,28 @@ public final class CounterexampleSearch {
 
     /** A search that ends after an estimated processor time, and so finds the same on every machine. */
     public static CounterexampleSearch withWork(RecordedRun large, Player player, Listener listener, CostModel costs) {
-        return new CounterexampleSearch(large, player, listener,
-                runs -> runs.mapToDouble(costs::millis).sum() > costs.shrinkMillis());
+        return new CounterexampleSearch(large, player, listener, new Budget() {
+            private double spentMillis;
+
+            @Override
+            public boolean isExceededBy(Stream<TestOptions> runs) {
+                return runs.mapToDouble(costs::millis).sum() > costs.shrinkMillis()
+                        || spentMillis > MOST_OVERRUN * costs.shrinkMillis();
+            }
+
+            @Override
+            public void note(RunResult ended) {
+                spentMillis += costs.millis(ended);
+            }
+        });
     }
 
-    private CounterexampleSearch(RecordedRun large, Player player, Listener listener,
-                                 Predicate<Stream<TestOptions>> exceedsBudget) {
+    private CounterexampleSearch(RecordedRun large, Player player, Listener listener, Budget budget) {
         this.large = large;
         this.whole = large.scenario();
         this.player = player;
         this.listener = listener;
-        this.exceedsBudget = exceedsBudget;
+        this.budget = budget;
     }
 
     /**
@@ -59,7 +81,7 @@ public final class CounterexampleSearch {
      */
     public boolean failsAgain() {
         return large.result().cause().ending() == Status.INVALID && slices().anyMatch(this::fails)
-                || !exceedsBudget.test(Stream.concat(tried.keySet().stream(), Stream.of(large.test())))
+                || !budget.isExceededBy(Stream.concat(tried.keySet().stream(), Stream.of(large.test())))
                 && fails(large.test());
     }
 
@@ -75,7 +97,7 @@ public final class CounterexampleSearch {
 
     /** Shrinks the whole run. */
     public ShrinkResult thoroughly() {
-        return result(new Shrinker(this::fails, () -> exceedsBudget.test(tried.keySet().stream())).shrink(whole));
+        return result(new Shrinker(this::fails, () -> budget.isExceededBy(tried.keySet().stream())).shrink(whole));
     }
 
     private ShrinkResult result(TestOptions small) {
@@ -98,14 +120,16 @@ public final class CounterexampleSearch {
 
     /** Whether the budget is used up. */
     public boolean isOver() {
-        return tried.size() >= FIRST_GUESSES && exceedsBudget.test(tried.keySet().stream());
+        return tried.size() >= FIRST_GUESSES && budget.isExceededBy(tried.keySet().stream());
     }
 
     private boolean fails(TestOptions test) {
         return tried.computeIfAbsent(test, _ -> {
             listener.trying(test.plan() == null ? large.result().operations() : test.plan().calls().size(),
                     tried.size() + 1);
-            return large.result().failsLike(player.play(test, Journal.NOBODY));
+            RunResult result = player.play(test, Journal.NOBODY);
+            budget.note(result);
+            return large.result().failsLike(result);
         });
     }
 }

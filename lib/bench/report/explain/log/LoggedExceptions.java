@@ -17,9 +17,9 @@ public final class LoggedExceptions {
     private static final String RACKET = "context...:";
 
     /**
-     * What Go, Ruby, Elixir, OCaml, Crystal, Guile, PHP, Lua and Perl print, such as {@code node.rb:7:in `add': no such
+     * What Go, Ruby, Elixir, OCaml, Crystal, Guile, PHP and Lua print, such as {@code node.rb:7:in `add': no such
      * key (KeyError)}, and the sanitizers of C, C++ and Rust. A leak is none: a node is killed before it can give
-     * anything back. Of Perl's lines only the usual errors count, because all that a program warns of ends as they do.
+     * anything back.
      */
     private static final Pattern IN_ONE_LINE = Pattern.compile("(?:panic|fatal error): .*"
             + "|\\S+:\\d+:in .*: .* \\(\\w\\S*\\)"
@@ -29,15 +29,21 @@ public final class LoggedExceptions {
             + "|In procedure \\S+: .+"
             + "|PHP (?:Warning|Fatal error): .*"
             + "|(?:\\S*lua\\S*: )?\\S+\\.lua:\\d+: .*"
-            + "|.*(?:Use of uninitialized value|Can't (?:locate|call|use) |Undefined subroutine"
-            + "|Not an? \\w+ reference|Illegal division by zero|malformed JSON).* at \\S+ line \\d+.*"
             + "|\\S+:\\d+:\\d+: runtime error: .*"
             + "|SUMMARY: (?!Undefined)\\w+Sanitizer: (?!.* leaked ).*");
+
+    /** Of Perl's lines only the usual errors count, because all that a program warns of ends as they do. */
+    private static final Pattern PERL = Pattern.compile(".*(?:Use of uninitialized value|Can't (?:locate|call|use) "
+            + "|Undefined subroutine|Not an? \\w+ reference|Illegal division by zero|malformed JSON)"
+            + ".* at \\S+ line \\d+.*");
 
     /** What a Go program says that has recovered from a panic, in words of its own around the runtime's. */
     private static final Pattern RECOVERED = Pattern.compile("[^{]*(?:\\bruntime error: "
             + "|\\bassignment to entry in nil map|\\binterface conversion: |\\b(?:send on|close of) closed channel"
             + "|(?i:\\bpanic\\b.*\\brecovered\\b|\\brecovered\\b.*\\bpanic\\b)).*");
+    /** Each such line has one of these. Go's library logs every message, and the pattern is slow on other lines. */
+    private static final List<String> RECOVERY_WORDS =
+            List.of("runtime error", "nil map", "interface conversion", "closed channel", "recovered");
     private static final Pattern TIME = Pattern.compile("^\\d{4}[/-]\\d\\d[/-]\\d\\d[T ][\\d:.,]+Z? +");
 
     /** Rust names the place first, and the reason on the next line. */
@@ -102,7 +108,11 @@ public final class LoggedExceptions {
             return Optional.of(heading);
         }
         return IN_ONE_LINE.matcher(line).matches() || RUST.matcher(line).matches() && !line.endsWith(":")
-                ? Optional.of(line)
+                || line.contains(" line ") && PERL.matcher(line).matches() ? Optional.of(line) : recovered(line);
+    }
+
+    private static Optional<String> recovered(String line) {
+        return RECOVERY_WORDS.stream().noneMatch(line.toLowerCase(Locale.ROOT)::contains) ? Optional.empty()
                 : Optional.of(TIME.matcher(line).replaceFirst("")).filter(text -> RECOVERED.matcher(text).matches());
     }
 
