@@ -107,31 +107,22 @@ public record Progress(Map<String, Pass> passed, Map<String, Integer> hints, Str
     /** Notes how a script did at a level, and says what to do next. */
     public static void note(Context context, String level, Path script, String engine, Engine.Result result)
             throws IOException {
+        Progress progress = in(context).withLast(level);
         if (result.ending() != Status.VALID) {
-            update(context, level, Optional.empty());
+            progress.keepIn(context);
             context.out().println("A hint: maelstrom hint " + level);
             return;
         }
         Figures figures = result.figures();
-        update(context, level, Optional.of(new Pass(context.shown(script).toString(),
+        progress.passed.put(level, new Pass(context.shown(script).toString(),
                 LocalDateTime.now().truncatedTo(ChronoUnit.SECONDS).toString(), engine, figures.msgsPerOp(),
-                figures.medianMillis(), figures.maxMillis(), result.warning().isEmpty() ? null : result.warning())));
+                figures.medianMillis(), figures.maxMillis(), result.warning().isEmpty() ? null : result.warning()));
+        progress.keepIn(context);
         List<Catalogue.Challenge> levels = Catalogue.levels();
         String warning = result.warning().isEmpty() ? "" : ", with a warning: " + result.warning();
         context.out().println("Level " + level + " is passed" + warning + ". "
                 + levels.stream().dropWhile(each -> !each.level().equals(level)).skip(1).findFirst()
                         .map(next -> (level.equals(Catalogue.LAST_OF_FLY_IO) ? "It was fly.io's last one. " : "")
                                 + "Next: maelstrom challenge " + next.level()).orElse("It was the last one."));
-    }
-
-    /** A scorecard tests several levels at a time, so a lock keeps one from overwriting the result of another. */
-    private static synchronized void update(Context context, String level, Optional<Pass> pass) throws IOException {
-        Path lock = Files.createDirectories(context.installation().cache()).resolve("progress.lock");
-        try (FileChannel file = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                FileLock _ = file.lock()) {
-            Progress progress = in(context).withLast(level);
-            pass.ifPresent(passed -> progress.passed.put(level, passed));
-            progress.keepIn(context);
-        }
     }
 }

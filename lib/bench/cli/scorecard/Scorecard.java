@@ -21,10 +21,8 @@ import bench.run.result.Figures;
  *
  * @param folder somebody's own; without one, the scripts of this repository are judged
  * @param judge  the words that choose an engine, or none
- * @param lanes  how many programs are tested at a time
  */
-public record Scorecard(Builder builder, TestProcess processes, Optional<Path> folder, List<String> judge,
-                        int lanes) {
+public record Scorecard(Builder builder, TestProcess processes, Optional<Path> folder, List<String> judge) {
 
     /** The fewest messages between servers for each operation that anyone has published, as far as we know. */
     public static final Map<String, String> BEST_PUBLISHED = Map.of(
@@ -46,29 +44,33 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
             "msgs-per-op", "median ms", "max ms", "availability", "engine", "verdict");
     private static final Pattern LIMIT = Pattern.compile(" --max-(msgs-per-op|median|latency) ([0-9.]+)");
 
-    /** Runs the programs on their levels, and prints a row for each test, in the order of the levels. */
+    /** Runs the scripts on their levels one after the other, and prints a row for each. */
     List<TestResult> fill(TerminalStream out) throws IOException, InterruptedException {
         Path home = builder.context().home();
-        List<Submission> programs = folder.isPresent() ? submissions(folder.get()) : solutions(home);
+        List<Submission> own = folder.isPresent() ? submissions(folder.get()) : List.of();
         out.println(out.isTerminal()
                 ? out.dim(ROW.formatted(" ", "", "level", "program", "messages", "median", "max", "avail.", "engine",
                         "").stripTrailing())
                 : "| " + String.join(" | ", MARKDOWN) + " |\n" + "| --- ".repeat(MARKDOWN.size()) + "|");
         List<TestResult> results = new ArrayList<>();
         Map<String, TestResult> refused = new LinkedHashMap<>();
-        try (LevelRunner runner = new LevelRunner(processes, folder.orElse(home), judge, lanes)) {
-            programs.stream().sorted(Comparator.comparing(each -> each.levels().getFirst().level()))
-                    .forEach(runner::submit);
-            for (Challenge level : Catalogue.challenges()) {
-                for (Submission program : programs.stream().filter(each -> each.levels().contains(level)).toList()) {
-                    TestResult result = runner.await(program, level);
-                    results.add(result);
-                    if (result.engine().isEmpty()) {
-                        refused.put(program.shown(), result);
-                    } else {
-                        out.println(out.isTerminal() ? row(out, level, result) + details(level, program, result)
-                                : markdown(level, program, result));
-                    }
+        for (Challenge level : Catalogue.challenges()) {
+            List<Submission> scripts = folder.isEmpty() ? List.of(new Submission(level.script(),
+                    home.resolve(level.script()), List.of(level.script()), List.of(level), Optional.empty()))
+                    : own.stream().filter(each -> each.levels().contains(level)).toList();
+            for (Submission submission : scripts) {
+                String script = submission.shown();
+                submission.refusedAt(level, script).ifPresent(result -> refused.put(script, result));
+                TestResult result = refused.containsKey(script) ? refused.get(script).as(level.level())
+                        : processes.run(folder.orElse(home),
+                                new Words(submission.challenge(level, folder.orElse(home))).with(judge),
+                                TestProcess.FOREVER, level.level(), script);
+                results.add(result);
+                if (result.engine().isEmpty()) {
+                    refused.put(script, result);
+                } else {
+                    out.println(out.isTerminal() ? row(out, level, result) + details(level, submission, result)
+                            : markdown(level, submission, result));
                 }
             }
         }
@@ -77,13 +79,6 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
                         + String.join("\n", result.story())));
         out.println("\n" + summary(results));
         return results;
-    }
-
-    private static List<Submission> solutions(Path home) {
-        return Catalogue.challenges().stream()
-                .collect(Collectors.groupingBy(Challenge::script, LinkedHashMap::new, Collectors.toList()))
-                .entrySet().stream().map(script -> new Submission(script.getKey(), home.resolve(script.getKey()),
-                        List.of(script.getKey()), script.getValue(), Optional.empty())).toList();
     }
 
     private List<Submission> submissions(Path top) throws IOException, InterruptedException {
