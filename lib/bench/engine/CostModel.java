@@ -63,8 +63,7 @@ public enum CostModel {
         } else if (request.build().isPresent()) {
             return MANAGED;
         }
-        return engine.programs().preloadedLaunch(request).map(launch -> of(Path.of(launch.words().getFirst())))
-                .orElse(PATCHED_GO);
+        return engine.canStall(request) ? PATCHED_GO : of(engine.programs().answeringProgram(request));
     }
 
     private static CostModel of(Path program) {

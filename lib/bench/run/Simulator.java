@@ -120,7 +120,7 @@ public final class Simulator {
         try {
             simulator.join(CARRIER_PATIENCE);
         } catch (InterruptedException e) {
-            // The run is canceled already.
+            Thread.currentThread().interrupt();
         }
         replaceCarrier();
     }

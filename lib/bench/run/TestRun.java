@@ -417,6 +417,7 @@ public final class TestRun {
     private void abort(String node, String reason) {
         if (broken == null) {
             broken = new NodeFailure(node, reason);
+            stats = network.stats();
             loop.stop();
         }
     }

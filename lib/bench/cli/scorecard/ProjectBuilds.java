@@ -15,9 +15,13 @@ final class ProjectBuilds {
     private final Context context;
     private final Path top;
     private final Consumer<String> notes;
+    private final List<Build> builds = new ArrayList<>();
     private final List<Failure> failures = new ArrayList<>();
 
-    /** @param affects which files of the project cannot run because of it */
+    private record Build(BuildTool tool, Path project) {
+    }
+
+    /** @param affects which programs of the project may need the build */
     private record Failure(Path project, Predicate<Found> affects, String error) {
     }
 
@@ -31,7 +35,8 @@ final class ProjectBuilds {
     List<Found> programs() throws IOException, InterruptedException {
         List<Path> files = ProgramFinder.projectFiles(top);
         List<Found> programs = new ArrayList<>(ProgramFinder.in(top, true, context));
-        if (buildWithTools(files, programs)) {
+        buildWithTools(files, programs);
+        if (!builds.isEmpty()) {
             programs = new ArrayList<>(ProgramFinder.in(top, true, context));
         }
         buildWithCargo(files.stream().filter(file -> file.endsWith("Cargo.toml")).toList(), programs);
@@ -44,22 +49,23 @@ final class ProjectBuilds {
                 .map(Failure::error).findFirst();
     }
 
-    /** Returns whether any tool has run. A project includes those inside it, unless only one of them is for npm. */
-    private boolean buildWithTools(List<Path> files, List<Found> sources) throws IOException, InterruptedException {
-        List<Path> compiled = new ArrayList<>();
-        List<Path> installed = new ArrayList<>();
+    /** Whether a tool has built the project of this source file, or has tried to. */
+    boolean hasBuilt(Found source) {
+        return builds.stream().anyMatch(it -> source.file().startsWith(it.project) && it.tool.isNeededFor(source));
+    }
+
+    private void buildWithTools(List<Path> files, List<Found> sources) throws IOException, InterruptedException {
         for (Path manifest : files.stream().filter(file -> BuildTool.of(file).isPresent()).toList()) {
             Path project = manifest.getParent();
             BuildTool tool = BuildTool.of(manifest).orElseThrow();
-            List<Path> done = tool == BuildTool.NPM ? installed : compiled;
             List<Found> mains = sources.stream().filter(source -> source.file().startsWith(project))
                     .filter(NodeRecognizer::isUnbuiltMain).toList();
-            if (done.stream().noneMatch(project::startsWith) && tool.isNeededBy(manifest, mains)) {
-                done.add(project);
-                tool.build(project, context).ifPresent(error -> fail(manifest, tool::isNeededFor, error));
+            if (builds.stream().noneMatch(outer -> project.startsWith(outer.project) && tool.isCoveredBy(outer.tool))
+                    && tool.isNeededBy(manifest, mains)) {
+                builds.add(new Build(tool, project));
+                tool.build(manifest, context).ifPresent(error -> fail(manifest, tool::isNeededFor, error));
             }
         }
-        return !compiled.isEmpty() || !installed.isEmpty();
     }
 
     /** Cargo names its executables, which replace their sources and earlier builds. */

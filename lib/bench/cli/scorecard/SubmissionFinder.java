@@ -2,6 +2,7 @@ package bench.cli.scorecard;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.term.WaitNotice;
 import bench.cli.course.Catalogue.Challenge;
 import bench.cli.scorecard.Candidate.Evidence;
 import bench.engine.Engine.Request;
@@ -16,7 +17,6 @@ import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.ProgramFinder.Sign;
 import bench.program.go.GoBuildInfo;
 import bench.program.go.GoSource;
-import bench.program.java.MavenOrGradleProject;
 import bench.search.pool.SimulationPool;
 
 /**
@@ -83,9 +83,9 @@ public final class SubmissionFinder {
     }
 
     private void noteUnbuilt(Found program) {
-        notes.add(context.shown(program.file()) + " was not tested: build it first"
-                + MavenOrGradleProject.around(program.file()).map(project -> " (" + project.build() + ")").orElse("")
-                + ".");
+        notes.add(context.shown(program.file()) + " was not tested: " + (builds.hasBuilt(program)
+                ? "its project builds, but into no program that starts by itself, such as a jar with a main class."
+                : "build it first."));
     }
 
     /** The source of such a program is probed instead, because it is never out of date. */
@@ -97,7 +97,8 @@ public final class SubmissionFinder {
     /** Returns the workloads that names have not told. A library may take seconds to stay silent, so probes overlap. */
     private List<Candidate> probeAll(List<Found> programs, Map<Found, Candidate> named) throws InterruptedException {
         List<Future<Probed>> results;
-        try (ExecutorService threads = Executors.newFixedThreadPool(MOST_PROBES)) {
+        try (ExecutorService threads = Executors.newFixedThreadPool(MOST_PROBES);
+                WaitNotice _ = WaitNotice.of(context.err(), "asking programs which workloads they serve")) {
             results = threads.invokeAll(programs.stream().<Callable<Probed>>map(each -> () -> probe(each)).toList());
         }
         List<Candidate> candidates = new ArrayList<>();
@@ -174,9 +175,19 @@ public final class SubmissionFinder {
     private Optional<String> refusal(Found program) {
         try {
             Program.parse(prepare(program), context);
-            return builds.errorOf(program);
+            return builds.errorOf(program).filter(_ -> !answersInit(program)); // an earlier build may still work
         } catch (BuildException e) {
             return builds.errorOf(program).or(() -> Optional.of(reason(e)));
+        }
+    }
+
+    private boolean answersInit(Found program) {
+        try {
+            return new WorkloadProbe(context, launch(program)).answersInit();
+        } catch (IOException e) {
+            return false;
+        } catch (InterruptedException e) {
+            throw new CancellationException("interrupted");
         }
     }
 

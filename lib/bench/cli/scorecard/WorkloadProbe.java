@@ -27,10 +27,13 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
             "txn-rw-register", List.of("{\"type\":\"txn\",\"txn\":[[\"w\",1,1]]}"));
 
     /**
-     * Some nodes ignore unknown requests, so silence has to end. This is the timeout of Maelstrom's clients. It counts
+     * Some nodes ignore unknown requests, so silence has to end. These are Maelstrom's timeouts. They count
      * only while the node is idle, so that a busy machine finds the same.
      */
+    private static final Duration INIT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(5);
+    /** For a node that is never idle, but computes little. */
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(2);
     private static final Duration TICK = Duration.ofMillis(250);
 
     private static final int KEY_DOES_NOT_EXIST = 20;
@@ -62,9 +65,9 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
                 .redirectError(ProcessBuilder.Redirect.DISCARD));
         try {
             Conversation conversation = new Conversation(node, context.patience());
-            boolean isAnswered = conversation.isAcknowledged(INIT);
+            boolean isAnswered = conversation.isAcknowledged(INIT, INIT_TIMEOUT);
             for (String request : requests) {
-                isAnswered = isAnswered && conversation.isAcknowledged(request);
+                isAnswered = isAnswered && conversation.isAcknowledged(request, REPLY_TIMEOUT);
             }
             return isAnswered;
         } finally {
@@ -87,16 +90,16 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
             this.patience = patience;
         }
 
-        boolean isAcknowledged(String request) throws InterruptedException {
+        boolean isAcknowledged(String request, Duration timeout) throws InterruptedException {
             ObjectNode body = ((ObjectNode) JSON.readTree(request)).put("msg_id", ++lastId);
             FutureTask<String> reply = new FutureTask<>(() -> replyType(body));
             Thread reader = Thread.ofPlatform().daemon().start(reply);
             Duration idle = Duration.ZERO;
-            while (!reader.join(TICK)) {
+            for (Duration waited = TICK; !reader.join(TICK); waited = waited.plus(TICK)) {
                 List<ProcessHandle> all = Stream.concat(Stream.of(node.toHandle()), node.descendants()).toList();
                 idle = all.stream().anyMatch(cpu::computes) ? idle : idle.plus(TICK);
                 Duration computed = all.stream().map(cpu::processorTime).reduce(Duration.ZERO, Duration::plus);
-                if (idle.compareTo(REPLY_TIMEOUT) >= 0 || computed.compareTo(patience) >= 0) {
+                if (idle.compareTo(timeout) >= 0 || computed.compareTo(patience) >= 0 || waited.equals(LONGEST_WAIT)) {
                     return false;
                 }
             }

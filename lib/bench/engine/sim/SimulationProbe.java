@@ -78,11 +78,13 @@ public final class SimulationProbe {
      * @param silence      why it has not answered; null if it has. It may be wrong, or the simulator may
      * @param whyUnpatched why a Go program has the library in place of the patched runtime; null for all others
      * @param source       what was built with the patched runtime; null for all other programs
+     * @param answering    the process that reads the messages, which the launch may start through a script
      */
-    private record Fit(LaunchSpec launch, Path library, String silence, String whyUnpatched, Program.GoPackage source) {
+    private record Fit(LaunchSpec launch, Path library, String silence, String whyUnpatched, Program.GoPackage source,
+                       LaunchSpec answering) {
 
         private Fit(LaunchSpec launch, Path library, String silence, String whyUnpatched) {
-            this(launch, library, silence, whyUnpatched, null);
+            this(launch, library, silence, whyUnpatched, null, launch);
         }
 
         private boolean answers() {
@@ -117,6 +119,11 @@ public final class SimulationProbe {
     /** How a node is started with the preloaded library; empty if it has the patched Go runtime. */
     public Optional<LaunchSpec> preloadedLaunch(Request request) {
         return Optional.of(fit(request)).filter(fit -> fit.library != null).map(Fit::launch);
+    }
+
+    /** The executable of the process that reads a node's messages, such as an interpreter. */
+    public Path answeringProgram(Request request) {
+        return Path.of(fit(request).answering.words().getFirst());
     }
 
     /** Whether it is a program in Go with the simulator's clock inside. */
@@ -210,7 +217,7 @@ public final class SimulationProbe {
     private Fit fitWithClock(LaunchSpec built, Program.GoPackage source, TestOptions options) {
         return remember(built, launch -> {
             NodeFailure broken = new Trial(launch, null).run(options, 1).broken();
-            return new Fit(launch, null, silence(broken, launch, null, options), null, source);
+            return new Fit(launch, null, silence(broken, launch, null, options), null, source, launch);
         });
     }
 
@@ -251,7 +258,7 @@ public final class SimulationProbe {
                 boolean isSlower = isSame || isOwnScript(launch)
                         || new Trial(direct, library).run(options, 1).broken() != null;
                 return new Fit(isSlower ? launch : direct, library, null,
-                        isSame ? whyUnpatched : whyStartedIsUnpatched(direct, whyUnpatched));
+                        isSame ? whyUnpatched : whyStartedIsUnpatched(direct, whyUnpatched), null, direct);
             } else if (!broken.isSimulators()) {
                 return new Fit(launch, library, silence(broken, launch, library, options), whyUnpatched);
             } else if (broken.reader().isEmpty()) {

@@ -92,7 +92,7 @@ public final class ProgramFinder {
                     program));
             named.addAll(ManifestEntryPoints.of(file));
         }
-        return Stream.concat(found.values().stream().map(program -> PythonPath.addIfNeeded(program, top)),
+        return Stream.concat(found.values().stream().map(program -> PythonPath.addIfNeeded(program, top, context)),
                 named.stream()).toList();
     }
 

@@ -23,12 +23,16 @@ public enum BuildTool {
 
     /** The lines that tell most, in this order: a compiler's error with its place, and any other error. */
     private static final List<Pattern> ERRORS = List.of(
-            Pattern.compile("(?i).*\\.\\w+:\\[?\\d+\\b.*\\berror\\b.*|(\\[ERROR]|e:) \\S+\\.\\w+:.*"),
+            Pattern.compile(".*\\.\\w+:[\\d:]+ (fatal )?error: .*|(\\[ERROR]|e:) \\S+\\.\\w+:.*"),
             Pattern.compile("(?i).*\\b(error|err!|not found)\\W.*[a-z]{3}.*[^:]"));
-    /** The first target of a Makefile may also install packages or start Maelstrom. Only these commands are run. */
+    /** The first target of a Makefile may also install packages or start Maelstrom. It may have only these commands. */
     private static final Pattern COMPILING = Pattern.compile(
-            "(\\S*/)?(\\S+-)?(cc|gcc|clang|[cg]\\+\\+|clang\\+\\+|ar|ranlib|mkdir|echo)(-\\d+)? [^;&|`]*"
-                    + "|make(\\[\\d+])?: .*");
+            "((/\\S*/)?([\\w-]+-)?(cc|gcc|clang|[cg]\\+\\+|clang\\+\\+|ar|ranlib)(-\\d+)?|mkdir|echo) [^;&|`<>$]*"
+                    + "|make: .*|\\S+:\\d+: warning: .*");
+    /** Make runs such a command even in a dry run. */
+    private static final Pattern ALWAYS_RUN = Pattern.compile("(?m)^\\t[@-]*\\+.*|.*\\$[({]MAKE[)}].*");
+    private static final String OTHER_WORK = "make may do more than compile (%s), so build it yourself";
+    private static final int MANIFEST_BYTES = 1 << 20;
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[\\d;]*m");
     private static final Pattern HAS_DEPENDENCIES = Pattern.compile("\"dependencies\"\\s*:\\s*\\{\\s*\"");
 
@@ -52,11 +56,17 @@ public enum BuildTool {
     /** @param mains the project's source files with a main function that must be compiled */
     public boolean isNeededBy(Path manifest, List<Found> mains) throws IOException {
         return this != NPM ? mains.stream().anyMatch(this::compiles)
-                : !Files.exists(manifest.resolveSibling("node_modules"))
-                        && HAS_DEPENDENCIES.matcher(LenientText.head(manifest, 1 << 20)).find();
+                : HAS_DEPENDENCIES.matcher(LenientText.head(manifest, MANIFEST_BYTES)).find()
+                        && Stream.iterate(manifest.getParent(), Objects::nonNull, Path::getParent)
+                                .noneMatch(folder -> Files.exists(folder.resolve("node_modules")));
     }
 
-    /** Whether a program cannot run if the build fails: a source, or a script that starts what is built from it. */
+    /** Whether a project of this tool is part of one that the other tool has built around it. CMake uses Make. */
+    public boolean isCoveredBy(BuildTool other) {
+        return this == other || this == MAKE && other == CMAKE;
+    }
+
+    /** Whether a program may need the build: a source, or a script that starts what is built from it. */
     public boolean isNeededFor(Found program) {
         return compiles(program) || !program.name().contains(".") && Files.isRegularFile(program.file())
                 && !ExecDiagnostics.isNative(program.file());
@@ -70,8 +80,9 @@ public enum BuildTool {
         });
     }
 
-    /** Builds the project in a folder. Returns the first error; empty if there is none. */
-    public Optional<String> build(Path folder, Context context) throws IOException, InterruptedException {
+    /** Builds the project of a manifest. Returns the first error; empty if there is none. */
+    public Optional<String> build(Path manifest, Context context) throws IOException, InterruptedException {
+        Path folder = manifest.getParent();
         for (String command : commands) {
             List<String> words = new ArrayList<>(List.of(command.split(" ")));
             String name = words.getFirst();
@@ -83,7 +94,7 @@ public enum BuildTool {
             } else {
                 words.set(0, context.onPath(name).orElseThrow().toString());
             }
-            Optional<String> error = this == MAKE ? otherWork(words, context.in(folder)) : Optional.empty();
+            Optional<String> error = this == MAKE ? otherWork(manifest, words, context.in(folder)) : Optional.empty();
             error = error.isPresent() ? error : run(name, words, context.in(folder)).error(name);
             if (error.isPresent()) {
                 return error;
@@ -93,11 +104,15 @@ public enum BuildTool {
     }
 
     /** Asks Make what it would do, and names the first command that is not part of compiling. */
-    private static Optional<String> otherWork(List<String> make, Context project)
+    private static Optional<String> otherWork(Path makefile, List<String> make, Context project)
             throws IOException, InterruptedException {
+        Matcher alwaysRun = ALWAYS_RUN.matcher(LenientText.head(makefile, MANIFEST_BYTES));
+        if (alwaysRun.find()) {
+            return Optional.of(OTHER_WORK.formatted(alwaysRun.group().strip()));
+        }
         Output plan = run("make", List.of(make.getFirst(), "--dry-run"), project);
         return plan.error("make").or(() -> plan.lines.stream().filter(COMPILING.asMatchPredicate().negate()).findFirst()
-                .map("make would do more than compile (%s), so build it yourself"::formatted));
+                .map(OTHER_WORK::formatted));
     }
 
     private static Output run(String name, List<String> command, Context project)

@@ -61,7 +61,8 @@ class SubmissionFinderTest {
         SubmissionFinder finder = new SubmissionFinder(builder, folder);
         notes = finder.notes();
         return finder.find().stream().map(each -> each.shown() + ": " + each.levels().stream().map(Challenge::level)
-                .collect(Collectors.joining(" "))).collect(Collectors.joining(", "));
+                .collect(Collectors.joining(" ")) + each.refusal().map(_ -> " refused").orElse(""))
+                .collect(Collectors.joining(", "));
     }
 
     @ParameterizedTest
@@ -136,6 +137,9 @@ class SubmissionFinderTest {
                 + NODE.formatted("add_ok"));
         write("gradlew", "bin=build/install/app/bin; [ $3 = installDist ] && mkdir -p $bin && cp .bin/app $bin");
         assertEquals("build/install/app/bin/app: 4", find());
+
+        write("gradlew", "exit 1");
+        assertEquals("build/install/app/bin/app: 4", find(), "the earlier build still runs");
     }
 
     @Test
@@ -145,9 +149,13 @@ class SubmissionFinderTest {
         write("node.c", "int main(void) { return 0; }");
         write("Makefile", "all:\n\tcc -o kafka node.c\n\ttouch installed\n");
         assertEquals("", find());
-        assertEquals(List.of("Makefile could not be built: make would do more than compile (touch installed), so "
+        assertEquals(List.of("Makefile could not be built: make may do more than compile (touch installed), so "
                 + "build it yourself"), notes);
         assertFalse(Files.exists(folder.resolve("installed")));
+
+        write("Makefile", "all:\n\t$(MAKE) --version; touch installed\n");
+        assertEquals("", find());
+        assertFalse(Files.exists(folder.resolve("installed")), "a dry run would have run this line");
 
         write("Makefile", "all:\n\tcc -o kafka \\\n\tnode.c\n");
         assertEquals("kafka: 5a 5b 5c", find());
@@ -180,7 +188,7 @@ class SubmissionFinderTest {
         assertTrue(StaleBinary.warning(program, context).orElseThrow().startsWith("target/debug/ids is older than"));
 
         write("src/bin/echo.rs", "fn main() { missing() }");
-        assertEquals("src/bin/echo.rs: 1, target/debug/ids: 2", find());
+        assertEquals("src/bin/echo.rs: 1 refused, target/debug/ids: 2", find());
         assertTrue(notes.getFirst().startsWith("Cargo.toml could not be built: src/bin/echo.rs:1:"), notes.getFirst());
     }
 }

@@ -144,11 +144,11 @@ class SourceAnnotatorTest {
                     defer mu.Unlock()
 
                     // The last one wins.
-                    old, err := store.Swap(key, body["value"])
+                    var err = store.Write(context.Background(), key, 1)
                     return err
                 })""");
         send("n0", "n1", "sync", List.of());
-        assertEquals(List.of("> 11 | old, err := store.Swap(key, body[\"value\"])", "  12 | return err"),
+        assertEquals(List.of("> 11 | var err = store.Write(context.Background(), key, 1)", "  12 | return err"),
                 excerpts().getFirst().listing());
     }
 

@@ -10,6 +10,9 @@ public final class LoggedExceptions {
 
     private static final String PYTHON = "Traceback (most recent call last):";
 
+    /** What stands before each line of the exceptions in a Python group, which asyncio's TaskGroup raises. */
+    private static final Pattern GROUP_MARGIN = Pattern.compile("^ {2,}\\| ");
+
     /** A place below the exception, as Java, JavaScript, C# and Tcl print it. */
     private static final Pattern PLACE = Pattern.compile("\\s+at \\S.*| {4}while executing");
 
@@ -78,7 +81,7 @@ public final class LoggedExceptions {
     /** Takes the next line of the log, and returns the exception that it ends or explains, if any. */
     public Optional<String> next(String whole) {
         String line = whole.substring(0, Math.min(whole.length(), MOST_CHARACTERS));
-        Optional<String> exception = exceptionAt(line);
+        Optional<String> exception = exceptionAt(GROUP_MARGIN.matcher(line).replaceFirst(""));
         previous = last;
         last = line;
         heading = line.startsWith(" ") ? heading : line;

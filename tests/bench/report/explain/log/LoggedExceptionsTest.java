@@ -27,6 +27,18 @@ class LoggedExceptionsTest {
                         ValueError: No handler for broadcast_ok
                         Received {"type": "read"}
                         """),
+                Arguments.of("KeyError: 'n7'", """
+                          + Exception Group Traceback (most recent call last):
+                          |   File "node.py", line 9, in main
+                          |     async with asyncio.TaskGroup() as tasks:
+                          | ExceptionGroup: unhandled errors in a TaskGroup (1 sub-exception)
+                          +-+---------------- 1 ----------------
+                            | Traceback (most recent call last):
+                            |   File "node.py", line 5, in gossip
+                            |     peers["n7"]
+                            | KeyError: 'n7'
+                            +------------------------------------
+                        """.indent(2)),
                 Arguments.of("node.rb:7:in `handle': undefined method `each' for nil:NilClass (NoMethodError)", """
                         Received {:type=>"read"}
                         node.rb:7:in `handle': undefined method `each' for nil:NilClass (NoMethodError)
