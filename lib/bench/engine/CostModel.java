@@ -88,18 +88,20 @@ public enum CostModel {
     public double millis(TestOptions test) {
         double rate = Math.min(test.rate(), test.settings().concurrency() * MOST_OPERATIONS_OF_A_CLIENT);
         double operations = test.plan() != null ? test.plan().calls().size() : seconds(test) * rate;
-        return idleMillis(test) + operations * (2 + (test.settings().nodes().size() - 1) * REPLICATION) * messageMillis;
+        return millis(test, operations * (2 + (test.settings().nodes().size() - 1) * REPLICATION));
+    }
+
+    /** What a run with this many messages of the usual length costs. */
+    double millis(TestOptions test, double messages) {
+        return test.settings().nodes().size() * (startMillis + seconds(test) * nodeSecondMillis)
+                + messages * messageMillis;
     }
 
     /** What a run has cost. */
     public double millis(RunResult run) {
         Network.Stats traffic = run.outcome().stats();
-        return idleMillis(run.test()) + traffic.sent() * messageMillis
+        return millis(run.test(), traffic.sent())
                 + Math.max(0, traffic.characters() - traffic.sent() * USUAL_CHARACTERS) * CHARACTER_MILLIS;
-    }
-
-    private double idleMillis(TestOptions test) {
-        return test.settings().nodes().size() * (startMillis + seconds(test) * nodeSecondMillis);
     }
 
     private static double seconds(TestOptions test) {

@@ -18,6 +18,7 @@ import bench.program.java.Sources;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.Story;
 import bench.report.explain.log.CrashExplainer;
+import bench.report.explain.source.ClientEvents;
 import bench.report.explain.source.RecordedStacks;
 import bench.report.explain.source.SourceAnnotator;
 import bench.report.explain.source.SourceFiles;
@@ -28,10 +29,13 @@ public record SourceLocator(SimEngine engine, Request request) {
 
     /** A run is replayed to its end if that is estimated to take no longer. The wall clock must not decide. */
     private static final int MAX_MILLIS_OF_WHOLE_RUN = 1_000;
-    /** The estimate does not know how much the nodes send, so a whole run has a limit too. */
-    private static final int MAX_EVENTS_OF_WHOLE_RUN = 50_000;
+    private static final int MAX_MILLIS_IF_STUCK = 3_000;
+    /** Recording its stack makes a message cost this many times as much. */
+    private static final int STACK_FACTOR = 3;
 
-    /** Of any other run, only the start is replayed. These limits keep that below a second. */
+    /** Of any other run, only the start is replayed: until this many events after its last decisive message. */
+    private static final int FURTHER_EVENTS = 300;
+    /** These limits keep that near a second. */
     private static final int MAX_EVENTS_IN_JVM = 10_000;
     private static final int MAX_EVENTS_OF_PROCESSES = 5_000;
 
@@ -61,9 +65,18 @@ public record SourceLocator(SimEngine engine, Request request) {
         if (!pointsIntoRun) {
             return Located.unchanged(stories);
         }
-        boolean isCheap = CostModel.of(engine, request).millis(request.options()) <= MAX_MILLIS_OF_WHOLE_RUN;
-        return locate(stories, events, isCheap ? MAX_EVENTS_OF_WHOLE_RUN : eventsOfStart(), Optional.empty(),
+        return locate(stories, events, eventsToReplay(stories, events), Optional.empty(),
                 annotator -> annotator.annotate(stories));
+    }
+
+    /** Only the end of a run shows where a node is stuck, which is worth a longer wait. */
+    private int eventsToReplay(List<Story> stories, Consumer<Journal> events) {
+        RunExtent run = new RunExtent(stories.stream().flatMap(story -> story.clues().messages().stream())
+                .collect(Collectors.toSet()));
+        events.accept(run);
+        double millis = CostModel.of(engine, request).millis(request.options(), STACK_FACTOR * run.messages());
+        return millis <= (run.mayBeStuck() ? MAX_MILLIS_IF_STUCK : MAX_MILLIS_OF_WHOLE_RUN) ? run.events()
+                : Math.min(run.eventsUntilDecisive() + FURTHER_EVENTS, eventsOfStart());
     }
 
     /**
@@ -131,7 +144,14 @@ public record SourceLocator(SimEngine engine, Request request) {
         if (!isSame || replay.isPartial()) {
             stacks.forgetThreads();
         }
-        SourceAnnotator annotator = new SourceAnnotator(replay::events, stacks, sourceFiles());
+        Set<Integer> operations = stories.stream().flatMap(story -> story.operations().stream())
+                .collect(Collectors.toSet());
+        SourceAnnotator annotator = new SourceAnnotator(journal -> {
+            replay.events(journal);
+            if (replay.isPartial()) {
+                events.accept(new ClientEvents(operations, replay.endNanos(), journal));
+            }
+        }, stacks, sourceFiles());
         List<Story> annotated = annotation.apply(annotator);
         if (!annotated.equals(stories)) {
             return new Located(annotated, Optional.empty());

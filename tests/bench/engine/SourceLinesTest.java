@@ -104,6 +104,24 @@ class SourceLinesTest {
     }
 
     @Test
+    void anOperationAtTheEndOfALongRunShowsItsHandler() throws IOException {
+        Path script = Files.writeString(folder.resolve("late.java"), """
+                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //SOURCES %s
+                record Echo(Object echo) {}
+                record EchoOk(Object echo) {}
+                int count;
+                void main() {
+                    Maelstrom.serve(node ->
+                        node.on(Echo.class, request -> new EchoOk(++count == 3_000 ? "wrong" : request.echo())));
+                }
+                """.formatted(Shell.home().resolve("lib/Maelstrom.java")));
+        String out = MaelstromCommand.run(folder, "test", "--engine", "sim", "-w", "echo", "--bin", "late.java",
+                "--node-count", "1", "--time-limit", "4", "--rate", "1000", "--seed", "1").out();
+        assertNames(out, "n0 handled \"echo\" at", script, "node.on(Echo.class");
+    }
+
+    @Test
     @EnabledOnOs(OS.LINUX)
     void aFloodShowsTheLineThatSendsMost() throws IOException {
         Python.assumeInstalled();

@@ -59,6 +59,11 @@ public final class StackReplay {
         return isCut && loopingTurn.isEmpty();
     }
 
+    /** The time of the last event that is replayed. */
+    public long endNanos() {
+        return original.isEmpty() ? 0 : original.getLast().nanos;
+    }
+
     /** Passes on the part of the journal that is replayed. */
     public void events(Journal journal) {
         original.forEach(each -> journal.record(each.nanos, each.event));
