@@ -65,12 +65,15 @@ final class HandlerFinder {
 
     /** The first line of a handler that does more than prepare; its start if there is none. */
     Line firstWork(Block handler) {
-        for (int number = handler.start.number() + 1; number <= handler.lastLine; number++) {
+        int number = handler.start.number() + 1;
+        while (number <= handler.lastLine) {
             Line line = new Line(handler.start.file(), number);
             String text = files.text(line).strip();
             if (PREPARING_BLOCK.matcher(text).matches()) {
-                number = block(line).lastLine;
-            } else if (!text.isEmpty() && !COMMENT.matcher(text).matches() && !PREPARATION.matcher(text).matches()) {
+                number = block(line).lastLine + 1;
+            } else if (text.isEmpty() || COMMENT.matcher(text).matches() || PREPARATION.matcher(text).matches()) {
+                number++;
+            } else {
                 return line;
             }
         }
