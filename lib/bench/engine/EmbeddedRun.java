@@ -156,9 +156,9 @@ final class EmbeddedRun {
 
     /** Completes the journal, too. */
     private void report(FinishedRun run, Stories stories) {
-        recording.close();
-        recording.failure().ifPresent(store::note);
-        try {
+        try (WaitNotice _ = WaitNotice.of(terminal.err(), "writing the report")) {
+            recording.close();
+            recording.failure().ifPresent(store::note);
             new StoredRun(store.folder()).report(terminal.installation(), run, recording, stories);
         } catch (IOException e) {
             store.note(e);

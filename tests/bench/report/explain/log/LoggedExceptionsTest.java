@@ -212,6 +212,7 @@ class LoggedExceptionsTest {
             a part  | json.decoder.JSONDecodeError: Expecting value: line 1 column 1 (char 0)
             a part  | panic: unexpected end of JSON input
             .Buffer | 2026/12/01 10:00:00 bufio.Scanner: token too long
+            PYTHONP | ModuleNotFoundError: No module named 'protocol'
             stdout  | {"src": "n0", "dest": "c0", "body": {"type": "init_ok", "in_reply_to": 1}}
             build   | > Compiling serde v1.0.228
                     | SyntaxError: Unexpected identifier 'handler'
