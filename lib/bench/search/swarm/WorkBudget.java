@@ -6,15 +6,22 @@ import bench.run.TestOptions;
 
 /**
  * How much work is left for each test of a {@link SwarmPlan}. A plan assumes nodes that send few messages, and one that
- * sends its whole state to every peer can cost fifty times as much. It then gets fewer runs of each test, but at least
- * one. The work is counted in messages, so a seed gives the same runs on every machine.
+ * sends its whole state to every peer can cost fifty times as much. It then gets fewer runs of each test. The work
+ * is counted in messages, so a seed gives the same runs on every machine.
  */
 final class WorkBudget {
 
     /** Runs vary around their estimate. With this much room, a node that sends few messages gets all of its runs. */
     private static final double TOLERANCE = 1.25;
 
-    /** Read by the threads that play runs. */
+    /**
+     * A test gets this many of its runs whatever they cost. A long partition has few runs, each of which may miss the
+     * bug, and they are expensive just for the nodes that retry.
+     */
+    private static final int FEWEST_RUNS = 6;
+
+    // The threads that play runs read both maps.
+    private final Map<TestOptions, Integer> runs = new ConcurrentHashMap<>();
     private final Map<TestOptions, Double> millisLeft = new ConcurrentHashMap<>();
 
     WorkBudget(SwarmPlan plan, CostModel costs) {
@@ -23,11 +30,12 @@ final class WorkBudget {
 
     /** Once this is false for a test, it stays false. */
     boolean allows(TestOptions test) {
-        return millisLeft.get(test) > 0;
+        return runs.getOrDefault(test, 0) < FEWEST_RUNS || millisLeft.get(test) > 0;
     }
 
     /** @param millis the cost of a run that was drawn from this test */
     void charge(TestOptions test, double millis) {
+        runs.merge(test, 1, Integer::sum);
         millisLeft.merge(test, -millis, Double::sum);
     }
 }

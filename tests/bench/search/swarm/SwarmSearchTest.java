@@ -110,14 +110,14 @@ class SwarmSearchTest {
                 result.out());
     }
 
-    /** Each reply has a megabyte that nobody reads, so that a few runs use up the work of the search. */
+    /** Each reply has half a megabyte that nobody reads, so that a few runs use up the work of the search. */
     @Test
     void aNodeThatSendsMuchGetsFewerRunsAndTheSameOnAnyNumberOfCores(@TempDir Path folder) throws Exception {
         Scripts scripts = Scripts.compile("bulky", """
                 record Echo(Object echo) {}
                 record EchoOk(Object echo, String padding) {}
                 void main() {
-                    Maelstrom.serve(node -> node.on(Echo.class, it -> new EchoOk(it.echo(), "x".repeat(1 << 20))));
+                    Maelstrom.serve(node -> node.on(Echo.class, it -> new EchoOk(it.echo(), "x".repeat(1 << 19))));
                 }""", folder);
         TestOptions official = Scripts.parse("any", List.of("-w", "echo", "--node-count", "1", "--time-limit", "2"), 1);
         RunsPerWorkload mix = new RunsPerWorkload(List.of(official.stressed(1, 20, 1)), 1);
@@ -126,7 +126,7 @@ class SwarmSearchTest {
             SwarmSearch search = new SwarmSearch(official, mix, CostModel.IN_JVM);
             try (SimulationPool pool = new SimulationPool(cores, () -> scripts.player("bulky"))) {
                 SwarmResult result = search.playPlan(pool, (_, _) -> { });
-                assertTrue(result.valid() >= 2 && result.played() < search.plan().size() / 100, result::toString);
+                assertTrue(result.played() >= 10 && result.played() < search.plan().size() / 50, result::toString);
                 counts.add(result.played());
             }
         }
