@@ -1,17 +1,12 @@
 package bench.net;
 
 import bench.history.format.Json;
-import bench.history.format.MessageText;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A message with its number. Its text is the body as JSON, made once for both the receiver and the journal. */
 public record Message(long id, String src, String dest, ObjectNode body, String text) {
 
     private static final int ENVELOPE_LENGTH = 64;
-
-    public Message(long id, String src, String dest, ObjectNode body) {
-        this(id, src, dest, body, MessageText.of(body));
-    }
 
     /** Whether this is the name of a client. As in Maelstrom, the first letter decides. */
     public static boolean isClient(String id) {

@@ -463,7 +463,8 @@ class SimulatorTest {
     }
 
     private static Message message(String body) {
-        return new Message(1, "c0", "n0", (ObjectNode) JsonMapper.shared().readTree(body));
+        ObjectNode json = (ObjectNode) JsonMapper.shared().readTree(body);
+        return new Message(1, "c0", "n0", json, json.toString());
     }
 
     @Test

@@ -49,7 +49,8 @@ class ProcessNodeTest {
     }
 
     private static Message message(long id, String text) {
-        return new Message(id, "n1", "n0", JsonMapper.shared().createObjectNode().put("text", text));
+        var body = JsonMapper.shared().createObjectNode().put("text", text);
+        return new Message(id, "n1", "n0", body, body.toString());
     }
 
     @Test
