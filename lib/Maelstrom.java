@@ -251,7 +251,7 @@ public final class Maelstrom {
         void receive(String line) {
             Message message;
             try {
-                JsonNode json = JSON.readTree(line);
+                JsonNode json = host.parse(line);
                 message = new Message(json.required("src").asString(), json.required("dest").asString(),
                         json.required("body"));
             } catch (JacksonException e) {
@@ -328,7 +328,8 @@ public final class Maelstrom {
 
         private void sendBody(String to, ObjectNode body) {
             checkThread();
-            host.send(JSON.writeValueAsString(new Message(id, Objects.requireNonNull(to), body)));
+            ObjectNode message = JSON.createObjectNode().put("src", id).put("dest", Objects.requireNonNull(to));
+            host.send(host.format(message.set("body", body)));
         }
 
         // ==== How it works: one thing at a time ====
@@ -416,7 +417,8 @@ public final class Maelstrom {
         /** Such as {@code echo.java:23: }. */
         private static String placeInScript(Throwable e) {
             return Stream.of(e.getStackTrace())
-                    .filter(frame -> frame.getClassName().matches("(?!Maelstrom)[^.]+")) // no library's, nor ours
+                    .filter(frame -> !frame.getClassName().contains(".")) // no library's
+                    .filter(frame -> !frame.getClassName().startsWith("Maelstrom")) // nor ours
                     .map(frame -> frame.getFileName() + ":" + frame.getLineNumber() + ": ")
                     .findFirst().orElse("");
         }
@@ -635,6 +637,10 @@ public final class Maelstrom {
 
         /** Sends a message: one line of JSON. */
         void send(String line);
+
+        // A line as JSON, and back. A simulator has a faster way for most lines.
+        default JsonNode parse(String line) { return JSON.readTree(line); }
+        default String format(JsonNode message) { return JSON.writeValueAsString(message); }
 
         default void log(String line) { System.err.println(line); }
         default void log(Throwable failure) { failure.printStackTrace(); }

@@ -38,9 +38,6 @@ static final List<String> THRIFTY_COMPILER = List.of("-XX:Tier4InvocationThresho
         "-XX:Tier4BackEdgeThreshold=400000", "-XX:MaxInlineLevel=5", "-XX:FreqInlineSize=100",
         "-XX:InlineSmallCode=800");
 
-/** The tests' commands end before C2 pays off, and before they need what the start-up archive would have compiled. */
-static final String BRIEF_COMMANDS = "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining";
-
 void main(String... names) throws Exception {
     Path home = home();
     Map<String, Path> all = testsIn(home.resolve("tests"));
@@ -139,11 +136,19 @@ boolean compile(Set<Path> sources, List<Path> folders, String libraries, Path ja
     }
 }
 
+/** Where pyenv keeps the Python that it selects. Its shim would take longer than most runs of a node. */
+Optional<Path> pythonFolder() throws IOException {
+    try (BufferedReader output = new ProcessBuilder("sh", "-c", "pyenv which python3").start().inputReader()) {
+        return output.lines().filter(file -> file.contains("/versions/")).findFirst().map(Path::of)
+                .map(Path::getParent);
+    }
+}
+
 /** Some classes end before Java's slower compiler (C2) has saved the time that it takes. All tests take long enough. */
 int run(String classpath, String... names) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java",
-            "-XX:TieredStopAtLevel=" + (names.length == 0 ? 4 : 1), "-Xmx2g",
-            "-Djdk.virtualThreadScheduler.parallelism=2", "-Djdk.trackAllThreads=false",
+            "-XX:TieredStopAtLevel=" + (names.length == 0 ? 4 : 1), "-Xms1g", "-Xmn600m", "-Xmx2g",
+            "-Djdk.virtualThreadScheduler.parallelism=1", "-Djdk.trackAllThreads=false",
             "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages", "-XX:+UseSerialGC",
             "-XX:-OmitStackTraceInFastThrow", "-Dslf4j.internal.verbosity=ERROR"));
     // On macOS the temporary folder is behind a link, and commands print the real paths of files in it.
@@ -155,7 +160,7 @@ int run(String classpath, String... names) throws IOException, InterruptedExcept
     builder.environment().put("MAELSTROM_OTHER_RUNS", OTHER_RUNS);
     builder.environment().put("MAELSTROM_RACES", "off"); // only RaceSearchTest pays for a race build
     builder.environment().put("CI", "true"); // searches have a fixed seed
-    builder.environment().put("MAELSTROM_JAVA_OPTIONS", BRIEF_COMMANDS);
+    pythonFolder().ifPresent(folder -> builder.environment().put("PATH", folder + ":" + System.getenv("PATH")));
     Process tests = builder.start();
     Runtime.getRuntime().addShutdownHook(new Thread(tests::destroy));
     return tests.waitFor();

@@ -19,10 +19,12 @@ import bench.run.TestRun.Observer;
 import bench.run.TestRun;
 import bench.run.result.Judge;
 import bench.scenario.Scenario;
+import com.fasterxml.jackson.annotation.JsonFormat;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
-import picocli.CommandLine;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.JsonNode;
 
 /** Scripts that are compiled once, all together, and then simulated any number of times. */
 final class Scripts {
@@ -32,6 +34,13 @@ final class Scripts {
 
     static final Duration PATIENCE = Context.NodeLimits.DEFAULT.patience();
 
+    /** The compiler reads the index of every jar that it is given, and no script needs those of the test tools. */
+    private static final String SCRIPT_LIBRARIES = Stream.of(Maelstrom.class, Scripts.class, JsonNode.class,
+                    JsonParser.class, JsonFormat.class)
+            .map(type -> Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString())))
+            .map(Path::toString).distinct().collect(Collectors.joining(File.pathSeparator));
+    /** Parsing a command line takes longer than a short run. */
+    private static final Map<List<String>, TestOptions> PARSED = new ConcurrentHashMap<>();
     private static final Semaphore STARTS = new Semaphore(1);
 
     private final List<Path> classpath;
@@ -74,9 +83,9 @@ final class Scripts {
         String sourcepath = Stream.concat(Stream.of(Shell.home().resolve("lib")), files.stream().map(Path::getParent))
                 .distinct().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
         // -g and -parameters as with JBang, so that the helper is the bench's byte for byte, and all share it
-        List<String> options = List.of("-g", "-parameters", "-d", classes.toString(), "-implicit:class",
+        List<String> options = List.of("-g", "-parameters", "-d", classes.toString(), "-implicit:class", "-proc:none",
                 "-sourcepath", sourcepath, "-cp",
-                joined(classpath) + File.pathSeparator + System.getProperty("java.class.path"));
+                joined(classpath) + File.pathSeparator + SCRIPT_LIBRARIES);
         try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null)) {
             var sources = manager.getJavaFileObjectsFromPaths(files);
             assertTrue(compiler.getTask(messages, manager, null, options, null, sources).call(), messages::toString);
@@ -223,10 +232,8 @@ final class Scripts {
 
     /** Maelstrom's options for a program of this name. */
     static TestOptions parse(String name, List<String> options, long seed) {
-        TestCommand command = new TestCommand();
-        List<String> words = new ArrayList<>(List.of("--bin", name, "--seed", Long.toString(seed)));
-        words.addAll(options);
-        new CommandLine(command).setOverwrittenOptionsAllowed(true).parseArgs(words.toArray(String[]::new));
-        return command.options();
+        TestOptions parsed = PARSED.computeIfAbsent(Stream.concat(Stream.of("--bin", name), options.stream()).toList(),
+                TestCommand::parse);
+        return options.contains("--seed") ? parsed : parsed.withSeed(seed);
     }
 }

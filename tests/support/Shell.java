@@ -10,7 +10,7 @@ record Shell(Path folder, Map<String, String> environment) {
     static final List<String> SHORT_LIVED_JAVA = List.of(System.getProperty("java.home") + "/bin/java",
             "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+IgnoreUnrecognizedVMOptions",
             "-XX:+UseTransparentHugePages", "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0",
-            "-XX:-AOTReplayTraining");
+            "-XX:-UsePerfData");
 
     /** How a command ended. */
     record Result(int status, String out, String err) {

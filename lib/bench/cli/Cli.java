@@ -122,16 +122,17 @@ public final class Cli {
 
     /** The command line. A test needs few subcommands; without the others, a short test takes 5 % less time. */
     private CommandLine line(String command) {
-        CommandLine line = new CommandLine(this).addSubcommand(new TestCommand());
+        CommandLine line = new CommandLine(this);
         switch (command) {
-            case "test" -> { }
+            case "test" -> line.addSubcommand(new TestCommand());
             case "challenge" -> line.addSubcommand(new ChallengeCommand());
             case "train" -> line.addSubcommand(new TrainCommand()); // only lib/bin/maelstrom knows it
             default -> {
-                List.of(new ChallengeCommand(), new NewCommand(), new HintCommand(), new SoakCommand(),
-                        new SeedsCommand(), new WhyCommand(), new HelpCommand(), new CompletionCommand(),
-                        new ScorecardCommand(), new CompareCommand(), new ReportCommand(), new RunsCommand(),
-                        new ServeCommand(), new CleanCommand(), new PackageCommand()).forEach(line::addSubcommand);
+                List.of(new TestCommand(), new ChallengeCommand(), new NewCommand(), new HintCommand(),
+                        new SoakCommand(), new SeedsCommand(), new WhyCommand(), new HelpCommand(),
+                        new CompletionCommand(), new ScorecardCommand(), new CompareCommand(), new ReportCommand(),
+                        new RunsCommand(), new ServeCommand(), new CleanCommand(), new PackageCommand())
+                        .forEach(line::addSubcommand);
                 line.getCommandSpec().addMethodSubcommands(CommandLine.defaultFactory());
             }
         }

@@ -2,6 +2,7 @@ package bench.engine;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.os.BackgroundTask;
 import bench.base.os.ShutdownHook;
 import bench.base.term.TerminalStream;
 import bench.base.term.WaitNotice;
@@ -87,17 +88,19 @@ final class EmbeddedRun {
         }
     }
 
-    private Engine.Result judge(TestRun.Outcome outcome) {
+    private Engine.Result judge(TestRun.Outcome outcome) throws IOException {
         recording.failure().ifPresent(store::note);
-        CompletableFuture<?> history = CompletableFuture.runAsync(() -> store.writeHistory(outcome.history()),
-                task -> Thread.ofPlatform().name("history").start(task)); // beside the checkers
+        BackgroundTask<?> history =
+                BackgroundTask.start(Executors.callable(() -> store.writeHistory(outcome.history())));
+        BackgroundTask<Stories> explainer =
+                BackgroundTask.start(() -> new Stories(options.workload(), outcome.history(), recording::replay));
         Optional<StoredCommand> test = Optional.of(request.writeTo(store, engine));
         Stories stories;
         RunResult result;
         try (WaitNotice _ = WaitNotice.of(terminal.err(), "checking the history")) {
-            stories = new Stories(options.workload(), outcome.history(), recording::replay);
             result = RunResult.of(options, outcome);
-            history.join();
+            stories = explainer.await();
+            history.await();
         }
         if (outcome.broken() != null) {
             String log = LastWords.end(Store.nodeLog(store.folder(), outcome.broken().node()));

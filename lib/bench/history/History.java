@@ -7,6 +7,8 @@ import bench.history.format.Edn;
 public final class History {
 
     private final List<Op> ops;
+    private final List<Op> clientOps = new ArrayList<>();
+    private final List<Op> invocations = new ArrayList<>();
     /** For each operation that has begun and ended, the position of the other of the two; otherwise its own. */
     private final int[] partner;
 
@@ -21,7 +23,11 @@ public final class History {
             if (op.index() != i) {
                 throw new IllegalArgumentException("operation " + op.index() + " stands at position " + i);
             }
-            if (op.isInvoke()) {
+            if (op.isClient()) {
+                clientOps.add(op);
+            }
+            if (op.isClient() && op.isInvoke()) {
+                invocations.add(op);
                 open.put(op.process(), i);
             } else if (op.isClient()) {
                 Integer invocation = open.remove(op.process());
@@ -40,11 +46,11 @@ public final class History {
 
     /** The operations of clients, without those of the nemesis. */
     public Stream<Op> clientOps() {
-        return ops.stream().filter(Op::isClient);
+        return clientOps.stream();
     }
 
     public Stream<Op> invocations() {
-        return clientOps().filter(Op::isInvoke);
+        return invocations.stream();
     }
 
     /** How an operation ended; its invocation if the test ended first. */
@@ -61,6 +67,7 @@ public final class History {
     public static final class Recorder {
 
         private final List<Op> ops = new ArrayList<>();
+        private History latest = new History(List.of());
 
         /** Appends an operation, and returns it with its index. */
         public Op add(long time, Op.Type type, int process, String f, Object value, OpError error,
@@ -75,7 +82,8 @@ public final class History {
         }
 
         public History history() {
-            return new History(ops);
+            latest = latest.ops.size() == ops.size() ? latest : new History(ops);
+            return latest;
         }
     }
 }

@@ -162,11 +162,11 @@ public final class Cluster {
             return "it sent a message in the name of '" + line.src() + "', which does not exist";
         }
         if (!network.knows(line.dest())) {
-            return network.whyDeparted(line.dest(), line.body())
+            return network.whyDeparted(line.dest(), line.body().json())
                     .map(why -> "it sent a message to '" + line.dest() + "', " + why).orElse(toNobody(line.dest()));
         }
         if (!overload.isCausedBy(line)) {
-            network.send(line.src(), line.dest(), line.body(), line.bodyText());
+            network.send(line.src(), line.dest(), line.body());
         }
         return null;
     }

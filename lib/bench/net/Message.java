@@ -1,10 +1,9 @@
 package bench.net;
 
 import bench.history.format.Json;
-import tools.jackson.databind.node.ObjectNode;
 
-/** A message with its number. Its text is the body as JSON, made once for both the receiver and the journal. */
-public record Message(long id, String src, String dest, ObjectNode body, String text) {
+/** A message with its number. */
+public record Message(long id, String src, String dest, Body body) {
 
     private static final int ENVELOPE_LENGTH = 64;
 
@@ -18,12 +17,17 @@ public record Message(long id, String src, String dest, ObjectNode body, String 
         return !isClient(src) && !isClient(dest);
     }
 
+    /** The body as JSON. */
+    public String text() {
+        return body.text();
+    }
+
     /** The line that a node gets on stdin, without the line end. */
     public String line() {
-        StringBuilder line = new StringBuilder(text.length() + ENVELOPE_LENGTH).append("{\"id\":").append(id);
+        StringBuilder line = new StringBuilder(text().length() + ENVELOPE_LENGTH).append("{\"id\":").append(id);
         Json.quote(src, line.append(",\"src\":"));
         Json.quote(dest, line.append(",\"dest\":"));
-        return line.append(",\"body\":").append(text).append('}').toString();
+        return line.append(",\"body\":").append(text()).append('}').toString();
     }
 
     public boolean involvesClient() {

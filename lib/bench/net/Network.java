@@ -5,7 +5,6 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Partition;
 import bench.history.format.Keyword;
-import bench.history.format.MessageText;
 import bench.net.Node.Load;
 import bench.net.nemesis.Fates;
 import tools.jackson.databind.node.ObjectNode;
@@ -70,13 +69,12 @@ public final class Network {
 
     /** Sends a message between two ids that the network knows. */
     public void send(String src, String dest, ObjectNode body) {
-        send(src, dest, body, MessageText.of(body));
+        send(src, dest, Body.of(body));
     }
 
-    /** @param text the body as {@link MessageText} writes it */
-    void send(String src, String dest, ObjectNode body, String text) {
-        Message message = new Message(lastId++, src, dest, body, text);
-        stats = stats.with(message, new Count(1, 0, text.length()));
+    void send(String src, String dest, Body body) {
+        Message message = new Message(lastId++, src, dest, body);
+        stats = stats.with(message, new Count(1, 0, body.text().length()));
         journal.record(loop.now(), new Event.Send(message.id(), src, dest, message.text()));
         Inbox inbox = inboxes.get(dest);
         if (message.involvesClient()) {
@@ -196,7 +194,7 @@ public final class Network {
         }
 
         private boolean isCutOff(Message message) {
-            return cuts.getOrDefault(id, Set.of()).contains(message.src());
+            return !cuts.isEmpty() && cuts.getOrDefault(id, Set.of()).contains(message.src());
         }
 
         private Due poll() {

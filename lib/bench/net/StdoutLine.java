@@ -1,7 +1,6 @@
 package bench.net;
 
 import module java.base;
-import bench.history.format.MessageText;
 import bench.history.format.PlainJsonReader;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -16,8 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A line that a node printed on stdout, as Maelstrom reads it: a message, after which something may go on that is not
  * read, or a mistake that makes the node deaf.
  */
-public record StdoutLine(String text, String src, String dest, ObjectNode body, String bodyText, boolean goesOn,
-                         String mistake) {
+public record StdoutLine(String text, String src, String dest, Body body, boolean goesOn, String mistake) {
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS) // Maelstrom reads the first value of a line,
@@ -27,7 +25,7 @@ public record StdoutLine(String text, String src, String dest, ObjectNode body, 
 
     /** A line that is wrong for a reason other than its text. */
     public static StdoutLine wrong(String text, String mistake) {
-        return new StdoutLine(text, null, null, null, null, false, mistake);
+        return new StdoutLine(text, null, null, null, false, mistake);
     }
 
     /** Parses a line. It needs no state, so any thread can call it. */
@@ -36,9 +34,9 @@ public record StdoutLine(String text, String src, String dest, ObjectNode body, 
             return wrong(text, "it printed an empty line on stdout, where each line must be a message "
                     + "(do two threads print at once?)");
         }
-        Optional<PlainJsonReader.Line> plain = PlainJsonReader.read(text);
-        if (plain.isPresent()) {
-            return parse(text, plain.get().json(), plain.get().body(), false);
+        PlainJsonReader.Envelope plain = PlainJsonReader.readEnvelope(text).orElse(null);
+        if (plain != null && plain.body() != null) {
+            return parse(text, plain.fields(), Body.ofPlain(plain.body()), false);
         }
         try (JsonParser parser = JSON.createParser(text)) {
             JsonNode json = JSON.readTree(parser);
@@ -70,8 +68,13 @@ public record StdoutLine(String text, String src, String dest, ObjectNode body, 
         }
     }
 
-    /** @param bodyText null if it has to be written again */
-    private static StdoutLine parse(String text, JsonNode json, String bodyText, boolean goesOn) {
+    /** @param plainBody null if the body is in the tree */
+    private static StdoutLine parse(String text, JsonNode json, Body plainBody, boolean goesOn) {
+        JsonNode src = json.path("src");
+        JsonNode dest = json.path("dest");
+        if (plainBody != null && json.size() == 2 && src.isString() && dest.isString()) { // nearly every line
+            return new StdoutLine(text, src.stringValue(), dest.stringValue(), plainBody, goesOn, null);
+        }
         if (!json.isObject()) {
             return wrong(text, "it printed JSON on stdout that is not a message (an object with src, dest and body)");
         }
@@ -84,11 +87,11 @@ public record StdoutLine(String text, String src, String dest, ObjectNode body, 
         if (json.has("id") && !json.path("id").isIntegralNumber()) {
             return wrong(text, "it sent a message whose id is not an integer (a node may leave it out)");
         }
-        if (!json.path("src").isString()) {
+        if (!src.isString()) {
             return wrong(text, "it sent a message whose src is %s (a node learns its id from init)".formatted(
                     insteadOfAString(json, "src")));
         }
-        if (!json.path("dest").isString()) {
+        if (!dest.isString()) {
             return wrong(text, "it sent a message whose dest is " + insteadOfAString(json, "dest"));
         }
         JsonNode body = json.path("body");
@@ -97,8 +100,8 @@ public record StdoutLine(String text, String src, String dest, ObjectNode body, 
             return wrong(text, "it sent a message whose body is not an object");
         }
         ObjectNode fields = body instanceof ObjectNode object ? object : JSON.createObjectNode();
-        return new StdoutLine(text, json.path("src").stringValue(), json.path("dest").stringValue(), fields,
-                bodyText != null ? bodyText : MessageText.of(fields), goesOn, null);
+        return new StdoutLine(text, src.stringValue(), dest.stringValue(),
+                plainBody != null ? plainBody : Body.of(fields), goesOn, null);
     }
 
     private static String insteadOfAString(JsonNode json, String field) {

@@ -27,6 +27,7 @@ import bench.run.result.Caveats;
 import bench.run.result.Judge;
 import bench.run.result.StuckKeys;
 import bench.run.stress.Stress;
+import bench.workload.Kafka;
 import bench.workload.ReplicaAudit;
 import bench.workload.Workload;
 import tools.jackson.databind.node.ObjectNode;
@@ -146,7 +147,9 @@ public final class TestRun {
         this.journal = (nanos, event) -> {
             journal.record(nanos, event);
             deliveryCost.record(nanos, event);
-            commits.record(nanos, event);
+            if (workload instanceof Kafka) {
+                commits.record(nanos, event);
+            }
         };
         this.network = new Network(loop, fates, deliveryCost, stress.watchNetwork(this.journal, this::hurryClients));
         this.cluster = new Cluster(loop, network, conduct.overhear(launcher, loop), journal, warning -> {
@@ -372,12 +375,12 @@ public final class TestRun {
 
     private void addService(String name, Service service) {
         network.add(name, message -> {
-            ObjectNode reply = service.handle(message.src(), message.body());
+            ObjectNode reply = service.handle(message.src(), message.body().json());
             if (reply == null) {
-                conduct.note(message.src(), Conduct.Offence.UNKNOWN_REQUEST, message.body().path("type").asString(""),
-                        loop.now(), name + ": " + message.body());
+                conduct.note(message.src(), Conduct.Offence.UNKNOWN_REQUEST, message.body().type(),
+                        loop.now(), name + ": " + message.text());
             } else if (network.knows(message.src())) {
-                reply.set("in_reply_to", message.body().path("msg_id"));
+                reply.set("in_reply_to", message.body().json().path("msg_id"));
                 network.send(name, message.src(), reply);
             }
         });

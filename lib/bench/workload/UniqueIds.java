@@ -116,6 +116,9 @@ public record UniqueIds(Settings settings) implements Workload {
         if (a == null || b == null) {
             return Boolean.compare(a != null, b != null);
         }
+        if (a instanceof Long x && b instanceof Long y) {
+            return x.compareTo(y);
+        }
         if (a instanceof Number x && b instanceof Number y) {
             return new BigDecimal(x.toString()).compareTo(new BigDecimal(y.toString()));
         }

@@ -65,7 +65,7 @@ class NetworkTest {
 
     private void start(String id) {
         network.add(id, message -> arrivals.add("%s %.1f".formatted(
-                message.body().get("text").asString(), (double) loop.now() / MILLI)));
+                message.body().json().get("text").asString(), (double) loop.now() / MILLI)));
     }
 
     private void play(String steps) {

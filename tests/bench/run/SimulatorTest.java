@@ -7,6 +7,7 @@ import module java.base;
 import bench.history.Event;
 import bench.history.Op;
 import bench.history.format.Edn;
+import bench.net.Body;
 import bench.net.EventLoop.Clock;
 import bench.net.EventLoop;
 import bench.net.Message;
@@ -464,7 +465,7 @@ class SimulatorTest {
 
     private static Message message(String body) {
         ObjectNode json = (ObjectNode) JsonMapper.shared().readTree(body);
-        return new Message(1, "c0", "n0", json, json.toString());
+        return new Message(1, "c0", "n0", Body.of(json));
     }
 
     @Test

@@ -40,6 +40,17 @@ public final class CpuAffinity {
         }
     }
 
+    /** Keeps the current platform thread, and all that it starts, on a processor that no other thread has taken. */
+    public static void pinThread() {
+        try {
+            take();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     /** Prefers the processor that the thread is on: Linux has chosen it, and knows what other programs do. */
     private static synchronized Optional<String> take() throws IOException, InterruptedException {
         OWNERS.values().removeIf(owner -> !owner.isAlive());

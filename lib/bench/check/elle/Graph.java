@@ -12,7 +12,10 @@ final class Graph {
     private final List<SortedMap<Integer, Integer>> edges;
 
     Graph(int size) {
-        edges = Stream.<SortedMap<Integer, Integer>>generate(TreeMap::new).limit(size).toList();
+        edges = new ArrayList<>(size);
+        for (int node = 0; node < size; node++) {
+            edges.add(new TreeMap<>());
+        }
     }
 
     void add(int from, int to, int mask) {
@@ -57,7 +60,7 @@ final class Graph {
         Deque<Integer> path = new ArrayDeque<>();
         Deque<Iterator<Map.Entry<Integer, Integer>>> edgesLeft = new ArrayDeque<>(); // of each node on the path
         for (int root = 0; root < size(); root++) {
-            if (places[root] == 0) {
+            if (places[root] == 0 && !edges.get(root).isEmpty()) {
                 path.push(root);
             }
             while (!path.isEmpty()) {

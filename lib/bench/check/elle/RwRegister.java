@@ -20,6 +20,8 @@ import bench.history.format.Keyword;
  */
 public record RwRegister(List<String> models) implements Checker {
 
+    private static final Set<String> WEAK_MODELS = Set.of("read-uncommitted", "read-committed");
+
     public RwRegister {
         models.forEach(ConsistencyModels::canonical);
     }
@@ -35,12 +37,23 @@ public record RwRegister(List<String> models) implements Checker {
         }
         Findings findings = new Findings();
         findAnomalies(txns, findings);
-        TxnAnomalies.findLostUpdates(txns, findings);
         registers.findCyclicVersions(findings);
-        new Cycles(models, history, txns, registers, findings).find();
+        if (!passesWithoutAntiDependencies(txns, registers, findings)) {
+            TxnAnomalies.findLostUpdates(txns, findings);
+            new Cycles(models, history, txns, registers, findings).find();
+        }
         Verdict ofElle = findings.verdict(models);
         Verdict verdict = ofElle.valid() == Status.UNKNOWN ? Verdict.of(ofElle.details(), ofElle.violations()) : ofElle;
         return verdict.with(TxnAnomalies.otherSteps(txns));
+    }
+
+    /**
+     * Most edges of the graph are anti-dependencies (RW). Weak models allow every anomaly that has one, and a valid
+     * result does not list those, so they need not be found.
+     */
+    private boolean passesWithoutAntiDependencies(List<Txn> txns, Registers registers, Findings soFar) {
+        return WEAK_MODELS.containsAll(models) && soFar.verdict(models).valid() == Status.VALID
+                && registers.hasAcyclicFlow(txns);
     }
 
     /** Finds the anomalies that need no order of versions: internal, G1a and G1b. */
@@ -162,9 +175,12 @@ public record RwRegister(List<String> models) implements Checker {
 
         /** The reason why this history cannot be judged, or null if it can. */
         String flaw(List<Txn> txns) {
-            Set<String> types = txns.stream()
-                    .flatMap(txn -> Stream.concat(txn.asked().stream(), txn.mops().stream()))
-                    .map(mop -> mop.key() == null ? "null" : Phrases.typeOf(mop.key()))
+            Set<Object> keys = new HashSet<>();
+            for (Txn txn : txns) {
+                txn.asked().forEach(mop -> keys.add(mop.key()));
+                txn.mops().forEach(mop -> keys.add(mop.key()));
+            }
+            Set<String> types = keys.stream().map(key -> key == null ? "null" : Phrases.typeOf(key))
                     .collect(Collectors.toCollection(TreeSet::new));
             if (types.size() > 1) {
                 return "Keys are of several types: " + String.join(", ", types)
@@ -198,6 +214,19 @@ public record RwRegister(List<String> models) implements Checker {
             if (anyCircle) {
                 registers.values().forEach(register -> register.replacedBy.clear());
             }
+        }
+
+        /** Whether there are dependencies WR or WW, and they form no cycle. */
+        boolean hasAcyclicFlow(List<Txn> txns) {
+            Graph flow = new Graph(txns.size());
+            registers.values().forEach(register -> register.writers.forEach((version, writers) -> {
+                for (Txn writer : writers) {
+                    register.readersOf(version).forEach(reader -> flow.add(writer, reader, Dependency.WR));
+                    register.versionsAfter(version).forEach(later ->
+                            register.writersOf(later).forEach(next -> flow.add(writer, next, Dependency.WW)));
+                }
+            }));
+            return flow.edgeCount() > 0 && flow.components(Dependency.WR.bit() | Dependency.WW.bit()).isEmpty();
         }
 
         /** Finds who depends on what this transaction wrote and saw. */

@@ -61,7 +61,11 @@ record Txn(int id, Op invocation, Op completion, List<Mop> asked, List<Mop> mops
     /** What others may see of it: the last value written to each key. */
     Map<Object, Object> externalWrites() {
         Map<Object, Object> writes = new LinkedHashMap<>();
-        writes().forEach(mop -> writes.put(mop.key(), mop.value()));
+        for (Mop mop : mops) {
+            if (!mop.isRead()) {
+                writes.put(mop.key(), mop.value());
+            }
+        }
         return writes;
     }
 

@@ -59,7 +59,7 @@ final class TxnAnomalies {
      */
     static List<Violation> otherSteps(List<Txn> txns) {
         List<Txn> different = txns.stream().filter(Txn::isOk)
-                .filter(txn -> !asRequested(txn.asked()).equals(asRequested(txn.mops()))).toList();
+                .filter(txn -> !hasRequestedSteps(txn)).toList();
         if (different.isEmpty()) {
             return List.of();
         }
@@ -71,9 +71,15 @@ final class TxnAnomalies {
                 new Violation.Others(different.size() - 1, "case of other steps", List.of())));
     }
 
-    /** The steps as the request had them, without what the node filled in for reads. */
-    private static List<Mop> asRequested(List<Mop> mops) {
-        return mops.stream().map(mop -> mop.isRead() ? new Mop(mop.f(), mop.key(), null) : mop).toList();
+    /** Whether a reply repeats its request, apart from what the node filled in for reads. */
+    private static boolean hasRequestedSteps(Txn txn) {
+        boolean isSame = txn.asked().size() == txn.mops().size();
+        for (int i = 0; isSame && i < txn.mops().size(); i++) {
+            Mop asked = txn.asked().get(i);
+            Mop done = txn.mops().get(i);
+            isSame = asked.isRead() ? done.isRead() && Objects.equals(asked.key(), done.key()) : asked.equals(done);
+        }
+        return isSame;
     }
 
     /**
@@ -96,7 +102,11 @@ final class TxnAnomalies {
         Writers(List<Txn> txns) {
             List<Sighting> sightings = new ArrayList<>();
             for (Txn txn : txns) {
-                txn.writes().forEach(write -> all.put(write.version(), txn));
+                for (Mop mop : txn.mops()) {
+                    if (!mop.isRead()) {
+                        all.put(mop.version(), txn);
+                    }
+                }
                 if (txn.isFail()) {
                     txn.writes().forEach(write -> failed.put(write.version(), txn));
                 }

@@ -8,7 +8,6 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.format.Json;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Compares the replies to {@code list_committed_offsets} with what clients have committed. Upstream Maelstrom ignores
@@ -83,7 +82,7 @@ public final class CommittedOffsetsChecker implements Journal {
     private void noteRequest(long nanos, Event.Send send) {
         pending.remove(send.src());
         if (send.body().contains(COMMIT) || send.body().contains(LIST)) { // which saves parsing all other requests
-            Request request = new Request(send.dest(), JsonMapper.shared().readTree(send.body()), nanos);
+            Request request = new Request(send.dest(), Json.tree(send.body()), nanos);
             pending.put(send.src(), request);
             if (request.type().equals(COMMIT)) {
                 request.body.path("offsets").forEachEntry((key, offset) ->
@@ -95,7 +94,7 @@ public final class CommittedOffsetsChecker implements Journal {
 
     private void noteReply(long nanos, Event.Send send) {
         Request request = pending.get(send.dest());
-        JsonNode reply = JsonMapper.shared().readTree(send.body());
+        JsonNode reply = Json.tree(send.body());
         if (!reply.path("in_reply_to").equals(request.body.path("msg_id"))) {
             return;
         }

@@ -112,7 +112,8 @@ final class Evidence {
         /** Puts the messages in order, once all are known. */
         private void settle() {
             witnesses.forEach((offset, byValue) -> {
-                List<Object> values = byValue.keySet().stream().sorted(ClojureSets.ORDER).toList();
+                List<Object> values = new ArrayList<>(byValue.keySet());
+                values.sort(ClojureSets.ORDER);
                 Entry entry = new Entry(entries.size(), offset, values, byValue);
                 entries.add(entry);
                 order.put(entry.value(), entry);

@@ -37,8 +37,11 @@ public record OpRecords(Op op, Map<String, List<Message>> messages) {
             Mop send = Mop.all(op.value()).getFirst();
             messages.put((String) send.key(), List.of(Message.of(send.value())));
         } else if (op.f().equals("poll") && op.isOk()) {
-            ((Map<?, ?>) ((List<?>) ((List<?>) op.value()).getFirst()).get(1)).forEach((key, polled) ->
-                    messages.put((String) key, ((List<?>) polled).stream().map(Message::of).toList()));
+            ((Map<?, ?>) ((List<?>) ((List<?>) op.value()).getFirst()).get(1)).forEach((key, polled) -> {
+                List<Message> read = new ArrayList<>();
+                ((List<?>) polled).forEach(message -> read.add(Message.of(message)));
+                messages.put((String) key, read);
+            });
         }
         return new OpRecords(op, messages);
     }
@@ -62,8 +65,13 @@ public record OpRecords(Op op, Map<String, List<Message>> messages) {
     /** For each key, the highest offset that was returned; -1 if none was. */
     public Map<String, Long> maxOffsets() {
         Map<String, Long> offsets = new LinkedHashMap<>();
-        messages.forEach((key, seen) -> offsets.put(key, seen.stream().map(Message::offset)
-                .filter(Objects::nonNull).reduce(-1L, Math::max)));
+        messages.forEach((key, seen) -> {
+            long highest = -1;
+            for (Message message : seen) {
+                highest = message.offset == null ? highest : Math.max(highest, message.offset);
+            }
+            offsets.put(key, highest);
+        });
         return offsets;
     }
 }

@@ -6,6 +6,7 @@ import bench.history.FaultTarget;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
+import bench.history.format.PlainJsonReader.Envelope;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -99,29 +100,30 @@ public final class JournalFile {
     public static void read(Path file, Journal journal) {
         try (var in = new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
+                Optional<Envelope> plain = PlainJsonReader.readEnvelope(line);
                 JsonNode json;
                 try {
-                    json = JsonMapper.shared().readTree(line);
+                    json = plain.isPresent() ? plain.get().fields() : JsonMapper.shared().readTree(line);
                 } catch (StreamReadException e) {
                     if (in.readLine() == null) {
                         return;
                     }
                     throw e;
                 }
-                journal.record(json.path("t").asLong(), event(json));
+                journal.record(json.path("t").asLong(), event(json, plain.map(Envelope::body)));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static Event event(JsonNode json) {
+    private static Event event(JsonNode json, Optional<String> plainBody) {
         long id = json.path("id").asLong();
         String src = json.path("src").asString();
         String dest = json.path("dest").asString();
         String node = json.path("node").asString();
         return switch (json.path("event").asString()) {
-            case "send" -> new Event.Send(id, src, dest, json.path("body").toString());
+            case "send" -> new Event.Send(id, src, dest, plainBody.orElseGet(json.path("body")::toString));
             case "recv" -> new Event.Recv(id, src, dest);
             case "lost" -> new Event.Lost(id, src, dest, constant(Event.Cause.class, json.path("why")));
             case "late" -> new Event.Late(id, src, dest, json.path("until").asLong());

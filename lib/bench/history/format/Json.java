@@ -121,6 +121,12 @@ public final class Json {
         return !isControl && !isLoneSurrogate;
     }
 
+    /** Parses the body of a message. */
+    public static JsonNode tree(String body) {
+        JsonNode plain = PlainJsonReader.read(body).orElse(null);
+        return plain != null ? plain : JsonMapper.shared().readTree(body);
+    }
+
     /** Integers become a Long or a BigInteger, other numbers a Double. */
     public static Object read(JsonNode json) {
         return switch (json.getNodeType()) {

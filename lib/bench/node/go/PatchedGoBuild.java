@@ -2,6 +2,7 @@ package bench.node.go;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.os.BackgroundTask;
 import bench.base.term.WaitNotice;
 import bench.program.Cache;
 import bench.program.Program;
@@ -55,7 +56,7 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     /** The same into a file of the caller's choice, without the cache's lock. */
     public Path build(Program.GoPackage source, Path node) throws IOException {
         GoToolchain toolchain = GoToolchain.patched(command(source.folder()), cache);
-        refuseCgo(source);
+        BackgroundTask<GoCommand.Result> cgoPackages = BackgroundTask.start(() -> listCgoPackages(source));
         if (!Files.exists(marker(toolchain, READY)) && !Files.exists(marker(toolchain, FAILURE))) {
             context.err()
                     .println("maelstrom: compiling Go's own library for virtual time (once; it takes some seconds)");
@@ -67,6 +68,7 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
         try (WaitNotice _ = WaitNotice.of(context.err(), "building the program")) {
             result = toolchain.go().run(command);
         }
+        refuseCgo(cgoPackages.await());
         if (!result.isSuccess()) {
             compileLibrary(toolchain, List.of("os")); // imports all patched packages, and fails if they are the cause
             throw new GoPatchException("the build with that runtime, and without cgo, fails: " + result.firstError());
@@ -133,12 +135,15 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
         return toolchain.overlay().resolveSibling(name);
     }
 
-    /** Throws if a package of the program has C in it. If Go cannot list the packages, the build says why. */
-    private void refuseCgo(Program.GoPackage source) throws IOException {
+    private GoCommand.Result listCgoPackages(Program.GoPackage source) throws IOException {
         List<String> command = new ArrayList<>(List.of("list", "-deps", "-f", HAS_C));
         command.addAll(source.flags());
         command.addAll(source.targets());
-        GoCommand.Result packages = command(source.folder()).run(command);
+        return command(source.folder()).run(command);
+    }
+
+    /** Throws if a package of the program has C in it. If Go cannot list the packages, the build says why. */
+    private static void refuseCgo(GoCommand.Result packages) {
         if (packages.isSuccess() && !packages.out().isBlank()) {
             throw new GoPatchException("it uses cgo, in " + String.join(", ", packages.out().strip().split("\\s+")));
         }
@@ -150,7 +155,11 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
         List<String> given = new ArrayList<>(List.of(toolchain.flags().strip().split("\\s+")));
         given.addAll(source.flags());
         Optional<String> overlay = last("overlay", given);
-        List<String> flags = new ArrayList<>(source.flags());
+        List<String> flags = new ArrayList<>();
+        if (!toolchain.flags().contains("-ldflags")) {
+            flags.add("-ldflags=-w"); // links faster, and stacks need no DWARF. The program's own flags follow
+        }
+        flags.addAll(source.flags());
         flags.addAll(ours(toolchain, last("tags", given).map(tags -> tags.replaceAll("\\s+", ",") + ",").orElse(""),
                 overlay.isEmpty() ? toolchain.overlay()
                         : join(source.folder().resolve(overlay.get()), toolchain.overlay(), joined)));

@@ -37,9 +37,6 @@ public record RaceBuild(Context context, Cache cache) {
         Path file = Files.createDirectories(patched.getParent().resolveSibling("clock-race"))
                 .resolve(patched.getFileName());
         List<String> arguments = new ArrayList<>(List.of("-race"));
-        if (!toolchain.flags().contains("-ldflags")) {
-            arguments.add("-ldflags=-w"); // links faster, and reports need no DWARF. The program's own flags follow
-        }
         arguments.addAll(cache.exclusively(
                 () -> PatchedGoBuild.flags(source, toolchain, file.resolveSibling("overlay.json"))));
         arguments.addAll(source.targets());

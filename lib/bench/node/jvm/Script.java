@@ -72,9 +72,14 @@ public final class Script implements NodeFactory {
         return new ScriptNode(this, around);
     }
 
+    /** Whether the helper differs from the bench's, and so may read and write JSON in another way. */
+    boolean hasOwnHelper() {
+        return helper instanceof Loader;
+    }
+
     /** The field of the script's helper that takes a host. In two earlier versions it is in a class of its own. */
     Field hostKey() throws ReflectiveOperationException {
-        boolean isFormer = helper.getResource("MaelstromHost.class") != null;
+        boolean isFormer = hasOwnHelper() && helper.getResource("MaelstromHost.class") != null;
         Field key = Class.forName(isFormer ? "MaelstromHost" : "Maelstrom", true, helper)
                 .getDeclaredField(isFormer ? "CURRENT" : "HOST");
         key.setAccessible(true);

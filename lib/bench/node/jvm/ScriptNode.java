@@ -2,10 +2,13 @@ package bench.node.jvm;
 
 import module java.base;
 import bench.base.term.Printable;
+import bench.history.format.MessageText;
+import bench.history.format.PlainJsonReader;
 import bench.net.StdoutLine;
 import bench.node.NodeContext;
 import bench.node.SimulatedNode;
 import java.lang.reflect.Proxy;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A node that is an instance of a script in this JVM. Script and simulator take turns: the script runs until it waits
@@ -135,6 +138,12 @@ final class ScriptNode extends SimulatedNode {
                 yield line == null || method.getReturnType() == String.class ? line
                         : lineWithItsTime(method.getReturnType(), line);
             }
+            case "parse" -> {
+                Object json = script.hasOwnHelper() ? null : PlainJsonReader.read((String) args[0]).orElse(null);
+                yield json != null ? json : InvocationHandler.invokeDefault(host, method, args);
+            }
+            case "format" -> script.hasOwnHelper() ? InvocationHandler.invokeDefault(host, method, args)
+                    : MessageText.of((JsonNode) args[0]);
             case "arrivedNanos" -> arrivedNanos;
             case "nanoTime" -> clock.now();
             case "random" -> around.random();

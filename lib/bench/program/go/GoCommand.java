@@ -2,6 +2,7 @@ package bench.program.go;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.os.BackgroundTask;
 import bench.base.os.Children;
 
 /**
@@ -51,13 +52,10 @@ public record GoCommand(Context context, Path go, Map<String, String> environmen
         } catch (IOException e) {
             return new Result(false, "", e.getMessage());
         }
-        FutureTask<byte[]> errors = new FutureTask<>(process.getErrorStream()::readAllBytes);
-        Thread.ofPlatform().daemon().start(errors);
+        BackgroundTask<byte[]> errors = BackgroundTask.start(process.getErrorStream()::readAllBytes);
         try {
             String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return new Result(Children.await(process) == 0, out, new String(errors.get(), StandardCharsets.UTF_8));
-        } catch (ExecutionException e) {
-            throw new IOException(e.getCause());
+            return new Result(Children.await(process) == 0, out, new String(errors.await(), StandardCharsets.UTF_8));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");

@@ -8,6 +8,7 @@ import bench.check.Phrases;
 import bench.history.Event;
 import bench.history.Op;
 import bench.history.OpError;
+import bench.history.format.Json;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -103,6 +104,6 @@ public final class Hints {
         JsonNode answers = JsonMapper.shared().readTree(first).path("in_reply_to");
         return named("wrong-reply", node, Phrases.plain(first),
                 answers.isMissingNode() ? "has no in_reply_to" : "has the in_reply_to " + answers,
-                JsonMapper.shared().readTree(sent.getFirst().body()).path("msg_id"), workload);
+                Json.tree(sent.getFirst().body()).path("msg_id"), workload);
     }
 }

@@ -165,7 +165,7 @@ public final class Excerpt {
     }
 
     public static String type(Event.Send send) {
-        return JSON.readTree(send.body()).path("type").asString("");
+        return Json.tree(send.body()).path("type").asString("");
     }
 
     /** The operation with the first items of its value, as many as fit. A set stays a list, as the page needs it. */

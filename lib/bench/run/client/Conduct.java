@@ -71,12 +71,11 @@ public final class Conduct {
     public Node.Launcher overhear(Node.Launcher launcher, EventLoop loop) {
         return (id, output) -> launcher.launch(id, line -> {
             if (line.mistake() == null) {
-                String type = line.body().path("type").asString("");
                 if (!line.src().equals(id)) {
-                    note(id, Offence.IMPOSTOR, type, loop.now(), line.text());
+                    note(id, Offence.IMPOSTOR, line.body().type(), loop.now(), line.text());
                 }
                 if (line.goesOn()) {
-                    note(id, Offence.GLUED, type, loop.now(), line.text());
+                    note(id, Offence.GLUED, line.body().type(), loop.now(), line.text());
                 }
             }
             output.hear(line);

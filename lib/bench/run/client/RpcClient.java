@@ -103,7 +103,7 @@ public final class RpcClient {
     }
 
     private void receive(Message message) {
-        ObjectNode body = message.body();
+        ObjectNode body = message.body().json();
         Conduct.Offence offence = offence(body);
         if (offence == null) {
             answered.set(lastMsgId);

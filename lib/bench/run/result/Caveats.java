@@ -119,7 +119,8 @@ public final class Caveats {
     public static List<String> errorReplies(History history, TestOptions options) {
         Set<String> succeeded = history.clientOps().filter(Op::isOk).map(Op::f).collect(Collectors.toSet());
         boolean hasFaults = history.ops().stream().anyMatch(op -> !op.isClient());
-        Map<String, List<Mistake>> kinds = history.clientOps().filter(op -> succeeded.contains(op.f()))
+        Map<String, List<Mistake>> kinds = history.clientOps()
+                .filter(op -> op.error() != null && succeeded.contains(op.f()))
                 .flatMap(op -> op.error() instanceof OpError.Reply error
                         && isMistake(error, options.workload(), hasFaults)
                         ? Stream.of(new Mistake(op.f(), options.settings().nodeOf(op.process()), error)) : null)

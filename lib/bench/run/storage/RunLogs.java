@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.term.Printable;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.history.format.LineWriter;
 
 /** What a run writes down while it goes on: what nodes log, in files, and the messages, on the console. */
 public final class RunLogs {
@@ -58,7 +59,7 @@ public final class RunLogs {
 
         private final Store store;
         private final PrintStream echo;
-        private final Map<String, Writer> writers = new LinkedHashMap<>();
+        private final Map<String, LineWriter> writers = new LinkedHashMap<>();
         private boolean closed;
 
         /** @param echo also gets every line, with the node's name; may be null */
@@ -75,17 +76,19 @@ public final class RunLogs {
                 if (echo != null) {
                     echo.println(time + node + ": " + Printable.text(line));
                 }
-                write(node, time + line + "\n");
+                write(node, time, line);
             }
         }
 
         /** Writes a line. If that fails, the test goes on, because it is not the node's fault. */
-        private void write(String node, String text) {
+        private void write(String node, String time, String text) {
             try {
                 if (!writers.containsKey(node)) {
-                    writers.put(node, Store.writer(Store.nodeLog(store.folder(), node)));
+                    writers.put(node, new LineWriter(Files.newOutputStream(Store.nodeLog(store.folder(), node))));
                 }
-                writers.get(node).write(text);
+                LineWriter writer = writers.get(node);
+                writer.line().append(time).append(text);
+                writer.endLine();
             } catch (IOException e) {
                 store.note(e);
             }
@@ -94,7 +97,7 @@ public final class RunLogs {
         @Override
         public synchronized void close() {
             closed = true;
-            for (Writer writer : writers.values()) {
+            for (LineWriter writer : writers.values()) {
                 try {
                     writer.close();
                 } catch (IOException e) {

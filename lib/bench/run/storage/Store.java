@@ -179,7 +179,7 @@ public final class Store {
     }
 
     /** Unlike {@link Files#newBufferedWriter}, accepts a lone surrogate, which a node may print. */
-    static Writer writer(Path file) throws IOException {
+    private static Writer writer(Path file) throws IOException {
         return new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(file), StandardCharsets.UTF_8));
     }
 

@@ -1,6 +1,7 @@
 package bench.search.pool;
 
 import module java.base;
+import bench.base.os.CpuAffinity;
 import bench.engine.sim.Player;
 import bench.run.Simulator;
 
@@ -18,9 +19,17 @@ public final class SimulationPool implements AutoCloseable {
     /** @param players is called by each thread before its first task */
     public SimulationPool(int size, Supplier<Player> players) {
         this.size = size;
-        this.players = ThreadLocal.withInitial(players);
+        this.players = ThreadLocal.withInitial(() -> pinned(players.get()));
         this.threads = new ThreadPoolExecutor(size, size, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
         threads.prestartAllCoreThreads(); // a simulator may submit the first task, and would pass on its CPU affinity
+    }
+
+    /** Nodes that are processes inherit the thread's processor, which saves pinning each of them in each run. */
+    private Player pinned(Player player) {
+        if (size > 1 && player.nodes().thread() instanceof Thread.Builder.OfPlatform) {
+            CpuAffinity.pinThread();
+        }
+        return player;
     }
 
     public int size() {

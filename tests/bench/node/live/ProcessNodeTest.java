@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
+import bench.net.Body;
 import bench.net.EventLoop.Clock;
 import bench.net.EventLoop;
 import bench.net.Message;
@@ -50,7 +51,7 @@ class ProcessNodeTest {
 
     private static Message message(long id, String text) {
         var body = JsonMapper.shared().createObjectNode().put("text", text);
-        return new Message(id, "n1", "n0", body, body.toString());
+        return new Message(id, "n1", "n0", Body.of(body));
     }
 
     @Test

@@ -116,7 +116,8 @@ class RaceSearchTest {
                 exec '%s' "$@"
                 """.formatted(builds, hold, realGo()));
         Shell atHome = shell.with("PATH", tools + File.pathSeparator + System.getenv("PATH")).with("CI", "")
-                .with("XDG_CACHE_HOME", folder.resolve("cache"));
+                .with("XDG_CACHE_HOME", folder.resolve("cache"))
+                .with("GOCACHE", shell.run("", "go", "env", "GOCACHE").out().strip());
         try {
             for (int i = 0; i < 2; i++) {
                 assertContains(test(atHome, 0, "none"), NOT_CHECKED + "Go's library is still being compiled");

@@ -6,11 +6,11 @@ import bench.check.Phrases;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
+import bench.history.format.Json;
 import bench.net.Message;
 import bench.report.explain.trace.Carriers;
 import bench.report.explain.trace.Delivery;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Follows which additions each node of a counter can know of, from message to message, and what it read by then. */
 final class CausalIncrements implements Journal {
@@ -118,7 +118,7 @@ final class CausalIncrements implements Journal {
             answered.put(send.dest(), knowledge(send.src()));
         } else if (known.containsKey(send.dest())) {
             Set<String> told = new HashSet<>();
-            JsonNode body = JsonMapper.shared().readTree(send.body());
+            JsonNode body = Json.tree(send.body());
             Carriers.walk("", body, (_, scalar) -> told.add(scalar));
             if (!told.isEmpty()) {
                 underWay.put(send.id(), new News(send.id(), nanos, send.src(), send.dest(),

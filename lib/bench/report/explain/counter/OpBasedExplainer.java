@@ -6,12 +6,12 @@ import bench.check.Phrases;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
+import bench.history.format.Json;
 import bench.report.explain.RootCause;
 import bench.report.explain.Run;
 import bench.report.explain.trace.Carriers;
 import bench.report.explain.trace.Delivery;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Finds the addition that a node missed or counted twice, if nodes tell each other each addition by itself. They do if
@@ -92,7 +92,7 @@ final class OpBasedExplainer implements Journal {
     }
 
     private void note(long nanos, Event.Send send) {
-        JsonNode body = JsonMapper.shared().readTree(send.body());
+        JsonNode body = Json.tree(send.body());
         if (body.has("in_reply_to")) {
             Telling asked = unanswered.remove(List.of(send.dest(), send.src(), body.get("in_reply_to").toString()));
             if (asked != null) {

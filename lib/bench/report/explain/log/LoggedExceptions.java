@@ -44,9 +44,9 @@ public final class LoggedExceptions {
     private static final Pattern RECOVERED = Pattern.compile("[^{]*(?:\\bruntime error: "
             + "|\\bassignment to entry in nil map|\\binterface conversion: |\\b(?:send on|close of) closed channel"
             + "|(?i:\\bpanic\\b.*\\brecovered\\b|\\brecovered\\b.*\\bpanic\\b)).*");
-    /** Each such line has one of these. Go's library logs every message, and the pattern is slow on other lines. */
+    /** Each such line has one of these before any JSON. The pattern is slow on the messages that Go's library logs. */
     private static final List<String> RECOVERY_WORDS =
-            List.of("runtime error", "nil map", "interface conversion", "closed channel", "recovered");
+            List.of("runtime error", "nil map", "interface conversion", "closed channel", "recovered", "panic");
     private static final Pattern TIME = Pattern.compile("^\\d{4}[/-]\\d\\d[/-]\\d\\d[T ][\\d:.,]+Z? +");
 
     /** Rust names the place first, and the reason on the next line. */
@@ -115,7 +115,8 @@ public final class LoggedExceptions {
     }
 
     private static Optional<String> recovered(String line) {
-        return RECOVERY_WORDS.stream().noneMatch(line.toLowerCase(Locale.ROOT)::contains) ? Optional.empty()
+        String words = line.substring(0, (line + '{').indexOf('{')).toLowerCase(Locale.ROOT);
+        return RECOVERY_WORDS.stream().noneMatch(words::contains) ? Optional.empty()
                 : Optional.of(TIME.matcher(line).replaceFirst("")).filter(text -> RECOVERED.matcher(text).matches());
     }
 

@@ -4,11 +4,11 @@ import module java.base;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
+import bench.history.format.Json;
 import bench.net.Message;
 import bench.net.Service;
 import bench.report.explain.source.SourceFiles.Line;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The messages of a run with their stacks, linked to their replies and to the operations that they belong to. */
 final class MessageIndex implements Journal {
@@ -86,7 +86,7 @@ final class MessageIndex implements Journal {
     }
 
     private void add(long nanos, Event.Send send) {
-        JsonNode body = JsonMapper.shared().readTree(send.body());
+        JsonNode body = Json.tree(send.body());
         Sent sent = new Sent(send.id(), nanos, send.src(), send.dest(), body.path("type").asString(""),
                 files.own(stacks.take(send)), Optional.ofNullable(requestsByKey.get(
                         new RequestKey(send.dest(), send.src(), body.path("in_reply_to").toString()))));

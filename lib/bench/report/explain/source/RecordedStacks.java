@@ -55,7 +55,7 @@ public final class RecordedStacks {
         firstLines.computeIfAbsent(node, _ -> new HashMap<>())
                 .putIfAbsent(line.mistake() != null ? line.mistake() : Cluster.toNobody(line.dest()), frames);
         if (line.mistake() == null) {
-            stacks.computeIfAbsent(new Content(line.src(), line.dest(), line.bodyText()),
+            stacks.computeIfAbsent(new Content(line.src(), line.dest(), line.body().text()),
                     _ -> new ArrayDeque<>()).add(frames);
         }
     }

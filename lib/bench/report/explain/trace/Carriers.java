@@ -7,7 +7,6 @@ import bench.history.format.Json;
 import bench.net.Message;
 import bench.report.explain.Run;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Finds the messages by which other nodes or services told nodes a value, and the fate of each. */
 public final class Carriers {
@@ -48,7 +47,7 @@ public final class Carriers {
             String body = send.body();
             if (run.isToNode(send.src(), send.dest()) && body.contains(value)) { // a quick check: there may be many
                 Set<String> names = new HashSet<>();
-                walk("", JsonMapper.shared().readTree(body),
+                walk("", Json.tree(body),
                         (field, scalar) -> names.addAll(scalar.equals(value) ? Set.of(field) : Set.of()));
                 if (!names.isEmpty()) {
                     mentionedTo.add(send.dest());
@@ -131,7 +130,7 @@ public final class Carriers {
         events.accept((nanos, event) -> {
             if (event instanceof Event.Send(long _, String src, String dest, String body) && nodes.contains(dest)
                     && (Message.isClient(src) ? ofClients.isEmpty() : messages.getAndIncrement() < MOST_MESSAGES)) {
-                walk("", JsonMapper.shared().readTree(body), (field, scalar) -> {
+                walk("", Json.tree(body), (field, scalar) -> {
                     boolean isValue = begun.getOrDefault(scalar, Long.MAX_VALUE) - CLOCKS_DIFFER_NANOS <= nanos;
                     if (!Message.isClient(src)) {
                         contents.computeIfAbsent(field, _ -> new Content()).note(scalar, isValue);

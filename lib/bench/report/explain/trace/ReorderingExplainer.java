@@ -10,7 +10,6 @@ import bench.net.Service;
 import bench.report.explain.RootCause;
 import bench.report.explain.Run;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Finds a change that overtook another one on the way to a node which therefore took them in the wrong order. */
 public final class ReorderingExplainer implements Journal {
@@ -68,7 +67,7 @@ public final class ReorderingExplainer implements Journal {
         switch (event) {
             case Event.Send(long id, String src, String dest, String body) -> {
                 if (run.isToNode(src, dest) && !Service.NAMES.contains(src) && body.contains(key)) {
-                    JsonNode json = JsonMapper.shared().readTree(body);
+                    JsonNode json = Json.tree(body);
                     Map<String, String> fields = new LinkedHashMap<>();
                     Carriers.walk("", json, fields::putIfAbsent);
                     if (fields.containsValue(key)) {

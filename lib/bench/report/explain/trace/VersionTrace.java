@@ -5,7 +5,6 @@ import bench.history.Event;
 import bench.history.format.Json;
 import bench.report.explain.Run;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Finds the messages by which nodes learned that a key has a value, and the fate of each. One replay finds those of all
@@ -67,7 +66,7 @@ public final class VersionTrace {
                 Version version = each.getKey();
                 if (run.isToNode(send.src(), send.dest()) && send.body().contains(bare(version.key))
                         && send.body().contains(version.value)) { // a quick check: there may be many
-                    body = body == null ? JsonMapper.shared().readTree(send.body()) : body;
+                    body = body == null ? Json.tree(send.body()) : body;
                     if (tells(body, version)) {
                         each.getValue().put(send.id(), Delivery.of(nanos, send));
                     }
