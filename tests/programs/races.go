@@ -1,5 +1,5 @@
 // A broadcast node that runs each handler in a goroutine, as Maelstrom's library does. Without an argument it has no
-// data race to report. An argument adds one, at the lines that name it in a comment. None changes the node's replies.
+// data race to report. An argument adds one, at the lines that name it in a comment. Only "lossy" does any harm.
 package main
 
 import (
@@ -50,6 +50,10 @@ func (n *node) send(dest string, body map[string]any) {
 }
 
 func (n *node) add(value int) {
+	if has("lossy") {
+		n.values = append(n.values, value) // lossy
+		return
+	}
 	n.lock.Lock()
 	n.values = append(n.values, value)
 	n.lock.Unlock()

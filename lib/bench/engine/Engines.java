@@ -16,6 +16,7 @@ import bench.node.LaunchSpec;
 import bench.node.jvm.InJvmEligibility;
 import bench.node.jvm.JavaOptions;
 import bench.node.jvm.Purity;
+import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.NotSimulatableException;
 import bench.program.java.Build;
@@ -279,6 +280,10 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
 
         /** A player that runs this program as fast as possible. */
         public Player player(Request request) {
+            if (!request.options().stallAt().isEmpty() && !canStall(request)) {
+                throw new BuildException("--stall-at needs a Go program with the patched runtime, and %s is none"
+                        .formatted(request.file().getFileName()));
+            }
             return new Player(sharesJvm(request) ? scripts.load(request.build().orElseThrow(), request.args())
                     : programs.nodes(request), context().patience());
         }

@@ -65,6 +65,7 @@ public final class CommandWriter {
             add("--key-count", settings.keyCount(), null);
         }
         addFlag("--stress", options.stress()); // also for a plan, because the services go by it
+        options.stallAt().forEach(line -> add("--stall-at", line, null));
         add("--without", String.join(",", options.without()), "");
         boolean isEven = settings.concurrency() % nodes.size() == 0;
         add("--concurrency", isEven ? settings.concurrency() / nodes.size() + "n" : settings.concurrency(),

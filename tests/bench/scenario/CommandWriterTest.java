@@ -36,6 +36,7 @@ class CommandWriterTest {
             --max-median 400.5
             --max-latency 600
             --stress
+            --stress --stall-at main.go:7 --stall-at ../store/log.go:12
             --without crash
             --seed 7
             --node-count 3 --time-limit 20 --rate 100 --nemesis partition --latency 100 --max-msgs-per-op 30 --seed 7

@@ -119,6 +119,11 @@ public final class TestArguments {
             + "partition blocks at least one link.")
     public boolean stress;
 
+    @Option(names = "--stall-at", paramLabel = "FILE:LINE", description = OURS + "with --stress, goroutines may also "
+            + "stall at this line of a Go program, which shows what a data race there can do. FILE is relative to the "
+            + "folder of the package main. The option can be repeated.")
+    private List<String> stallAt = new ArrayList<>();
+
     @Option(names = "--without", paramLabel = "OPERATIONS", defaultValue = "",
             description = OURS + "comma-separated operations that clients skip because the node does not implement "
                     + "them, such as --without cas for a register (sim, live).")
@@ -151,6 +156,9 @@ public final class TestArguments {
         requireLimit("--max-msgs-per-op", maxMsgsPerOp);
         requireLimit("--max-median", maxMedian);
         requireLimit("--max-latency", maxLatency);
+        stallAt.forEach(line -> require(line.matches(".+\\.go:[1-9]\\d{0,8}"), "--stall-at", line,
+                "Name a line of a Go file, such as main.go:38"));
+        require(stress || stallAt.isEmpty(), "--stall-at needs --stress");
         requireOneOf("--topology", topology, Topology.NAMES);
         boolean isKnown = Workloads.names().contains(workload);
         require(isKnown || hasOwnRequests && workload.matches("\\w[\\w.-]{0,63}"), "--workload", workload,
@@ -170,7 +178,7 @@ public final class TestArguments {
         }
         return new TestOptions(workload, settings, timeLimit, rate, faults(),
                 nemesisInterval, requiredAvailability(), new TestOptions.Limits(maxMsgsPerOp, maxMedian, maxLatency),
-                seed == null ? System.nanoTime() % 1_000_000 : seed, stress,
+                seed == null ? System.nanoTime() % 1_000_000 : seed, stress, List.copyOf(stallAt),
                 Set.copyOf(split(without)), null);
     }
 

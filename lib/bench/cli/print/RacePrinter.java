@@ -33,6 +33,19 @@ public record RacePrinter(Context context) {
         if (!result.isFatal()) {
             out.println(out.doubtful("!!! Warning: Go's race detector found " + Nouns.count(all.size(), "data race")));
         }
+        print(result, result.isFatal() ? "Go ends the process when such accesses to a map coincide."
+                : "A race can lose an update, but no run has shown that it does, so the verdict stands.");
+    }
+
+    /** Prints races that have caused the violation which follows. */
+    public void printHarmful(RaceResult result) {
+        print(result, "The run below stalls goroutines at these lines for up to 1 ms, as a real scheduler may.");
+        context.out().println();
+    }
+
+    private void print(RaceResult result, String meaning) {
+        TerminalStream out = context.out();
+        List<DataRace> all = result.all();
         for (DataRace race : all.subList(0, Math.min(all.size(), MOST_SHOWN))) {
             out.println("\n    Two goroutines use the same %s, and nothing orders them%s:".formatted(
                     race.isFatal() ? "map" : "memory",
@@ -43,8 +56,7 @@ public record RacePrinter(Context context) {
         if (all.size() > MOST_SHOWN) {
             out.println("\n    Not shown: " + Nouns.count(all.size() - MOST_SHOWN, "more data race"));
         }
-        out.println("\n    " + (result.isFatal() ? "Go ends the process when such accesses to a map coincide."
-                : "A race can lose an update, but the detector cannot tell whether it does, so the verdict stands."));
+        out.println("\n    " + meaning);
         out.println("    Hold the same mutex at both lines, or let one goroutine own the data.");
     }
 

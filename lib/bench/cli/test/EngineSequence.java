@@ -8,6 +8,7 @@ import bench.cli.print.TestResult;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.Engines;
+import bench.engine.sim.SimulationProbe;
 
 /**
  * The order of engines and runs in one test: its repetitions, the search, upstream Maelstrom after the search, and the
@@ -72,11 +73,18 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
         } else if (outcome.result().gaveUp()) {
             out.println("\nThe simulator gave up. The test restarts in real time.\n");
             return Outcome.ofSingleRun(request, engine == engines.jepsen() ? engine
-                    : engines.liveBecause("the simulator cannot run this node, for the reason above"));
+                    : engines.liveBecause(whyGivenUp(outcome.result())));
         } else if (rules.isLevel() && outcome.result().ending() == Status.REFUSED) {
             return runOnce(request, engines.quickest(request), isLast);
         }
         return outcome;
+    }
+
+    /** A scorecard shows this without the output before it. */
+    private static String whyGivenUp(Engine.Result result) {
+        return "the simulator gave up, because " + result.checked().map(run -> run.outcome().broken())
+                .map(broken -> "node " + broken.node() + " " + SimulationProbe.firstClause(broken.reason()))
+                .orElse("the script behaves differently as a process");
     }
 
     /** One run can pass by chance, so the last one comes with the search, if the simulator can run the node. */

@@ -36,8 +36,8 @@ record FailureDisplay(Context context, SimEngine engine, Request request, String
      */
     Optional<Shown> show(RecordedRun run, Runnable headline, boolean ranAlone) throws IOException {
         CounterexamplePrinter printer = new CounterexamplePrinter(context);
-        CounterexampleSearch search = CounterexampleSearch.withWork(run, engine.player(request), printer,
-                CostModel.of(engine, request));
+        CounterexampleSearch search = CounterexampleSearch.withWork(run, engine.player(request.withOptions(run.test())),
+                printer, CostModel.of(engine, request));
         boolean isShrinkable = isWorthShrinking(run) && search.failsAgain();
         printer.endProgress();
         if (!isShrinkable) {
@@ -78,7 +78,7 @@ record FailureDisplay(Context context, SimEngine engine, Request request, String
         if (run.result().cause().isOnlyLimits() && !run.test().limits().equals(official)) {
             printer.metrics(run.result(), official);
         }
-        if (RaceDiagnosis.isRace(engine, request.withOptions(test))) {
+        if (test.stallAt().isEmpty() && RaceDiagnosis.isRace(engine, request.withOptions(test))) {
             printer.race();
         }
         printer.repeat(command(run.test()), test.plan() != null, mayBeSmaller);

@@ -3,16 +3,23 @@ package bench.cli.test;
 import module java.base;
 import bench.base.Context;
 import bench.base.term.WaitNotice;
+import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.Engines.SimEngine;
 import bench.engine.Fallback;
 import bench.engine.sim.SimulationProbe.PatchedGo;
 import bench.node.go.GoPatchException;
 import bench.node.go.RaceBuild;
+import bench.node.go.StallingBuild;
+import bench.program.BuildException;
 import bench.program.Builder;
+import bench.search.RecordedRun;
 import bench.search.pool.SimulationPool;
 import bench.search.races.RaceResult;
 import bench.search.races.RaceSearch;
+import bench.search.swarm.RunsPerWorkload;
+import bench.search.swarm.SwarmResult;
+import bench.search.swarm.SwarmSearch;
 
 /** The last part of the search for a Go node: makes a race build beside the randomized runs, and then runs it. */
 final class RaceCheck {
@@ -58,6 +65,33 @@ final class RaceCheck {
         return result.whyNoRun().isEmpty() ? Optional.of(result) : notChecked(
                 "with the race detector, %s\nCheck that the program runs when it is built with go build -race"
                         .formatted(result.whyNoRun().get()));
+    }
+
+    /**
+     * Looks for a violation that these races cause, in stressed runs whose goroutines stall at the racing lines. Empty
+     * if there is none, which does not prove the races harmless.
+     *
+     * @param runs how many; empty for as many as a search has
+     */
+    Optional<RecordedRun> provoke(RaceResult result, OptionalInt runs, int cores) throws InterruptedException {
+        StallingBuild stalls = new StallingBuild(context, engine.programs().builder().cache(), program.source());
+        List<String> lines = result.races().stream().flatMap(race -> Stream.of(race.earlier(), race.later()))
+                .flatMap(access -> stalls.name(access.file(), access.line()).stream()).distinct().sorted().toList();
+        if (lines.isEmpty()) {
+            return Optional.empty();
+        }
+        Request stalling = request.withOptions(request.options().withStallsAt(lines));
+        try (WaitNotice _ = WaitNotice.of(context.err(), "stalling goroutines at the lines of a data race");
+                SimulationPool pool = new SimulationPool(cores, () -> engine.player(stalling))) {
+            SwarmSearch search = new SwarmSearch(stalling.options(),
+                    RunsPerWorkload.of(stalling.options(), engine.player(stalling)), CostModel.of(engine, stalling));
+            return search.playStressedRuns(runs.orElse(search.plan().size()), pool).failure()
+                    .map(SwarmResult.Failure::run);
+        } catch (BuildException e) {
+            engine.fallbacks().print(new Fallback("goroutines could not be stalled at a data race: " + e.getMessage(),
+                    "a race that causes a violation stays a warning"), context.out());
+            return Optional.empty();
+        }
     }
 
     private Optional<RaceResult> notChecked(String reason) {

@@ -180,8 +180,9 @@ final class SwarmPhase {
         Optional<RaceCheck> raceCheck = failsEarly ? Optional.empty() : RaceCheck.begin(engine, request, isSeedFixed);
         SwarmResult others = play(wanted.isPresent() ? search::playUntil
                 : (_, pool, progress) -> search.playPlan(pool, progress), count);
-        Optional<Engine.Result> verdict = others.showsBug() ? fail(others, official) : Optional.of(
-                judge(others, raceCheck.isPresent() ? raceCheck.get().play(cores) : Optional.empty(), official));
+        Optional<Engine.Result> verdict = others.showsBug() ? fail(others, official)
+                : raceCheck.isPresent() ? checkRaces(raceCheck.get(), others, official)
+                : Optional.of(judge(others, Optional.empty(), official));
 
         if (verdict.isEmpty()) {
             printer.beginsAgainAlone();
@@ -226,6 +227,27 @@ final class SwarmPhase {
             played = result.played();
             return result;
         }
+    }
+
+    /**
+     * A data race fails the test if stalls at its lines cause a violation. That failure is not remembered, because an
+     * edit moves the lines.
+     */
+    private Optional<Engine.Result> checkRaces(RaceCheck check, SwarmResult others, Optional<Engine.Result> official)
+            throws IOException, InterruptedException {
+        Optional<RaceResult> races = check.play(cores);
+        Optional<RecordedRun> harm = races.isEmpty() || races.get().isFatal() ? Optional.empty()
+                : check.provoke(races.get(), wanted, cores);
+        if (harm.isEmpty()) {
+            return Optional.of(judge(others, races, official));
+        }
+        Runnable headline = () -> {
+            printer.seed(summary());
+            printer.failed("a run fails when goroutines stall at a data race", official.isPresent());
+            new RacePrinter(context).printHarmful(races.get());
+        };
+        return display.show(harm.get(), headline, cores == 1)
+                .map(shown -> shown.result().after(official.orElseGet(() -> new Engine.Result(Status.UNKNOWN))));
     }
 
     /** Prints the verdict if the randomized runs show no bug. A data race is a warning, unless it is on a map. */

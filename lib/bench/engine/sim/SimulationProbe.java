@@ -14,6 +14,7 @@ import bench.node.SimulatedNode;
 import bench.node.external.ExternalSimNode;
 import bench.node.go.GoPatchException;
 import bench.node.go.PatchedGoBuild;
+import bench.node.go.StallingBuild;
 import bench.node.preload.ShimBuild;
 import bench.node.preload.hook.StackHook;
 import bench.program.BuildException;
@@ -58,6 +59,8 @@ public final class SimulationProbe {
 
     private final Builder builder;
     private final Map<Tried, Fit> known = new HashMap<>();
+    /** By the ordinary build, and the lines at which goroutines stall. */
+    private final Map<List<Object>, LaunchSpec> stallingLaunches = new HashMap<>();
 
     /** A program, and when its file was written: somebody may rebuild it between two tests. */
     private record Tried(LaunchSpec launch, FileTime written) {
@@ -107,7 +110,13 @@ public final class SimulationProbe {
     /** @throws NotSimulatableException if the program cannot live in virtual time */
     public NodeFactory nodes(Request request) {
         Fit fit = fit(request);
-        return ExternalSimNode.factory(fit.launch, fit.library);
+        List<String> lines = request.options().stallAt();
+        return ExternalSimNode.factory(lines.isEmpty() ? fit.launch : stalling(fit, lines), fit.library);
+    }
+
+    private synchronized LaunchSpec stalling(Fit fit, List<String> lines) {
+        return stallingLaunches.computeIfAbsent(List.of(Tried.of(fit.launch), lines), _ ->
+                fit.launch.of(new StallingBuild(builder.context(), builder.cache(), fit.source).build(lines)));
     }
 
     /** Nodes of a program with a {@link #preloadedLaunch} that also load this hook. */

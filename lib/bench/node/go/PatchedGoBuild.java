@@ -53,8 +53,12 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
         return cache.exclusively(() -> build(source, new GoBuild(context, cache).patchedFile(source)));
     }
 
-    /** The same into a file of the caller's choice, without the cache's lock. */
-    public Path build(Program.GoPackage source, Path node) throws IOException {
+    /**
+     * Builds a program into a file of the caller's choice, without the cache's lock.
+     *
+     * @param overlays further replacements of source files
+     */
+    public Path build(Program.GoPackage source, Path node, Path... overlays) throws IOException {
         GoToolchain toolchain = GoToolchain.patched(command(source.folder()), cache);
         BackgroundTask<GoCommand.Result> cgoPackages = BackgroundTask.start(() -> listCgoPackages(source));
         if (!Files.exists(marker(toolchain, READY)) && !Files.exists(marker(toolchain, FAILURE))) {
@@ -62,7 +66,7 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
                     .println("maelstrom: compiling Go's own library for virtual time (once; it takes some seconds)");
         }
         List<String> command = new ArrayList<>(List.of("build", "-o", node.toString()));
-        command.addAll(flags(source, toolchain, node.resolveSibling("overlay.json")));
+        command.addAll(flags(source, toolchain, node.resolveSibling("overlay.json"), overlays));
         command.addAll(source.targets());
         GoCommand.Result result;
         try (WaitNotice _ = WaitNotice.of(context.err(), "building the program")) {
@@ -150,19 +154,22 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     }
 
     /** The user's flags and ours. Of some, Go heeds only the last. */
-    static List<String> flags(Program.GoPackage source, GoToolchain toolchain, Path joined)
+    static List<String> flags(Program.GoPackage source, GoToolchain toolchain, Path joined, Path... more)
             throws IOException {
         List<String> given = new ArrayList<>(List.of(toolchain.flags().strip().split("\\s+")));
         given.addAll(source.flags());
-        Optional<String> overlay = last("overlay", given);
+        Path overlay = toolchain.overlay();
+        for (Path other : Stream.concat(last("overlay", given).map(source.folder()::resolve).stream(), Stream.of(more))
+                .toList()) {
+            overlay = join(other, overlay, joined);
+        }
         List<String> flags = new ArrayList<>();
         if (!toolchain.flags().contains("-ldflags")) {
             flags.add("-ldflags=-w"); // links faster, and stacks need no DWARF. The program's own flags follow
         }
         flags.addAll(source.flags());
         flags.addAll(ours(toolchain, last("tags", given).map(tags -> tags.replaceAll("\\s+", ",") + ",").orElse(""),
-                overlay.isEmpty() ? toolchain.overlay()
-                        : join(source.folder().resolve(overlay.get()), toolchain.overlay(), joined)));
+                overlay));
         return flags;
     }
 

@@ -125,8 +125,8 @@ public record Variants(List<TestOptions> all) {
     private static TestOptions test(TestOptions challenge, Settings settings, double rate, SequencedSet<String> faults,
                                     int intervalSeconds, Double availability) {
         return new TestOptions(challenge.workload(), settings, TIME_LIMIT_SECONDS, rate, faults,
-                intervalSeconds, availability, TestOptions.Limits.NONE, challenge.seed(), false, challenge.without(),
-                null);
+                intervalSeconds, availability, TestOptions.Limits.NONE, challenge.seed(), false, List.of(),
+                challenge.without(), null);
     }
 
     /** The run that the user asked for: each seed of a sweep or a soak, but a scenario for all its mutations. */

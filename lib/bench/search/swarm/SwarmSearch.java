@@ -53,6 +53,11 @@ public final class SwarmSearch {
         return play(plan.size(), budget::allows, () -> false, pool, progress);
     }
 
+    /** Of this many runs of the plan, plays only those in which goroutines can stall. */
+    public SwarmResult playStressedRuns(int count, SimulationPool pool) throws InterruptedException {
+        return play(count, test -> test.stress() && budget.allows(test), () -> false, pool, (_, _) -> { });
+    }
+
     /** Goes on until this many runs have ended in all, whatever they cost, or until one shows a bug. */
     public SwarmResult playUntil(int count, SimulationPool pool, SearchProgress progress) throws InterruptedException {
         return play(count, _ -> true, () -> false, pool, progress);

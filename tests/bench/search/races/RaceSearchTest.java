@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
+import bench.base.shell.Words;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Data races in Go nodes. All tests share one race build of tests/programs/races.go, and no other class makes one. */
@@ -30,8 +32,12 @@ class RaceSearchTest {
     }
 
     private static String test(Shell shell, int status, String race) {
+        return test(shell, status, race, "1");
+    }
+
+    private static String test(Shell shell, int status, String race, String runs) {
         Shell.Result result = MaelstromCommand.run(shell, "test", "--bin", NODE.toString(), "-w", "broadcast",
-                "--node-count", "3", "--time-limit", "2", "--rate", "10", "--engine", "sim", "--other-runs", "1",
+                "--node-count", "3", "--time-limit", "2", "--rate", "10", "--engine", "sim", "--other-runs", runs,
                 "--json", "result.json", "--", race);
         assertEquals(status, result.status(), () -> result.out() + result.err());
         return result.out();
@@ -68,6 +74,42 @@ class RaceSearchTest {
         assertContains(out, "!!! Warning: Go's race detector found", "same memory, and nothing orders them:");
         assertShowsLines(out, race);
         assertContains(json(), "a data race at ");
+        assertFalse(out.contains("could not be stalled"), out);
+    }
+
+    @Test
+    void aRaceThatLosesAValueFailsTheTestAndOnlyTheStallsRepeatIt() throws IOException {
+        String out = test(shell, 1, "lossy", "10");
+
+        assertContains(out, "a run fails when goroutines stall at a data race", "✗ Invalid: lost");
+        assertShowsLines(out, "lossy");
+        assertEquals(1, MaelstromCommand.run(shell, "test", "--scenario", "store/latest/test.scenario", "--bin",
+                NODE.toString()).status());
+        String command = out.replaceFirst("(?s).*Before it was shrunk: +([^\n]*).*", "$1");
+        assertEquals(1, run(command).status(), command);
+        assertEquals(0, run(command.replaceAll(" --stall-at \\S+", "")).status(), command);
+    }
+
+    private Shell.Result run(String command) {
+        return MaelstromCommand.run(shell, Words.pasted(command).toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            tests/programs/races.go | races.go:50            | --stall-at needs --stress
+            tests/programs/races.go | races.go --stress      | Name a line of a Go file
+            tests/programs/races.go | races.go:1 --stress    | races.go:1: no statement begins on this line
+            tests/programs/races.go | races.go:9999 --stress | races.go:9999: no statement begins on this line
+            tests/programs/races.go | other.go:1 --stress    | cannot read
+            echo.java               | main.go:1 --stress     | needs a Go program
+            """)
+    void aStallThatIsImpossibleIsRefusedInOneLine(String bin, String arguments, String complaint) {
+        Shell.Result result = run("maelstrom test -w echo --bin '%s' --stall-at %s".formatted(
+                Shell.home().resolve(bin), arguments));
+
+        assertEquals(254, result.status(), result.err());
+        assertEquals(1, result.err().lines().count(), result.err());
+        assertContains(result.err(), complaint);
     }
 
     @Test
