@@ -147,7 +147,8 @@ Optional<Path> pythonFolder() throws IOException {
 /** Some classes end before Java's slower compiler (C2) has saved the time that it takes. All tests take long enough. */
 int run(String classpath, String... names) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java",
-            "-XX:TieredStopAtLevel=" + (names.length == 0 ? 4 : 1), "-Xms1g", "-Xmn600m", "-Xmx2g",
+            "-XX:TieredStopAtLevel=" + (names.length == 0 ? 4 : 1), "-Xms2g", "-Xmx2g",
+            "-XX:MaxTenuringThreshold=1", "-XX:MetaspaceSize=512m",
             "-Djdk.virtualThreadScheduler.parallelism=1", "-Djdk.trackAllThreads=false",
             "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages", "-XX:+UseSerialGC",
             "-XX:-OmitStackTraceInFastThrow", "-Dslf4j.internal.verbosity=ERROR"));

@@ -18,6 +18,7 @@
 //FILES bench/node/jvm/=node/jvm/*.txt
 //FILES bench/node/preload/=node/preload/*.c
 //FILES bench/node/preload/hook/=node/preload/hook/*.c
+//FILES bench/node/preload/hook/=node/preload/hook/*.cjs
 //FILES bench/node/preload/hook/=node/preload/hook/*.py
 //FILES bench/node/preload/virtual_time/=node/preload/virtual_time/*
 //FILES bench/program/=program/*.txt

@@ -16,14 +16,14 @@ import bench.run.stress.Stress;
  */
 public enum CostModel {
 
-    IN_JVM(1, 0.5, 0.075, 6_000, 2_000),
-    PATCHED_GO(7, 1, 0.1, 5_000, 2_500),
+    IN_JVM(1, 0.5, 0.075, 6_000, 2_000, 750),
+    PATCHED_GO(7, 1, 0.1, 5_000, 2_500, 750),
     /** Machine code with the preloaded library, such as C or Rust. */
-    NATIVE(12, 2, 0.125, 5_000, 2_000),
+    NATIVE(12, 2, 0.125, 5_000, 2_000, 650),
     /** Python, JavaScript and the like. Starting them is most of a short run, so they get more time. */
-    INTERPRETED(110, 2, 0.175, 8_000, 6_000),
+    INTERPRETED(110, 2, 0.175, 8_000, 6_000, 550),
     /** A JVM or .NET, which takes longer still to start. */
-    MANAGED(700, 3, 0.25, 15_000, 2_000);
+    MANAGED(700, 3, 0.25, 15_000, 2_000, 0);
 
     private static final Pattern VIRTUAL_MACHINE = Pattern.compile("java|dotnet");
     private static final Pattern INTERPRETER = Pattern.compile(
@@ -46,14 +46,16 @@ public enum CostModel {
     private final double messageMillis;
     private final double searchMillis;
     private final double shrinkMillis;
+    private final double replayMillis;
 
     CostModel(double startMillis, double nodeSecondMillis, double messageMillis, double searchMillis,
-              double shrinkMillis) {
+              double shrinkMillis, double replayMillis) {
         this.startMillis = startMillis;
         this.nodeSecondMillis = nodeSecondMillis;
         this.messageMillis = messageMillis;
         this.searchMillis = searchMillis;
         this.shrinkMillis = shrinkMillis;
+        this.replayMillis = replayMillis;
     }
 
     /** The kind is that of the process that answers, which a script may have started. */
@@ -84,6 +86,20 @@ public enum CostModel {
         return shrinkMillis;
     }
 
+    /** What a replay for stacks may cost. Loading a hook and reading the stacks take the rest of a second. */
+    public double replayMillis() {
+        return replayMillis;
+    }
+
+    public double startMillis() {
+        return startMillis;
+    }
+
+    /** What one message with a body of this length costs. */
+    public double messageMillis(int characters) {
+        return messageMillis + Math.max(0, characters - USUAL_CHARACTERS) * CHARACTER_MILLIS;
+    }
+
     /** What a run will cost if its nodes send few messages. */
     public double millis(TestOptions test) {
         double rate = Math.min(test.rate(), test.settings().concurrency() * MOST_OPERATIONS_OF_A_CLIENT);
@@ -92,7 +108,7 @@ public enum CostModel {
     }
 
     /** What a run with this many messages of the usual length costs. */
-    double millis(TestOptions test, double messages) {
+    private double millis(TestOptions test, double messages) {
         return test.settings().nodes().size() * (startMillis + seconds(test) * nodeSecondMillis)
                 + messages * messageMillis;
     }

@@ -4,8 +4,9 @@ import module java.base;
 import bench.base.Context;
 import bench.engine.Engine.Request;
 import bench.engine.Engines.SimEngine;
+import bench.engine.replay.ReplayPlan;
+import bench.engine.replay.StackReplay;
 import bench.engine.sim.Player;
-import bench.engine.sim.StackReplay;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.net.Message;
@@ -18,7 +19,6 @@ import bench.program.java.Sources;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.Story;
 import bench.report.explain.log.CrashExplainer;
-import bench.report.explain.source.ClientEvents;
 import bench.report.explain.source.RecordedStacks;
 import bench.report.explain.source.SourceAnnotator;
 import bench.report.explain.source.SourceFiles;
@@ -27,24 +27,13 @@ import bench.run.Simulator;
 /** Finds the source lines behind the explanations of a simulated run, by a {@link StackReplay} of that run. */
 public record SourceLocator(SimEngine engine, Request request) {
 
-    /** A run is replayed to its end if that is estimated to take no longer. The wall clock must not decide. */
-    private static final int MAX_MILLIS_OF_WHOLE_RUN = 1_000;
-    private static final int MAX_MILLIS_IF_STUCK = 3_000;
-    /** Recording its stack makes a message cost this many times as much. */
-    private static final int STACK_FACTOR = 3;
-
-    /** Of any other run, only the start is replayed: until this many events after its last decisive message. */
-    private static final int FURTHER_EVENTS = 300;
-    /** These limits keep that near a second. */
-    private static final int MAX_EVENTS_IN_JVM = 10_000;
-    private static final int MAX_EVENTS_OF_PROCESSES = 5_000;
-
     /** A flood has this many server messages beyond 30 per operation, which is the highest limit of any level. */
     private static final int FLOOD_MESSAGES = 1_000;
     private static final int MESSAGES_PER_CLIENT_MESSAGE = 15;
 
     /** The original run has shown that a node loops, so the replay stops it after this much processor time. */
     private static final Duration LOOP_PATIENCE = Duration.ofMillis(200);
+    private static final String DIFFERED = "the replay that records stacks differed from this run";
 
     /**
      * Explanations with their source lines.
@@ -65,18 +54,7 @@ public record SourceLocator(SimEngine engine, Request request) {
         if (!pointsIntoRun) {
             return Located.unchanged(stories);
         }
-        return locate(stories, events, eventsToReplay(stories, events), Optional.empty(),
-                annotator -> annotator.annotate(stories));
-    }
-
-    /** Only the end of a run shows where a node is stuck, which is worth a longer wait. */
-    private int eventsToReplay(List<Story> stories, Consumer<Journal> events) {
-        RunExtent run = new RunExtent(stories.stream().flatMap(story -> story.clues().messages().stream())
-                .collect(Collectors.toSet()));
-        events.accept(run);
-        double millis = CostModel.of(engine, request).millis(request.options(), STACK_FACTOR * run.messages());
-        return millis <= (run.mayBeStuck() ? MAX_MILLIS_IF_STUCK : MAX_MILLIS_OF_WHOLE_RUN) ? run.events()
-                : Math.min(run.eventsUntilDecisive() + FURTHER_EVENTS, eventsOfStart());
+        return locate(stories, events, Optional.empty(), annotator -> annotator.annotate(stories));
     }
 
     /**
@@ -89,14 +67,16 @@ public record SourceLocator(SimEngine engine, Request request) {
                 sourceFiles());
         if (!crash.isEmpty()) {
             return Located.unchanged(List.of(story.withSource(crash)));
+        } else if (CrashExplainer.hasExited(broken)) { // without a stack trace, as after Go's log.Fatal
+            return locate(stories, events);
         }
         Optional<String> turn = Simulator.loopingTurn(broken);
         if (!engine.sharesJvm(request) && (turn.isPresent() ? !engine.programs().hasClockInside(request)
                 : isDeaf(broken.node(), events))) {
-            return locate(stories, events, eventsOfStart(), turn, annotator -> annotator.annotate(stories));
+            return locate(stories, events, Optional.of(broken), annotator -> annotator.annotate(stories));
         }
         return turn.isPresent() || !isFlooded(events) ? Located.unchanged(stories)
-                : locate(stories, events, eventsOfStart(), turn,
+                : locate(stories, events, Optional.of(broken),
                         annotator -> List.of(story.withSource(annotator.busiestSender())));
     }
 
@@ -120,7 +100,7 @@ public record SourceLocator(SimEngine engine, Request request) {
         return excess.sum() > FLOOD_MESSAGES;
     }
 
-    private Located locate(List<Story> stories, Consumer<Journal> events, int maxEvents, Optional<String> loopingTurn,
+    private Located locate(List<Story> stories, Consumer<Journal> events, Optional<NodeFailure> broken,
                            Function<SourceAnnotator, List<Story>> annotation) {
         boolean isInJvm = engine.sharesJvm(request);
         Optional<LaunchSpec> preloaded = isInJvm ? Optional.empty() : engine.programs().preloadedLaunch(request);
@@ -130,10 +110,12 @@ public record SourceLocator(SimEngine engine, Request request) {
             return without(stories, "stacks cannot be recorded for this kind of program (C, C++ and Rust need "
                     + "debug information)");
         }
-        StackReplay replay = new StackReplay(events, maxEvents, loopingTurn);
+        ReplayPlan plan = new ReplayPlan(events, stories, broken.map(NodeFailure::node), CostModel.of(engine, request));
+        Optional<String> loopingTurn = broken.flatMap(Simulator::loopingTurn);
         RecordedStacks stacks = new RecordedStacks();
         Duration patience = loopingTurn.isPresent() ? LOOP_PATIENCE : context().patience();
-        Predicate<NodeFactory> play = nodes -> replay.play(request.options(), new Player(nodes, patience), stacks);
+        Predicate<NodeFactory> play = nodes ->
+                StackReplay.play(plan, request.options(), new Player(nodes, patience), stacks, loopingTurn);
         boolean isSame;
         try {
             isSame = preloaded.isPresent() ? playWithHook(preloaded.get(), play)
@@ -141,28 +123,15 @@ public record SourceLocator(SimEngine engine, Request request) {
         } catch (IOException | UncheckedIOException e) {
             return without(stories, "stacks could not be recorded: " + e.getMessage());
         }
-        if (!isSame || replay.isPartial()) {
-            stacks.forgetThreads();
-        }
-        Set<Integer> operations = stories.stream().flatMap(story -> story.operations().stream())
-                .collect(Collectors.toSet());
-        SourceAnnotator annotator = new SourceAnnotator(journal -> {
-            replay.events(journal);
-            if (replay.isPartial()) {
-                events.accept(new ClientEvents(operations, replay.endNanos(), journal));
-            }
-        }, stacks, sourceFiles());
+        SourceAnnotator annotator = new SourceAnnotator(plan::events, stacks, sourceFiles());
         List<Story> annotated = annotation.apply(annotator);
         if (!annotated.equals(stories)) {
-            return new Located(annotated, Optional.empty());
+            return new Located(annotated, isSame ? Optional.empty()
+                    : Optional.of("Source lines may be missing, because " + DIFFERED + "."));
         }
-        return without(stories, !isSame ? "the replay that records stacks differed from this run"
-                : replay.isPartial() ? "only the start of a long run is replayed. Add --shrink to get a short run"
+        return without(stories, !isSame ? DIFFERED
+                : plan.isPartial() ? "only the start of a long run is replayed. Add --shrink to get a short run"
                 : annotator.whyNoLines());
-    }
-
-    private int eventsOfStart() {
-        return engine.sharesJvm(request) ? MAX_EVENTS_IN_JVM : MAX_EVENTS_OF_PROCESSES;
     }
 
     private boolean playWithHook(LaunchSpec launch, Predicate<NodeFactory> play) throws IOException {

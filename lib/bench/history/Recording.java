@@ -14,7 +14,8 @@ public final class Recording implements Journal, AutoCloseable {
 
     /** The events of about twenty runs of 3d's command, or 200 MB of memory. */
     private static final int MAX_EVENTS = 2_000_000;
-    private static final long MAX_CHARACTERS = 100_000_000;
+    /** A report reads all events three times, which takes half a minute for 400 MB in the file. */
+    private static final long MAX_CHARACTERS = Math.max(100_000_000, Runtime.getRuntime().maxMemory() / 10);
 
     /** A run has some megabytes. Nodes that send large messages as fast as they can write a gigabyte in seconds. */
     private static final long MAX_FILE_CHARACTERS = 2_000_000_000;

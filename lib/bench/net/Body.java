@@ -1,7 +1,7 @@
 package bench.net;
 
+import bench.history.format.Json;
 import bench.history.format.MessageText;
-import bench.history.format.PlainJsonReader;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The body of a message. Nodes and the journal take it as text, so only clients and services pay for its tree. */
@@ -19,8 +19,8 @@ public final class Body {
         return new Body(MessageText.of(json), json);
     }
 
-    /** @param text the body of a {@link PlainJsonReader.Envelope} */
-    static Body ofPlain(String text) {
+    /** @param text a JSON object as {@link MessageText} writes it */
+    public static Body of(String text) {
         return new Body(text, null);
     }
 
@@ -30,7 +30,7 @@ public final class Body {
     }
 
     public ObjectNode json() {
-        json = json != null ? json : PlainJsonReader.read(text).orElseThrow();
+        json = json != null ? json : (ObjectNode) Json.tree(text);
         return json;
     }
 

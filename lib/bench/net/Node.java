@@ -46,6 +46,11 @@ public interface Node extends Network.Receiver {
     /** Why the node ended although nobody killed it, or null while it runs. */
     String crash();
 
+    /** When the node ended although nobody killed it. Only virtual time tells that exactly. */
+    default OptionalLong crashNanos() {
+        return OptionalLong.empty();
+    }
+
     @FunctionalInterface
     interface Launcher {
 

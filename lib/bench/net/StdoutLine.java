@@ -36,7 +36,7 @@ public record StdoutLine(String text, String src, String dest, Body body, boolea
         }
         PlainJsonReader.Envelope plain = PlainJsonReader.readEnvelope(text).orElse(null);
         if (plain != null && plain.body() != null) {
-            return parse(text, plain.fields(), Body.ofPlain(plain.body()), false);
+            return parse(text, plain.fields(), Body.of(plain.body()), false);
         }
         try (JsonParser parser = JSON.createParser(text)) {
             JsonNode json = JSON.readTree(parser);

@@ -22,6 +22,7 @@ public abstract class SimulatedNode implements Node {
     private long pausedNanos;
     private volatile boolean killed;
     private String crash;
+    private OptionalLong crashNanos = OptionalLong.empty();
 
     /** A message, and when it came, by the node's clock. */
     protected record Arrival(Message message, long nanos) {
@@ -118,9 +119,15 @@ public abstract class SimulatedNode implements Node {
         return crash;
     }
 
+    @Override
+    public OptionalLong crashNanos() {
+        return crashNanos;
+    }
+
     /** Notes that the node has ended although nobody killed it. */
     protected final void crash(String how) {
         crash = how;
+        crashNanos = OptionalLong.of(loop.now());
     }
 
     protected final void takeTurn() {

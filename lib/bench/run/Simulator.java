@@ -3,18 +3,13 @@ package bench.run;
 import module java.base;
 import bench.base.os.ShutdownHook;
 import bench.check.Status;
-import bench.history.Event;
 import bench.history.Journal;
 import bench.net.EventLoop;
-import bench.net.nemesis.Fates.Dice;
-import bench.net.nemesis.WallClocks;
-import bench.node.NodeContext;
 import bench.node.NodeFactory;
 import bench.node.NodeFailure;
 import bench.node.SimulatedNode;
 import bench.node.SimulationAbortedException;
 import bench.node.stack.Frame;
-import bench.run.stress.Stress;
 import java.lang.management.ManagementFactory;
 import jdk.management.VirtualThreadSchedulerMXBean;
 
@@ -70,38 +65,27 @@ public final class Simulator {
      */
     public static TestRun.Outcome run(TestOptions options, NodeFactory nodes, Function<String, Path> disks,
                                       Journal journal, TestRun.Observer observer, Duration patience) {
-        EventLoop loop = new EventLoop(new EventLoop.Clock.Virtual());
-        Watchdog dog = new Watchdog(loop, patience, observer);
-        Map<String, Integer> starts = new HashMap<>();
-        List<Dice> dice = new ArrayList<>();
-        WallClocks wallClocks = new WallClocks();
-        if (options.plan() != null && options.plan().fork() != null) {
-            long newSeed = options.plan().fork().seed();
-            loop.at(options.plan().fork().nanos(), () ->
-                    IntStream.range(0, dice.size()).forEach(i -> dice.get(i).reseed(newSeed ^ i)));
-        }
-        TestRun test = new TestRun(options, loop, (id, output) -> {
-            // A node that starts again draws other numbers than before.
-            Dice own = Dice.of(~options.seed(), id + " " + starts.merge(id, 1, Integer::sum));
-            own.avoid(dice);
-            dice.add(own);
-            SimulatedNode node = nodes.create(new NodeContext(loop, id, output,
-                    line -> journal.record(loop.now(), new Event.Log(id, line)), own,
-                    () -> disks.apply(id), () -> wallClocks.lagNanos(id), Stress.of(options).stallsGoroutines(),
-                    patience));
-            dog.nodes.put(id, node); // instead of an earlier one of the same name
-            node.start();
-            return node;
-        }, wallClocks, true, journal, observer);
-        FutureTask<TestRun.Outcome> run = new FutureTask<>(test::run);
-        Thread simulator = nodes.thread().name("simulator").start(run);
+        SimulatedLauncher launcher = new SimulatedLauncher(options, nodes, disks, journal, patience);
+        TestRun test = new TestRun(options, launcher.loop, launcher, launcher.wallClocks, true, journal, observer);
+        return watch(launcher, observer, test::run, test::abandon);
+    }
+
+    /**
+     * Runs a simulation of the launcher's nodes on a thread of its own, and returns its result.
+     *
+     * @param abandon gives the result if a node is stuck, or cannot be simulated
+     */
+    public static <T> T watch(SimulatedLauncher launcher, TestRun.Observer observer, Callable<T> simulation,
+                              Function<NodeFailure, T> abandon) {
+        FutureTask<T> run = new FutureTask<>(simulation);
+        Thread simulator = launcher.factory.thread().name("simulator").start(run);
         try {
-            Optional<NodeFailure> stuck = dog.await(simulator);
+            Optional<NodeFailure> stuck = new Watchdog(launcher, observer).await(simulator);
             if (stuck.isPresent()) {
                 cancel(simulator); // killing the node has ended its turn, so the test would go on
-                return test.abandon(stuck.get());
+                return abandon.apply(stuck.get());
             }
-            return outcome(run, test);
+            return outcome(run, abandon);
         } catch (InterruptedException e) {
             cancel(simulator);
             throw new CancellationException("interrupted");
@@ -125,11 +109,11 @@ public final class Simulator {
         replaceCarrier();
     }
 
-    private static TestRun.Outcome outcome(FutureTask<TestRun.Outcome> ended, TestRun test) {
+    private static <T> T outcome(FutureTask<T> ended, Function<NodeFailure, T> abandon) {
         if (ended.state() == Future.State.SUCCESS) {
             return ended.resultNow();
         } else if (ended.exceptionNow() instanceof SimulationAbortedException aborted) {
-            return test.abandon(aborted.failure());
+            return abandon.apply(aborted.failure());
         }
         throw ended.exceptionNow() instanceof RuntimeException e ? e : new IllegalStateException(ended.exceptionNow());
     }
@@ -162,7 +146,7 @@ public final class Simulator {
         private final EventLoop loop;
         private final Duration patience;
         private final TestRun.Observer observer;
-        private final Map<String, SimulatedNode> nodes = new ConcurrentHashMap<>();
+        private final Map<String, SimulatedNode> nodes;
 
         /**
          * A node in its turn.
@@ -179,10 +163,11 @@ public final class Simulator {
             }
         }
 
-        Watchdog(EventLoop loop, Duration patience, TestRun.Observer observer) {
-            this.loop = loop;
+        Watchdog(SimulatedLauncher launcher, TestRun.Observer observer) {
+            this.loop = launcher.loop;
+            this.nodes = launcher.nodes;
             this.observer = observer;
-            this.patience = patience;
+            this.patience = launcher.patience;
         }
 
         Optional<NodeFailure> await(Thread simulator) throws InterruptedException {

@@ -419,7 +419,8 @@ public final class TestRun {
     /** Ends the test early. What is left of it says nothing about the nodes. */
     private void abort(String node, String reason) {
         if (broken == null) {
-            broken = new NodeFailure(node, reason);
+            broken = new NodeFailure(node, reason, false, Optional.empty(),
+                    cluster.node(node) == null ? OptionalLong.empty() : cluster.node(node).crashNanos());
             stats = network.stats();
             loop.stop();
         }

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failure on the simulator points to lines of the program, in each language that can report its stacks. */
 class SourceLinesTest {
@@ -272,6 +274,73 @@ class SourceLinesTest {
                 """);
         String out = run(TWO_ECHOES, "python3 node.py");
         assertTrue(out.contains("because no line sends only the messages in question"), out);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node.js", "my node.mjs"})
+    @EnabledOnOs(OS.LINUX)
+    void javaScriptShowsSenderAndReceiver(String name) throws IOException {
+        Shell.assumeThereIs("node");
+        Path program = Files.writeString(folder.resolve(name), """
+                let src;
+                const messages = [];
+                const send = (dest, body) => console.log(JSON.stringify({ src, dest, body }));
+                const handlers = {
+                  news({ message }) {
+                    messages.push(message);
+                  },
+                  init: (body) => void (src = body.node_id),
+                  read: () => ({ messages }),
+                  broadcast({ message }) {
+                    setTimeout(() => send("n1", { type: "news", message }), 50);
+                  },
+                };
+                import("node:readline").then((lines) => lines.createInterface(process.stdin).on("line", (line) => {
+                  const { src, body } = JSON.parse(line);
+                  send(src, { ...handlers[body.type]?.(body), type: body.type + "_ok", in_reply_to: body.msg_id });
+                }));
+                """);
+
+        String out = run(LOST_IN_A_PARTITION, "node '" + name + "'");
+
+        assertNames(out, "n0 sent \"news\" to n1 at", program, "setTimeout");
+        assertNames(out, "n1 would have handled \"news\" at", program, "news({");
+    }
+
+    /** The second message reaches the dead process before the test notices its end. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void anExitWithoutAStackTraceShowsTheFatalMessageAndItsSender() throws IOException {
+        Python.assumeInstalled();
+        Path program = Files.writeString(folder.resolve("node.py"), """
+                import json, sys
+                def send(dest, **body):
+                    print(json.dumps({"src": request["dest"], "dest": dest, "body": body}), flush=True)
+                for request in map(json.loads, sys.stdin):
+                    if "node_ids" in request["body"]:
+                        send(request["src"], type="init_ok", in_reply_to=request["body"]["msg_id"])
+                    elif "echo" in request["body"]:
+                        send("n1", type="fatal")
+                        send("n1", type="later")
+                    else:
+                        sys.exit(1)
+                """);
+
+        String out = run(TWO_ECHOES.replace("--nodes n0", "--nodes n0,n1"), "python3 node.py");
+
+        assertTrue(out.contains("before the crash came from n0 at 0.10 s: {\"type\":\"fatal\"}"), out);
+        assertNames(out, "n0 sent \"fatal\" to n1 at", program, "fatal");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aLoggedErrorShowsTheLineWithItsText() throws IOException {
+        Python.assumeInstalled();
+        Path program = Files.writeString(folder.resolve("node.py"),
+                "def complain(): print(f'cannot find the text of {1 + 1}', file=sys.stderr)\n"
+                        + PYTHON_ECHO.replace("BODY", "reply(request, type='echo_ok', echo=complain())"));
+
+        assertNames(run(TWO_ECHOES, "python3 node.py"), "The text of the logged error is at", program, "cannot find");
     }
 
     @Test

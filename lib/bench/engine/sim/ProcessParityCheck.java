@@ -110,7 +110,7 @@ public final class ProcessParityCheck implements AutoCloseable {
     public TestRun.Outcome confirm(TestRun.Outcome outcome) {
         Optional<NodeFailure> difference = difference();
         NodeFailure stuck = outcome.broken(); // the simulator gave up, and rightly so
-        return difference.map(outcome::brokenBy).orElseGet(() -> stuck == null ? outcome
+        return difference.map(outcome::brokenBy).orElseGet(() -> stuck == null || !stuck.isSimulators() ? outcome
                 : outcome.brokenBy(new NodeFailure(stuck.node(), stuck.reason())));
     }
 

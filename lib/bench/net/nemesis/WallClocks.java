@@ -14,7 +14,7 @@ public final class WallClocks {
         return lags.getOrDefault(node, 0L);
     }
 
-    void setLag(String node, long nanos) {
+    public void setLag(String node, long nanos) {
         lags.put(node, nanos);
     }
 }

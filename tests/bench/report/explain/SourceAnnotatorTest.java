@@ -42,6 +42,7 @@ class SourceAnnotatorTest {
         String body = "{\"type\":\"" + type + "\"}";
         long id = events.size() / 2;
         events.addAll(List.of(new Event.Send(id, src, dest, body), new Event.Recv(id, src, dest)));
+        stacks.confirm(Set.of(id));
         var listener = stacks.listener(src);
         listener.wrote("{\"src\": \"%s\", \"dest\": \"%s\", \"body\": %s}".formatted(src, dest, body)
                 .getBytes(StandardCharsets.UTF_8), stack, List.of());

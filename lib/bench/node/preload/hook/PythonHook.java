@@ -48,11 +48,7 @@ final class PythonHook extends StackHook {
 
     @Override
     public void report() throws IOException {
-        for (Trace trace : traces()) {
-            for (Write write : trace.writes()) {
-                trace.listener().wrote(write.text(), frames(write.stack()), frames(write.origin()));
-            }
-        }
+        report(PythonHook::frames);
     }
 
     private static List<Frame> frames(List<String> lines) {

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.TemporaryFolder;
 import bench.node.LaunchSpec;
+import bench.node.stack.Frame;
 import bench.node.stack.StackListener;
 import bench.node.stack.ThreadState;
 import bench.program.Cache;
@@ -11,11 +12,11 @@ import bench.program.Cache;
 /**
  * Code that is loaded into the processes of one run to record their stacks.
  *
- * <p>Each process appends records to a trace file that it maps into memory. That takes no system call, so it cannot
- * change the order of the threads. A record is three fields, each ended by a zero byte: the text that was written, the
+ * <p>Each process appends records to a trace file. One with threads maps it into memory: that takes no system call,
+ * so it cannot change their order. A record is three fields, each ended by a zero byte: the text that was written, the
  * stack, and its origin. An empty text ends the trace.
  */
-public abstract sealed class StackHook implements AutoCloseable permits PythonHook, NativeHook {
+public abstract sealed class StackHook implements AutoCloseable permits PythonHook, JavaScriptHook, NativeHook {
 
     private static final String TRACE_VARIABLE = "MAELSTROM_STACK_TRACE";
 
@@ -75,12 +76,13 @@ public abstract sealed class StackHook implements AutoCloseable permits PythonHo
 
     /** Whether there is a hook for this kind of program. */
     public static boolean existsFor(LaunchSpec launch) {
-        return PythonHook.suits(launch) || NativeHook.suits(launch);
+        return PythonHook.suits(launch) || JavaScriptHook.suits(launch) || NativeHook.suits(launch);
     }
 
     /** The hook for a program for which one {@linkplain #existsFor exists}. */
     public static StackHook open(LaunchSpec launch, Context context, Cache cache) throws IOException {
-        return PythonHook.suits(launch) ? new PythonHook() : NativeHook.of(launch, context, cache);
+        return PythonHook.suits(launch) ? new PythonHook()
+                : JavaScriptHook.suits(launch) ? new JavaScriptHook() : NativeHook.of(launch, context, cache);
     }
 
     /** Creates the trace for a process that is about to start. */
@@ -101,6 +103,15 @@ public abstract sealed class StackHook implements AutoCloseable permits PythonHo
 
     /** Reports all writes to the listeners, after the run. */
     public abstract void report() throws IOException;
+
+    /** @param frames reads a stack in the notation of the hook */
+    final void report(Function<List<String>, List<Frame>> frames) throws IOException {
+        for (Trace trace : traces) {
+            for (Write write : trace.writes()) {
+                trace.listener.wrote(write.text, frames.apply(write.stack), frames.apply(write.origin));
+            }
+        }
+    }
 
     final List<Trace> traces() {
         return traces;

@@ -52,8 +52,12 @@ public final class CrashExplainer implements Journal {
 
     /** The stack trace at the end of a crashed node's log, innermost first; empty if the node did not crash. */
     public static List<Frame> loggedStack(Story story, NodeFailure broken) {
-        return !ENDING.matcher(broken.reason()).lookingAt() ? List.of()
-                : SourceLocation.stackIn(String.join("\n", story.clues().log()));
+        return hasExited(broken) ? SourceLocation.stackIn(String.join("\n", story.clues().log())) : List.of();
+    }
+
+    /** Whether the node has ended by itself. */
+    public static boolean hasExited(NodeFailure broken) {
+        return ENDING.matcher(broken.reason()).lookingAt();
     }
 
     @Override
@@ -75,9 +79,10 @@ public final class CrashExplainer implements Journal {
         }
     }
 
-    /** A node that has logged its exception takes no more messages, though it may get some until its end is noticed. */
+    /** A node that has ended, or logged its exception, still gets messages until its end is noticed. */
     private boolean isBefore(long nanos) {
-        return ended.isEmpty() && (thrown.isEmpty() || nanos <= thrown.get().nanos());
+        return ended.isEmpty() && nanos <= broken.exitNanos().orElse(Long.MAX_VALUE)
+                && (thrown.isEmpty() || nanos <= thrown.get().nanos());
     }
 
     private static Optional<String> errorIn(List<String> log) {
@@ -90,7 +95,7 @@ public final class CrashExplainer implements Journal {
         Optional<String> cause = withCause.matches() ? Optional.of(withCause.group(1))
                 : thrown.map(exception -> Phrases.plain(exception.text())).or(() -> errorIn(log));
         List<String> lines = new ArrayList<>();
-        boolean hasCrashed = ended.isPresent() && ENDING.matcher(broken.reason()).lookingAt();
+        boolean hasCrashed = ended.isPresent() && hasExited(broken);
         if (hasCrashed && cause.isPresent()) {
             lines.add("%s crashed: %s".formatted(broken.node(), cause.get()));
             lines.add("It %s at %s.".formatted(broken.reason().replaceFirst("(?s): .*", ""),

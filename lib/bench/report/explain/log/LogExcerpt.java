@@ -7,6 +7,7 @@ import bench.check.Phrases;
 /** Picks the few lines of the nodes' logs that an explanation quotes. */
 public final class LogExcerpt {
 
+    private static final String BEFORE_QUOTE = " (possibly unrelated): ";
     private static final int MOST_QUOTED = 2;
 
     /** Bounds the memory that a node can fill by logging: later lines are not searched. */
@@ -23,8 +24,7 @@ public final class LogExcerpt {
     private record Line(long nanos, String node, String text) {
 
         String quote() {
-            return "%s logged at %s (possibly unrelated): %s".formatted(node, Times.seconds(nanos),
-                    Phrases.plain(text.strip()));
+            return node + " logged at " + Times.seconds(nanos) + BEFORE_QUOTE + Phrases.plain(text.strip());
         }
     }
 
@@ -34,6 +34,13 @@ public final class LogExcerpt {
         if (lines.size() < MOST_KEPT && !text.isBlank()) {
             lines.add(new Line(nanos, node, text.substring(0, Math.min(text.length(), MOST_CHARACTERS))));
         }
+    }
+
+    /** The errors that these lines of an explanation quote from a log. */
+    public static Stream<String> errorsQuotedIn(List<String> explanation) {
+        return explanation.stream().filter(line -> line.contains(BEFORE_QUOTE))
+                .map(line -> line.substring(line.indexOf(BEFORE_QUOTE) + BEFORE_QUOTE.length()))
+                .filter(ERROR.asPredicate());
     }
 
     /** The first different lines that report an error. */

@@ -18,7 +18,8 @@ final class HandlerFinder {
             "\\bcase\\s[^:]*KEY|==\\s*KEY|KEY\\s*(?:==|=>)|(?:strcmp|equals)\\([^)]*KEY|\\[KEY]\\s*=[^=]"
                     + "|^\\s*KEY\\s*:\\s*[\\w.]*(?i:handle|on_)[\\w.]*,?\\s*$"
                     + "|::CLASS\\b.*=>|\\blet\\s.*::CLASS\\b.*\\s=\\s",
-            "\\bdef\\s+(?:on_|_?handle_)?TYPE(?:_handler)?\\s*\\(");
+            "\\bdef\\s+(?:on_|_?handle_)?TYPE(?:_handler)?\\s*\\("
+                    + "|^\\s*(?:async\\s+)?TYPE(?:\\([^()]*\\)\\s*\\{|:.*=>)");
 
     private static final Pattern COMMENT = Pattern.compile("\\s*(?://|#|/?\\*).*");
     /** A call that is a statement or the result of one, and not the argument of another call. */
@@ -26,7 +27,7 @@ final class HandlerFinder {
             Pattern.compile("(?m)(?:^|[-=]>|[:={]|\\b(?:return|await|go))\\s*(?:\\w+\\.)*(\\w+)\\(");
     /** A line that ends with the name of a function, as in {@code n.Handle("read", s.read)}. */
     private static final Pattern ENDS_WITH_FUNCTION = Pattern.compile("[,:=]\\s*(?:\\w+(?:\\.|::))*(\\w+)[),;]*\\s*$");
-    private static final String DEFINITION = "\\b(?:func(?:\\s*\\([^)]*\\))?|def|fn)\\s+NAME\\b"
+    private static final String DEFINITION = "\\b(?:func(?:\\s*\\([^)]*\\))?|def|fn|function)\\s+NAME\\b"
             + "|\\bNAME\\s*:?=\\s*func\\b|^\\s*(?:[\\w<>\\[\\],.*&]+\\s+)+\\*?NAME\\s*\\([^;]*\\{";
 
     /** Lines that prepare a handler's work: they declare, decode, read a field of the message, or take a lock. */

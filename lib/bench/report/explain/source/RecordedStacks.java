@@ -15,7 +15,7 @@ public final class RecordedStacks {
     private final Map<String, List<ThreadState>> threads = new TreeMap<>();
     /** By node, the stack of the first line for each reason for which the network may refuse a line. */
     private final Map<String, Map<String, List<Frame>>> firstLines = new HashMap<>();
-    private final Set<Long> forgotten = new HashSet<>();
+    private final Set<Long> confirmed = new HashSet<>();
 
     /** What a line on stdout and a message in the journal have in common. */
     private record Content(String src, String dest, String body) {
@@ -66,7 +66,7 @@ public final class RecordedStacks {
      */
     synchronized List<Frame> take(Event.Send send) {
         Deque<List<Frame>> equal = stacks.get(new Content(send.src(), send.dest(), send.body()));
-        return equal == null || equal.isEmpty() || forgotten.contains(send.id()) ? List.of() : equal.remove();
+        return equal == null || equal.isEmpty() || !confirmed.contains(send.id()) ? List.of() : equal.remove();
     }
 
     /** The stack of the line that made a node deaf for this reason; empty if none was reported. */
@@ -74,14 +74,14 @@ public final class RecordedStacks {
         return firstLines.getOrDefault(node, Map.of()).getOrDefault(why, List.of());
     }
 
-    /** Drops the stacks of these messages, which a replay has not repeated, although it may have sent equal ones. */
-    public synchronized void forgetMessages(Set<Long> ids) {
-        forgotten.addAll(ids);
+    /** Lets the stacks of these messages count, because a replay has repeated them. */
+    public synchronized void confirm(Set<Long> ids) {
+        confirmed.addAll(ids);
     }
 
-    /** Drops the threads, for a replay that has stopped early: they do not show the end of the run. */
-    public synchronized void forgetThreads() {
-        threads.clear();
+    /** Drops the threads of a node whose replay does not show the end of the run. */
+    public synchronized void forgetThreads(String node) {
+        threads.remove(node);
     }
 
     /** The threads of each node when it was last killed. */

@@ -7,6 +7,7 @@ import bench.net.Service;
 import bench.node.stack.Frame;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.Story;
+import bench.report.explain.log.LogExcerpt;
 import bench.report.explain.source.HandlerFinder.Block;
 import bench.report.explain.source.MessageIndex.Sent;
 import bench.report.explain.source.SourceFiles.Line;
@@ -21,6 +22,8 @@ public final class SourceAnnotator {
     private static final int MAX_EXCERPTS = 3;
     private static final int MAX_STUCK_EXCERPTS = 2;
     private static final int MAX_HANDLER_LINES = 6;
+    /** The start of a string literal that has several words, up to its first placeholder. */
+    private static final Pattern WORDING = Pattern.compile("[\"'`](?=\\w+:? \\w)([\\w :,.-]{10,})");
 
     private final SourceFiles files;
     private final MessageIndex messages;
@@ -61,7 +64,8 @@ public final class SourceAnnotator {
         List<Story> annotated = new ArrayList<>();
         for (Story story : stories) {
             List<SourceExcerpt> excerpts = new ArrayList<>();
-            for (SourceExcerpt excerpt : Stream.concat(causes.stream(), candidates(story).stream()).toList()) {
+            for (SourceExcerpt excerpt : Stream.of(causes, candidates(story), loggedErrors(story))
+                    .flatMap(List::stream).toList()) {
                 if (excerpts.size() < MAX_EXCERPTS && quoted.stream().noneMatch(other -> other.showsLineOf(excerpt))) {
                     quoted.add(excerpt);
                     excerpts.add(excerpt);
@@ -81,12 +85,12 @@ public final class SourceAnnotator {
 
     /** The line that sent the most messages between nodes; empty if there is none. */
     public List<SourceExcerpt> busiestSender() {
-        List<Sent> all = messages.all().stream().filter(sent -> sent.isFromNode() && sent.isToNode()).toList();
+        List<Sent> all = messages.all().stream().filter(sent -> !sent.stack().isEmpty() && sent.isToNode()).toList();
         Map<Line, Long> counts = all.stream().filter(sent -> sent.request().isEmpty())
                 .flatMap(sent -> messages.specificFrames(sent).stream().limit(1))
                 .collect(Collectors.groupingBy(line -> line, LinkedHashMap::new, Collectors.counting()));
         return counts.entrySet().stream().max(Map.Entry.comparingByValue()).map(busiest -> files.quote(
-                String.format(Locale.ROOT, "%,d of the first %,d messages between nodes were sent at %s.",
+                String.format(Locale.ROOT, "%,d of %,d replayed messages between nodes were sent at %s.",
                         busiest.getValue(), all.size(), files.name(busiest.getKey())),
                 busiest.getKey(), 2, 1, List.of(), List.of())).stream().toList();
     }
@@ -95,6 +99,16 @@ public final class SourceAnnotator {
         List<SourceExcerpt> ofMessages = story.clues().messages().stream().flatMap(id -> messages.message(id).stream())
                 .flatMap(this::senderAndReceiver).toList();
         return !ofMessages.isEmpty() ? ofMessages : story.operations().stream().flatMap(this::ofOperation).toList();
+    }
+
+    /** The line with the wording of each error that the explanation quotes from a log, if only one line has it. */
+    private List<SourceExcerpt> loggedErrors(Story story) {
+        return LogExcerpt.errorsQuotedIn(story.lines())
+                .map(error -> files.lines().filter(line -> WORDING.matcher(files.text(line)).results()
+                        .anyMatch(literal -> error.contains(literal.group(1)))).toList())
+                .filter(lines -> lines.size() == 1).map(List::getFirst)
+                .map(line -> files.quote("The text of the logged error is at %s.".formatted(files.name(line)), line,
+                        2, 1, List.of(), List.of())).toList();
     }
 
     private Stream<SourceExcerpt> senderAndReceiver(Sent message) {

@@ -12,7 +12,7 @@ public final class SourceFiles {
     private static final Pattern LIBRARY = Pattern.compile("^/usr/(?:local/)?(?:lib|include|share)/|/lib/python\\d"
             + "|/(?:site-packages|node_modules|vendor|pkg/mod|rustc|\\.rustup|\\.cargo|maelstrom/demo/go)/"
             + "|/(?:Maelstrom\\w*\\.java|maelstrom\\.py)$");
-    private static final Pattern SOURCE = Pattern.compile(".*\\.(?:java|go|py|rs|c|cc|cpp)");
+    private static final Pattern SOURCE = Pattern.compile(".*\\.(?:java|go|py|rs|c|cc|cpp|[cm]?js)");
 
     /** A file that every installation of Go has below its {@code src} folder. */
     private static final String GO_RUNTIME = "runtime/proc.go";

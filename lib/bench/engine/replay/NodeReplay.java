@@ -1,0 +1,113 @@
+package bench.engine.replay;
+
+import module java.base;
+import bench.engine.replay.NodeTrace.Step;
+import bench.history.Event;
+import bench.net.Body;
+import bench.net.Message;
+import bench.net.Node;
+import bench.net.StdoutLine;
+import bench.run.SimulatedLauncher;
+
+/**
+ * Gives one node the inputs that it got in a run, and checks that it sends the same messages in the same order.
+ *
+ * <p>An input comes at its original time, or later if the node has yet to send something that came before it. Each read
+ * of the clock takes virtual time, so loading a hook can delay a node's timers by some milliseconds.
+ */
+final class NodeReplay {
+
+    /** How late a node may be with its last message. */
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final String id;
+    private final Deque<Step> remaining;
+    private final SimulatedLauncher launcher;
+    private final Runnable onEnd;
+    private final Set<Long> repeated = new HashSet<>();
+    private Optional<Node> node = Optional.empty();
+    private boolean hasDiverged;
+    private boolean isOver;
+
+    NodeReplay(String id, List<Step> steps, SimulatedLauncher launcher, Runnable onEnd) {
+        this.id = id;
+        this.remaining = new ArrayDeque<>(steps);
+        this.launcher = launcher;
+        this.onEnd = onEnd;
+    }
+
+    void schedule() {
+        remaining.stream().filter(step -> !step.isOwn()).forEach(step -> launcher.loop.at(step.nanos(), this::advance));
+        launcher.loop.at(remaining.getLast().nanos() + GRACE_NANOS, this::end);
+    }
+
+    /** Applies the inputs that are due. */
+    void advance() {
+        while (!isOver && !hasDiverged && !remaining.isEmpty() && !remaining.peek().isOwn()
+                && remaining.peek().nanos() <= launcher.loop.now()) {
+            apply(remaining.remove().event());
+        }
+        if (hasDiverged || remaining.isEmpty()) {
+            end();
+        }
+    }
+
+    private void apply(Event input) {
+        if (input instanceof Event.Send(long number, String src, String dest, String body)) {
+            node.orElseThrow().receive(new Message(number, src, dest, Body.of(body)));
+            return;
+        }
+        switch (((Event.NodeChange) input).state()) {
+            case STARTED -> node = Optional.of(launcher.launch(id, this::hear));
+            case PAUSED -> node.orElseThrow().pause();
+            case RESUMED -> node.orElseThrow().resume();
+            default -> kill();
+        }
+    }
+
+    private void hear(StdoutLine line) {
+        if (hasDiverged || remaining.isEmpty()) {
+            return;
+        }
+        hasDiverged = !repeats(line, remaining.peek());
+        if (!hasDiverged && remaining.remove().event() instanceof Event.Send send) {
+            repeated.add(send.id());
+        }
+        launcher.loop.soon(this::advance);
+    }
+
+    /** The journal lacks the line that made a node deaf. Its stack is looked up by the reason, which checks it. */
+    private static boolean repeats(StdoutLine line, Step step) {
+        return step.isOwn() && (!(step.event() instanceof Event.Send send)
+                || send.dest().equals(line.dest()) && send.body().equals(line.body().text()));
+    }
+
+    void skew(long leapNanos, int percent) {
+        node.ifPresent(running -> running.skew(leapNanos, percent));
+    }
+
+    private void end() {
+        isOver = true;
+        kill();
+        onEnd.run();
+    }
+
+    void kill() {
+        node.ifPresent(Node::kill);
+        node = Optional.empty();
+    }
+
+    boolean isOver() {
+        return isOver;
+    }
+
+    /** Whether the node has repeated all of its messages. */
+    boolean isSame() {
+        return !hasDiverged && remaining.stream().noneMatch(Step::isOwn);
+    }
+
+    /** The numbers of the messages that it has sent again. */
+    Set<Long> repeated() {
+        return repeated;
+    }
+}

@@ -1,0 +1,172 @@
+package bench.engine.replay;
+
+import module java.base;
+import bench.engine.CostModel;
+import bench.engine.replay.NodeTrace.Step;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.history.Op;
+import bench.history.OpError;
+import bench.net.Message;
+import bench.report.explain.Story;
+
+/**
+ * Chooses which nodes of a run to replay, and how far. All nodes run the same program, so a few of them show the
+ * lines behind a failure, however large the cluster is. The cost is estimated, because the wall clock must not decide.
+ */
+public final class ReplayPlan {
+
+    private static final int MOST_NODES = 5;
+    /** The sender and the receiver of the first decisive message get their share before all others. */
+    private static final int MAIN_NODES = 2;
+    /** The messages after a decisive one hold its reply, and show which functions other types of message share. */
+    private static final int FURTHER_STEPS = 50;
+    /** A node that crashed is ended this much later, so that it gets to the turn in which it may loop. */
+    private static final long CRASH_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** The starts of all nodes, and all faults. */
+    final List<Step> surroundings = new ArrayList<>();
+    /** By node, the steps to replay. */
+    final Map<String, List<Step>> steps = new LinkedHashMap<>();
+    /** The messages and operations that the explanations refer to, each with its nodes. */
+    final Map<Long, List<String>> messages = new LinkedHashMap<>();
+    final Map<Integer, List<String>> operations = new LinkedHashMap<>();
+
+    private final Consumer<Journal> events;
+    private final CostModel costs;
+    private final Map<String, NodeTrace> traces = new LinkedHashMap<>();
+    private final Map<Long, Event.Send> sent = new HashMap<>();
+    private boolean hasCrashed;
+    private double millisLeft;
+
+    /** @param culprit the node that has broken the run, if one has */
+    public ReplayPlan(Consumer<Journal> events, List<Story> stories, Optional<String> culprit, CostModel costs) {
+        this.events = events;
+        this.costs = costs;
+        this.millisLeft = costs.replayMillis();
+        for (Story story : stories) {
+            story.clues().messages().forEach(id -> messages.put(id, List.of()));
+            story.operations().forEach(index -> operations.put(index, List.of()));
+        }
+        events.accept(this::read);
+        culprit.filter(traces::containsKey).ifPresentOrElse(this::extendToEnd, this::choose);
+    }
+
+    private void read(long nanos, Event event) {
+        if (hasCrashed) {
+            return; // how long the other nodes go on depends on the machine
+        }
+        switch (event) {
+            case Event.Send send -> readSend(nanos, send);
+            case Event.Recv(long id, _, String dest) when sent.containsKey(id) -> add(dest, nanos, sent.get(id), false);
+            case Event.NodeChange change -> readChange(nanos, change);
+            case Event.Fault fault -> surroundings.add(new Step(nanos, fault, false, 0));
+            case Event.Operation(Op op, String node, _) -> readOperation(op, node);
+            default -> { }
+        }
+    }
+
+    private void readSend(long nanos, Event.Send send) {
+        messages.replace(send.id(), List.of(send.src(), send.dest()));
+        if (traces.containsKey(send.dest()) && traces.get(send.dest()).isWhole) {
+            sent.put(send.id(), send);
+        }
+        if (traces.containsKey(send.src())) {
+            add(send.src(), nanos, send, true);
+            if (!Message.isClient(send.dest())) {
+                traces.get(send.src()).lastServerMessageNanos = OptionalLong.of(nanos);
+            }
+        }
+    }
+
+    private void add(String node, long nanos, Event.Send message, boolean isSender) {
+        traces.get(node).add(nanos, message, isSender);
+        if (messages.containsKey(message.id())) {
+            traces.get(node).markDecisive();
+        }
+    }
+
+    private void readChange(long nanos, Event.NodeChange change) {
+        NodeTrace trace = traces.computeIfAbsent(change.node(), _ -> new NodeTrace(costs));
+        hasCrashed = change.state() == Event.State.CRASHED;
+        trace.add(hasCrashed ? nanos + CRASH_DELAY_NANOS : nanos, change, change.state() == Event.State.DEAF);
+        if (change.state() == Event.State.DEAF) {
+            trace.isDeaf = true;
+            trace.markDecisive();
+        } else if (change.state() == Event.State.STARTED) {
+            surroundings.add(new Step(nanos, change, false, 0));
+        }
+    }
+
+    private void readOperation(Op op, String node) {
+        NodeTrace trace = traces.get(node);
+        trace.hasTimeout |= op.error() instanceof OpError.Timeout;
+        trace.lastRequestNanos = op.isFinal() ? trace.lastRequestNanos : op.time();
+        if (operations.replace(op.index(), List.of(node)) != null) {
+            trace.markDecisive();
+        }
+    }
+
+    /** Only the end of a run shows where a node is stuck, so such a node is replayed in full or not at all. */
+    private void choose() {
+        List<String> involved = Stream.concat(nodes(trace -> trace.isDeaf).limit(1),
+                        Stream.concat(messages.values().stream(), operations.values().stream()).flatMap(List::stream))
+                .filter(traces::containsKey).distinct().toList();
+        nodes(trace -> trace.hasTimeout && trace.isWhole).limit(1).forEach(this::extendToEnd);
+        involved.stream().limit(MAIN_NODES).forEach(this::extendToDecisive);
+        nodes(trace -> trace.mayBeStuck() && trace.isWhole).sorted(Comparator.comparing(involved::contains).reversed())
+                .forEach(this::extendToEnd);
+        involved.forEach(this::extendToDecisive);
+        involved.stream().filter(node -> traces.get(node).isWhole).forEach(this::extendToEnd);
+    }
+
+    private Stream<String> nodes(Predicate<NodeTrace> condition) {
+        return traces.keySet().stream().filter(node -> condition.test(traces.get(node)));
+    }
+
+    private void extendToEnd(String node) {
+        extend(node, traces.get(node).steps.size());
+    }
+
+    /** If the decisive steps are out of reach, the start of the run at least leads to the program's source files. */
+    private void extendToDecisive(String node) {
+        NodeTrace trace = traces.get(node);
+        boolean isInReach = trace.isWhole || trace.isDeaf || trace.decisiveSteps < trace.steps.size();
+        int wanted = (isInReach ? trace.decisiveSteps : 0) + FURTHER_STEPS;
+        extend(node, Math.min(wanted, trace.stepsWithin(millisLeft + trace.millis(planned(node)))));
+    }
+
+    /** Replays this many steps of a node, if the budget allows it. */
+    private void extend(String node, int count) {
+        NodeTrace trace = traces.get(node);
+        double millis = trace.millis(count) - trace.millis(planned(node));
+        if (count > planned(node) && millis <= millisLeft && (steps.size() < MOST_NODES || steps.containsKey(node))) {
+            steps.put(node, trace.steps.subList(0, count));
+            millisLeft -= millis;
+        }
+    }
+
+    private int planned(String node) {
+        return steps.getOrDefault(node, List.of()).size();
+    }
+
+    /** Whether a node is replayed to the end of the run. */
+    boolean isWhole(String node) {
+        return traces.get(node).isWhole && planned(node) == traces.get(node).steps.size();
+    }
+
+    /** Whether the replay of some node stops early. */
+    public boolean isPartial() {
+        return steps.isEmpty() || !steps.keySet().stream().allMatch(this::isWhole);
+    }
+
+    /** Whether this is a node that is replayed until this time. */
+    boolean covers(String name, long nanos) {
+        return steps.containsKey(name) && nanos <= steps.get(name).getLast().nanos();
+    }
+
+    /** Passes on the part of the journal that is replayed, or that the explanations refer to. */
+    public void events(Journal journal) {
+        events.accept(new ReplayedEvents(this, journal));
+    }
+}

@@ -1,0 +1,108 @@
+package bench.engine.replay;
+
+import module java.base;
+import bench.engine.sim.Player;
+import bench.history.ClockStep;
+import bench.history.Event;
+import bench.history.FaultTarget;
+import bench.history.Journal;
+import bench.history.Skew;
+import bench.node.NodeDisks;
+import bench.node.NodeFactory;
+import bench.node.NodeFailure;
+import bench.report.explain.source.RecordedStacks;
+import bench.run.SimulatedLauncher;
+import bench.run.Simulator;
+import bench.run.TestOptions;
+import bench.run.TestRun;
+
+/**
+ * Runs the nodes of a {@link ReplayPlan} while they record their stacks. The journal stands in for the network, the
+ * clients and all other nodes. A stack counts only if its node has so far done the same as in the original run.
+ */
+public final class StackReplay {
+
+    private static final int EXACT_PERCENT = 100;
+
+    private final ReplayPlan plan;
+    private final SimulatedLauncher launcher;
+    private final Map<String, NodeReplay> nodes = new LinkedHashMap<>();
+    /** The journal names the target of a fault only where it begins. */
+    private final Map<String, FaultTarget> targets = new HashMap<>();
+
+    private StackReplay(ReplayPlan plan, SimulatedLauncher launcher) {
+        this.plan = plan;
+        this.launcher = launcher;
+        plan.steps.forEach((id, steps) -> nodes.put(id, new NodeReplay(id, steps, launcher, this::stopIfAllAreOver)));
+    }
+
+    /**
+     * Returns whether no node behaved differently.
+     *
+     * @param loopingTurn the {@linkplain Simulator#loopingTurn turn} in which the run was given up, if it was
+     */
+    public static boolean play(ReplayPlan plan, TestOptions options, Player player, RecordedStacks stacks,
+                               Optional<String> loopingTurn) {
+        NodeFactory recording = player.nodes()
+                .madeBy(around -> player.nodes().create(around.with(stacks.listener(around.id()))));
+        try (NodeDisks disks = NodeDisks.temporary()) {
+            StackReplay replay = new StackReplay(plan,
+                    new SimulatedLauncher(options, recording, disks::of, Journal.NOBODY, player.patience()));
+            boolean endsAlike = Simulator.watch(replay.launcher, TestRun.Observer.NOBODY, replay::run, Optional::of)
+                    .flatMap(Simulator::loopingTurn).equals(loopingTurn);
+            replay.nodes.forEach((id, node) -> {
+                stacks.confirm(node.repeated());
+                if (!endsAlike || !node.isSame() || !plan.isWhole(id)) {
+                    stacks.forgetThreads(id);
+                }
+            });
+            return (endsAlike || plan.isPartial()) && replay.nodes.values().stream().allMatch(NodeReplay::isSame);
+        }
+    }
+
+    private Optional<NodeFailure> run() {
+        plan.surroundings.forEach(step -> launcher.loop.at(step.nanos(), () -> apply(step.event())));
+        nodes.values().forEach(NodeReplay::schedule);
+        launcher.loop.soon(this::stopIfAllAreOver);
+        try {
+            launcher.loop.run();
+            return Optional.empty();
+        } finally {
+            nodes.values().forEach(NodeReplay::kill);
+        }
+    }
+
+    private void stopIfAllAreOver() {
+        if (nodes.values().stream().allMatch(NodeReplay::isOver)) {
+            launcher.loop.stop();
+        }
+    }
+
+    /** Nodes start in their original order, because their random numbers depend on it. */
+    private void apply(Event event) {
+        switch (event) {
+            case Event.NodeChange(String id, _, _) when plan.covers(id, launcher.loop.now()) -> nodes.get(id).advance();
+            case Event.NodeChange start -> launcher.skip(start.node());
+            case Event.Fault fault -> setClock(fault);
+            default -> throw new IllegalArgumentException(event.toString());
+        }
+    }
+
+    /** All other faults show in a node's own steps. */
+    private void setClock(Event.Fault fault) {
+        boolean begins = fault.begins();
+        if (begins) {
+            targets.put(fault.fault(), fault.target());
+        }
+        FaultTarget target = targets.get(fault.fault());
+        if (target instanceof Skew(String id, long leapMillis, int percent) && nodes.containsKey(id)) {
+            nodes.get(id).skew(begins ? nanos(leapMillis) : 0, begins ? percent : EXACT_PERCENT);
+        } else if (target instanceof ClockStep(String id, long backMillis)) {
+            launcher.wallClocks.setLag(id, begins ? nanos(backMillis) : 0);
+        }
+    }
+
+    private static long nanos(long millis) {
+        return TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+}

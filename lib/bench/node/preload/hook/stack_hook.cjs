@@ -1,0 +1,38 @@
+// Records which line of a Node.js program makes each message. JavaScriptHook.java is the other side.
+//
+// Node.js loads this module before the program. It records where a message is encoded as JSON, and not where it is
+// written, because a stream may write it later.
+"use strict";
+
+const fs = require("node:fs");
+
+const MOST_FRAMES = 30;
+
+/**
+ * The stack of whoever called this function, one frame a line.
+ *
+ * @param {Function} callee
+ * @returns {string}
+ */
+function stack(callee) {
+  const { stackTraceLimit } = Error;
+  const holder = { stack: "" };
+  Error.stackTraceLimit = MOST_FRAMES;
+  Error.captureStackTrace(holder, callee);
+  Error.stackTraceLimit = stackTraceLimit;
+  return String(holder.stack);
+}
+
+const path = process.env.MAELSTROM_STACK_TRACE;
+delete process.env.MAELSTROM_STACK_TRACE; // programs that the node starts must not write to the same file
+if (path) {
+  const trace = fs.openSync(path, "r+");
+  const plain = JSON.stringify;
+  JSON.stringify = function stringify(...args) {
+    const text = plain(...args);
+    if (text?.includes('"dest"')) {
+      fs.writeSync(trace, `${text}\n\0${stack(stringify)}\0\0`);
+    }
+    return text;
+  };
+}

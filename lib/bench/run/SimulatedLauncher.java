@@ -1,0 +1,71 @@
+package bench.run;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.net.EventLoop;
+import bench.net.Node;
+import bench.net.nemesis.Fates.Dice;
+import bench.net.nemesis.WallClocks;
+import bench.node.NodeContext;
+import bench.node.NodeFactory;
+import bench.node.SimulatedNode;
+import bench.run.stress.Stress;
+
+/** Starts the nodes of one simulation, and gives each its virtual time, its random numbers and its disk. */
+public final class SimulatedLauncher implements Node.Launcher {
+
+    public final EventLoop loop = new EventLoop(new EventLoop.Clock.Virtual());
+    public final WallClocks wallClocks = new WallClocks();
+    final NodeFactory factory;
+    final Duration patience;
+    /** The latest node of each name. The watchdog reads it on another thread. */
+    final Map<String, SimulatedNode> nodes = new ConcurrentHashMap<>();
+
+    private final TestOptions options;
+    private final Function<String, Path> disks;
+    private final Journal logs;
+    private final Map<String, Integer> starts = new HashMap<>();
+    private final List<Dice> dice = new ArrayList<>();
+
+    /**
+     * @param disks    the folder of each node, by its name
+     * @param patience how long a node may compute, or wait for anything but input, before it counts as stuck
+     */
+    public SimulatedLauncher(TestOptions options, NodeFactory factory, Function<String, Path> disks, Journal logs,
+                             Duration patience) {
+        this.options = options;
+        this.factory = factory;
+        this.disks = disks;
+        this.logs = logs;
+        this.patience = patience;
+        if (options.plan() != null && options.plan().fork() != null) {
+            long newSeed = options.plan().fork().seed();
+            loop.at(options.plan().fork().nanos(), () ->
+                    IntStream.range(0, dice.size()).forEach(i -> dice.get(i).reseed(newSeed ^ i)));
+        }
+    }
+
+    @Override
+    public Node launch(String id, Node.Output output) {
+        SimulatedNode node = factory.create(new NodeContext(loop, id, output,
+                line -> logs.record(loop.now(), new Event.Log(id, line)), nextDice(id), () -> disks.apply(id),
+                () -> wallClocks.lagNanos(id), Stress.of(options).stallsGoroutines(), patience));
+        nodes.put(id, node);
+        node.start();
+        return node;
+    }
+
+    /** Leaves a start out. The later ones get the same random numbers as if it had happened. */
+    public void skip(String id) {
+        nextDice(id);
+    }
+
+    /** A node that starts again draws other numbers than before. */
+    private Dice nextDice(String id) {
+        Dice own = Dice.of(~options.seed(), id + " " + starts.merge(id, 1, Integer::sum));
+        own.avoid(dice);
+        dice.add(own);
+        return own;
+    }
+}
