@@ -173,14 +173,18 @@ public final class Simulator {
         Optional<NodeFailure> await(Thread simulator) throws InterruptedException {
             Duration tick = patience.compareTo(LONGEST_TICK) < 0 ? patience : LONGEST_TICK;
             Sight first = null;
+            long second = -1;
             for (Duration watched = tick; !simulator.join(tick); watched = watched.plus(tick)) {
                 Sight now = look(watched);
                 if (now == null || !now.continues(first)) {
                     first = now;
                 } else if (now.time.minus(first.time).compareTo(patience) >= 0) {
                     return Optional.of(new NodeFailure(now.node, reason(now, stop(now.node)), true, Optional.empty()));
-                } else {
-                    observer.progress("waiting for " + now.node, TimeUnit.NANOSECONDS.toSeconds(loop.now()), 0);
+                }
+                long before = second;
+                second = TimeUnit.NANOSECONDS.toSeconds(loop.now());
+                if (now != null && second == before) { // the test itself reports only once in a virtual second
+                    observer.progress("waiting for " + now.node, second, 0);
                 }
             }
             return Optional.empty();
