@@ -6,6 +6,7 @@ import module java.base;
 import bench.base.shell.Words;
 import bench.base.term.Printable;
 import bench.base.term.TerminalStream;
+import bench.base.term.WaitNotice;
 import bench.check.Status;
 import bench.cli.course.Catalogue.Challenge;
 import bench.cli.course.Catalogue;
@@ -62,9 +63,7 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
                 String script = submission.shown();
                 submission.refusedAt(level, script).ifPresent(result -> refused.put(script, result));
                 TestResult result = refused.containsKey(script) ? refused.get(script).as(level.level())
-                        : processes.run(folder.orElse(home),
-                                new Words(submission.challenge(level, folder.orElse(home))).with(judge),
-                                TestProcess.FOREVER, level.level(), script);
+                        : test(submission, level);
                 results.add(result);
                 if (result.engine().isEmpty()) {
                     refused.put(script, result);
@@ -79,6 +78,14 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
                         + String.join("\n", result.story())));
         out.println("\n" + summary(results));
         return results;
+    }
+
+    private TestResult test(Submission submission, Challenge level) throws IOException, InterruptedException {
+        Path top = folder.orElse(builder.context().home());
+        try (WaitNotice _ = WaitNotice.of(builder.context().err(), "testing level " + level.level())) {
+            return processes.run(top, new Words(submission.challenge(level, top)).with(judge), TestProcess.FOREVER,
+                    level.level(), submission.shown());
+        }
     }
 
     private List<Submission> submissions(Path top) throws IOException, InterruptedException {
