@@ -150,8 +150,12 @@ public final class ReplayPlan {
         return steps.getOrDefault(node, List.of()).size();
     }
 
-    /** Whether a node is replayed to the end of the run. */
-    boolean isWhole(String node) {
+    /** Whether a node is replayed until it ends. After another node's crash, the steps stop before that. */
+    boolean reachesEnd(String node) {
+        return isWhole(node) && steps.get(node).getLast().event() instanceof Event.NodeChange;
+    }
+
+    private boolean isWhole(String node) {
         return traces.get(node).isWhole && planned(node) == traces.get(node).steps.size();
     }
 

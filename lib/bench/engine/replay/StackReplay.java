@@ -52,7 +52,7 @@ public final class StackReplay {
                     .flatMap(Simulator::loopingTurn).equals(loopingTurn);
             replay.nodes.forEach((id, node) -> {
                 stacks.confirm(node.repeated());
-                if (!endsAlike || !node.isSame() || !plan.isWhole(id)) {
+                if (!endsAlike || !node.isSame() || !plan.reachesEnd(id)) {
                     stacks.forgetThreads(id);
                 }
             });
