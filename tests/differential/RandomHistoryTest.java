@@ -3,7 +3,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.Status;
+import bench.check.elle.RwRegister;
+import bench.history.History;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random histories are worth comparing: some are valid and some are not, and a seed repeats its history. */
@@ -21,6 +24,17 @@ class RandomHistoryTest {
     @MethodSource("workloads")
     void aSeedRepeatsItsHistory(String workload) {
         assertEquals(RandomHistory.of(workload, 7).history().ops(), RandomHistory.of(workload, 7).history().ops());
+    }
+
+    /** Under Adya's name for a model, the checker takes no shortcut. */
+    @ParameterizedTest
+    @CsvSource({"read-uncommitted, PL-1", "read-committed, PL-2"})
+    void skippingAntiDependenciesChangesNoResult(String model, String alias) {
+        for (int seed = 1; seed <= 300; seed++) {
+            History history = RandomHistory.of("txn-rw-register", seed).history();
+            assertEquals(new RwRegister(List.of(alias)).check(history).toMap(),
+                    new RwRegister(List.of(model)).check(history).toMap(), "seed " + seed);
+        }
     }
 
     private static Set<String> workloads() {
