@@ -163,7 +163,7 @@ class ReportBrowserTest {
     /** The sample's gossip to n2 sets out at 203 ms, and is lost at 303 ms. */
     @Test
     void thePageOpensAtTheLostMessageAndTheRestIsAKeyAway() {
-        assertEquals("gossip from n0 to n2 is lost (cut)", text("#now-text"));
+        assertEquals("gossip from n0 to n2 is lost (partition)", text("#now-text"));
         assertEquals(List.of("7", true, true), browser.executeScript("""
                 const [from, to] = page.diagram.layout.view;
                 const lost = page.diagram.picture.drawn.find(message => message.fate === LOST);
@@ -184,7 +184,7 @@ class ReportBrowserTest {
             Files.copy(released.resolve(file), run.resolve(file));
         }
         open(new StoredRun(run).report(Contexts.installation()));
-        assertEquals("news from n1 to n0 is lost (cut)", text("#now-text"));
+        assertEquals("news from n1 to n0 is lost (partition)", text("#now-text"));
         assertEquals("6", element("#filter-value").getDomProperty("value"));
     }
 

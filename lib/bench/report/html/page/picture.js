@@ -9,7 +9,7 @@ const MOST_ARROWHEADS = 800;
 const MOST_DASHED = 600;
 const MOST_LABELS = 40;
 /** How much room it takes to say why a message was lost. */
-const REASON_WIDTH = 40;
+const REASON_WIDTH = 60;
 /** Where on an arrow its type stands. */
 const TYPE_AT = 0.35;
 /** How wide a bar of density is. */

@@ -109,7 +109,7 @@ class Run {
     if (message !== undefined && message.fate === UNDERWAY) {
       message.fate = LOST;
       message.ended = event.t;
-      message.why = event.why;
+      message.why = event.why === "cut" ? "partition" : event.why;
       this.note("lose", message, line, event.t);
     }
   }
