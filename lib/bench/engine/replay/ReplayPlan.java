@@ -117,7 +117,9 @@ public final class ReplayPlan {
         nodes(trace -> trace.mayBeStuck() && trace.isWhole).sorted(Comparator.comparing(involved::contains).reversed())
                 .forEach(this::extendToEnd);
         involved.forEach(this::extendToDecisive);
-        involved.stream().filter(node -> traces.get(node).isWhole).forEach(this::extendToEnd);
+        // In a shrunk run, one node may send too few types of message to show which functions they share.
+        Stream.concat(involved.stream(), traces.keySet().stream()).filter(node -> traces.get(node).isWhole)
+                .forEach(this::extendToEnd);
     }
 
     private Stream<String> nodes(Predicate<NodeTrace> condition) {

@@ -14,7 +14,7 @@ import bench.report.explain.source.SourceFiles.Line;
 
 /**
  * Adds lines of the user's program to the explanations of a run: where a node is stuck, and where the decisive
- * messages were sent and handled. An explanation without such messages gets the handlers of its operations.
+ * messages were sent and handled. If that gives fewer than two lines, the handlers of its operations follow.
  */
 public final class SourceAnnotator {
 
@@ -98,7 +98,9 @@ public final class SourceAnnotator {
     private List<SourceExcerpt> candidates(Story story) {
         List<SourceExcerpt> ofMessages = story.clues().messages().stream().flatMap(id -> messages.message(id).stream())
                 .flatMap(this::senderAndReceiver).toList();
-        return !ofMessages.isEmpty() ? ofMessages : story.operations().stream().flatMap(this::ofOperation).toList();
+        // A message to or from a service has a line on one side only, which may be in a general client function.
+        return ofMessages.stream().map(SourceExcerpt::text).distinct().count() > 1 ? ofMessages
+                : Stream.concat(ofMessages.stream(), story.operations().stream().flatMap(this::ofOperation)).toList();
     }
 
     /** The line with the wording of each error that the explanation quotes from a log, if only one line has it. */
