@@ -131,7 +131,8 @@ public final class ProcessParityCheck implements AutoCloseable {
         Map<String, String> differences = real.unlike(simulated);
         if (!differences.isEmpty()) { // the same operations with as few nodes may fail in a simulation, too
             Behaviour twin = new Behaviour();
-            player.play(options, twin);
+            Optional.ofNullable(player.play(options, twin).outcome().broken())
+                    .ifPresent(broken -> twin.mistakes.putIfAbsent(Behaviour.STATE, broken.reason()));
             differences.keySet().retainAll(real.unlike(twin).keySet());
         }
         if (differences.isEmpty()) {

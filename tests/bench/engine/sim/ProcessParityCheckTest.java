@@ -51,6 +51,14 @@ class ProcessParityCheckTest {
         assertTrue(run.out().matches("(?s).*: node n0 behaves differently as a process, .*" + words + ".*"), run.out());
     }
 
+    /** The sleep stands for a busy machine. */
+    @Test
+    void aSlowProcessThatFailsLikeTheSimulationDoesNotDiffer() throws IOException {
+        Shell.Result run = judge("unready", "Maelstrom.serve(node -> { node.sleep(2_000); throw null; });", "",
+                "--engine", "sim");
+        assertTrue(run.out().contains("The test broke: node n0 answered init with error 13"), run.out());
+    }
+
     /** The rate makes the official run long. */
     @Test
     void aFailureBeforeTheOfficialRunIsCheckedToo() throws IOException {
