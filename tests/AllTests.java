@@ -149,7 +149,7 @@ int run(String classpath, String... names) throws IOException, InterruptedExcept
     List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java",
             "-XX:TieredStopAtLevel=" + (names.length == 0 ? 4 : 1), "-Xms2g", "-Xmx2g",
             "-XX:MaxTenuringThreshold=1", "-XX:MetaspaceSize=512m",
-            "-Djdk.virtualThreadScheduler.parallelism=1", "-Djdk.trackAllThreads=false",
+            "-Djdk.virtualThreadScheduler.parallelism=2", "-Djdk.trackAllThreads=false",
             "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages", "-XX:+UseSerialGC",
             "-XX:-OmitStackTraceInFastThrow", "-Dslf4j.internal.verbosity=ERROR"));
     // On macOS the temporary folder is behind a link, and commands print the real paths of files in it.

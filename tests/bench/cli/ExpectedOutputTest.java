@@ -90,8 +90,9 @@ class ExpectedOutputTest {
         Matcher ours = MAELSTROM.matcher(command.replace(WITH_PROCESSES, ""));
         Shell.Result result = ours.matches() ? runHere(ours.group(1), command.endsWith(WITH_PROCESSES))
                 : shell.run("", "sh", "-c", "maelstrom() { ./.maelstrom \"$@\"; }\n" + command);
+        String printed = result.out().replaceAll(Shell.Result.PROGRESS_LINE, ""); // a filter may count lines
         String out = ours.matches() && ours.group(2) != null
-                ? shell.run(result.out(), "sh", "-c", "cat" + ours.group(2)).out() : result.out();
+                ? shell.run(printed, "sh", "-c", "cat" + ours.group(2)).out() : printed;
         String err = everywhereAlike(result.err());
         String status = result.status() == 0 ? "" : "[" + result.status() + "]";
         return !status.isEmpty() && out.isEmpty() && err.lines().count() == 1 ? status + " " + err
