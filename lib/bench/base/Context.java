@@ -77,6 +77,12 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
         return new Context(folder, environment, in, out.redirectedTo(other), err, installation, processors, limits);
     }
 
+    /** The same context with another stderr. */
+    public Context printingErrorsTo(OutputStream other) {
+        return new Context(folder, environment, in, out, TerminalStream.of(other, false, environment), installation,
+                processors, limits);
+    }
+
     public Path home() {
         return installation.home;
     }

@@ -19,6 +19,11 @@ public final class BackgroundTask<T> {
 
     /** Waits until the work has ended. An interrupt stays pending. */
     public T await() throws IOException {
+        return await(task);
+    }
+
+    /** Waits for any other task in the same way. */
+    public static <T> T await(Future<T> task) throws IOException {
         try {
             return task.get();
         } catch (ExecutionException e) {

@@ -104,9 +104,9 @@ public record Progress(Map<String, Pass> passed, Map<String, Integer> hints, Str
         return folder.resolve(FILE);
     }
 
-    /** Notes how a script did at a level, and says what to do next. */
-    public static void note(Context context, String level, Path script, String engine, Engine.Result result)
-            throws IOException {
+    /** Notes how a script did at a level, and says what to do next. The tests of a scorecard may end together. */
+    public static synchronized void note(Context context, String level, Path script, String engine,
+                                         Engine.Result result) throws IOException {
         Progress progress = in(context).withLast(level);
         if (result.ending() != Status.VALID) {
             progress.keepIn(context);

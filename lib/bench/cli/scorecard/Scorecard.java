@@ -20,10 +20,12 @@ import bench.run.result.Figures;
 /**
  * Tests the programs of one folder on their levels, and prints the results.
  *
- * @param folder somebody's own; without one, the scripts of this repository are judged
- * @param judge  the words that choose an engine, or none
+ * @param folder      somebody's own; without one, the scripts of this repository are judged
+ * @param judge       the words that choose an engine, or none
+ * @param isSimulated whether that engine is the simulator, for all programs that it can run
  */
-public record Scorecard(Builder builder, TestProcess processes, Optional<Path> folder, List<String> judge) {
+public record Scorecard(Builder builder, TestProcess processes, Optional<Path> folder, List<String> judge,
+                        boolean isSimulated) {
 
     /** The fewest messages between servers for each operation that anyone has published, as far as we know. */
     public static final Map<String, String> BEST_PUBLISHED = Map.of(
@@ -45,31 +47,31 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
             "msgs-per-op", "median ms", "max ms", "availability", "engine", "verdict");
     private static final Pattern LIMIT = Pattern.compile(" --max-(msgs-per-op|median|latency) ([0-9.]+)");
 
-    /** Runs the scripts on their levels one after the other, and prints a row for each. */
+    /** A search uses all processors by itself. Further tests only fill the gaps, and each needs memory. */
+    private static final int MOST_TESTS_AT_ONCE = 4;
+    private static final long HEAP_BYTES_PER_TEST = 900_000_000;
+
+    private record Row(Challenge level, Submission submission, LevelScheduler.Pending result) {
+    }
+
+    /** Tests the programs, and prints a row for each test in the order of the levels. */
     List<TestResult> fill(TerminalStream out) throws IOException, InterruptedException {
-        Path home = builder.context().home();
-        List<Submission> own = folder.isPresent() ? submissions(folder.get()) : List.of();
+        List<Submission> submissions = folder.isPresent() ? submissions(folder.get()) : solutions();
         out.println(out.isTerminal()
                 ? out.dim(ROW.formatted(" ", "", "level", "program", "messages", "median", "max", "avail.", "engine",
                         "").stripTrailing())
                 : "| " + String.join(" | ", MARKDOWN) + " |\n" + "| --- ".repeat(MARKDOWN.size()) + "|");
         List<TestResult> results = new ArrayList<>();
         Map<String, TestResult> refused = new LinkedHashMap<>();
-        for (Challenge level : Catalogue.challenges()) {
-            List<Submission> scripts = folder.isEmpty() ? List.of(new Submission(level.script(),
-                    home.resolve(level.script()), List.of(level.script()), List.of(level), Optional.empty()))
-                    : own.stream().filter(each -> each.levels().contains(level)).toList();
-            for (Submission submission : scripts) {
-                String script = submission.shown();
-                submission.refusedAt(level, script).ifPresent(result -> refused.put(script, result));
-                TestResult result = refused.containsKey(script) ? refused.get(script).as(level.level())
-                        : test(submission, level);
+        try (LevelScheduler scheduler = new LevelScheduler(testsAtOnce())) {
+            for (Row row : schedule(submissions, scheduler)) {
+                TestResult result = await(row);
                 results.add(result);
                 if (result.engine().isEmpty()) {
-                    refused.put(script, result);
+                    refused.put(row.submission.shown(), result);
                 } else {
-                    out.println(out.isTerminal() ? row(out, level, result) + details(level, submission, result)
-                            : markdown(level, submission, result));
+                    out.println(!out.isTerminal() ? markdown(row.level, row.submission, result)
+                            : row(out, row.level, result) + details(row.level, row.submission, result));
                 }
             }
         }
@@ -80,12 +82,32 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
         return results;
     }
 
-    private TestResult test(Submission submission, Challenge level) throws IOException, InterruptedException {
-        Path top = folder.orElse(builder.context().home());
-        try (WaitNotice _ = WaitNotice.of(builder.context().err(), "testing level " + level.level())) {
-            return processes.run(top, new Words(submission.challenge(level, top)).with(judge), TestProcess.FOREVER,
-                    level.level(), submission.shown());
+    /** Tests in real time need the machine for themselves. */
+    private int testsAtOnce() {
+        int most = Math.min(MOST_TESTS_AT_ONCE, builder.context().processors());
+        return isSimulated ? Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_TEST, 1, most) : 1;
+    }
+
+    private List<Row> schedule(List<Submission> submissions, LevelScheduler scheduler) throws IOException {
+        Path top = folder.orElse(builder.context().home()).toRealPath();
+        Map<Submission, SubmissionRunner> runners = new LinkedHashMap<>();
+        submissions.forEach(each -> runners.put(each, new SubmissionRunner(builder, processes, each, top, judge)));
+        return Catalogue.challenges().stream().flatMap(level -> submissions.stream()
+                .filter(each -> each.levels().contains(level))
+                .map(each -> new Row(level, each, scheduler.submit(runners.get(each).at(level))))).toList();
+    }
+
+    private TestResult await(Row row) throws IOException, InterruptedException {
+        try (WaitNotice _ = WaitNotice.of(builder.context().err(), "testing level " + row.level.level())) {
+            return row.result.await();
         }
+    }
+
+    /** The scripts of this project. */
+    private List<Submission> solutions() {
+        return Catalogue.challenges().stream().collect(Collectors.groupingBy(Challenge::script)).entrySet().stream()
+                .map(script -> new Submission(script.getKey(), builder.context().home().resolve(script.getKey()),
+                        List.of(script.getKey()), script.getValue(), Optional.empty())).toList();
     }
 
     private List<Submission> submissions(Path top) throws IOException, InterruptedException {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code maelstrom scorecard}: runs all challenges one after the other, and prints what the scripts reach. */
+/** {@code maelstrom scorecard}: runs all challenges, and prints what the scripts reach. */
 @Command(name = "scorecard",
         description = "Tests each program on its levels and prints a table of the results (Markdown in a pipe).")
 public final class ScorecardCommand extends Subcommand {
@@ -53,8 +53,9 @@ public final class ScorecardCommand extends Subcommand {
         Map<String, Path> people = new ClassroomLayout(context()).people(folders, csv);
         require(!csv || !json, "--csv and --json cannot be combined");
         require(!csv || !people.isEmpty(), "--csv needs one person's folder, or a folder with one for each person");
+        boolean isSimulated = engine == null ? !cli.engines.haveMaelstrom() : engine.equals("sim");
         List<TestResult> results = people.isEmpty()
-                ? new Scorecard(cli.engines.builder(), cli.processes, folders.stream().findFirst(), judge)
+                ? new Scorecard(cli.engines.builder(), cli.processes, folders.stream().findFirst(), judge, isSimulated)
                         .fill(json ? context().out().redirectedTo(OutputStream.nullOutputStream()) : context().out())
                 : ofClass(people, new ClassroomGrader(cli.engines.builder(), cli.processes, judge,
                 Duration.ofSeconds(patienceSeconds)));

@@ -2,6 +2,7 @@ package bench.cli.test;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.os.BackgroundTask;
 import bench.base.term.WaitNotice;
 import bench.engine.CostModel;
 import bench.engine.Engine.Request;
@@ -28,7 +29,7 @@ final class RaceCheck {
     private final SimEngine engine;
     private final Request request;
     private final PatchedGo program;
-    private final FutureTask<RaceBuild.Binary> build;
+    private final BackgroundTask<RaceBuild.Binary> build;
 
     private RaceCheck(SimEngine engine, Request request, PatchedGo program, boolean waitsForLibrary) {
         Builder builder = engine.programs().builder();
@@ -36,7 +37,7 @@ final class RaceCheck {
         this.engine = engine;
         this.request = request;
         this.program = program;
-        this.build = new FutureTask<>(
+        this.build = BackgroundTask.start(
                 () -> new RaceBuild(context, builder.cache()).build(program.source(), waitsForLibrary));
     }
 
@@ -46,18 +47,16 @@ final class RaceCheck {
      * @param waitsForLibrary whether to wait if Go's library has not been compiled for the race detector yet
      */
     static Optional<RaceCheck> begin(SimEngine engine, Request request, boolean waitsForLibrary) {
-        Optional<RaceCheck> check = request.usesHelper() ? Optional.empty() : engine.programs().patchedGo(request)
+        return request.usesHelper() ? Optional.empty() : engine.programs().patchedGo(request)
                 .map(program -> new RaceCheck(engine, request, program, waitsForLibrary));
-        check.ifPresent(begun -> Thread.ofPlatform().daemon().name("race-build").start(begun.build));
-        return check;
     }
 
     /** Plays the runs. If that is not possible, it prints why, and returns nothing. */
-    Optional<RaceResult> play(int cores) throws InterruptedException {
+    Optional<RaceResult> play(int cores) throws IOException, InterruptedException {
         RaceResult result;
         try (WaitNotice _ = WaitNotice.of(context.err(), "building and running with the race detector");
                 SimulationPool pool = new SimulationPool(cores, () -> engine.player(request))) {
-            result = new RaceSearch(program.launch(), SimulationPool.await(build), context.patience())
+            result = new RaceSearch(program.launch(), build.await(), context.patience())
                     .play(request.options(), pool);
         } catch (GoPatchException e) {
             return notChecked(e.getMessage());

@@ -4,9 +4,11 @@ import module java.base;
 import bench.base.Context;
 import bench.base.os.Children;
 import bench.base.os.CommandLauncher;
+import bench.base.os.ShutdownHook;
 import bench.base.shell.Words;
 import bench.base.term.WaitNotice;
 import bench.check.Status;
+import bench.cli.Cli;
 import bench.cli.print.TestResult;
 import bench.program.Cache;
 import bench.program.ShellWords;
@@ -15,7 +17,7 @@ import bench.run.result.Figures;
 import bench.search.pool.Crew;
 import bench.search.seeds.Variants;
 
-/** Starts a {@code maelstrom test} or {@code challenge} in a process of its own, which ends with this one. */
+/** Runs a nested {@code maelstrom test} or {@code challenge}, mostly in a process that ends with this one. */
 public final class TestProcess {
 
     public static final Duration FOREVER = Duration.ofDays(10_000);
@@ -24,6 +26,11 @@ public final class TestProcess {
     private final CommandLauncher launcher;
     /** The notes about fallbacks that were shown. A program has the same ones at each level. */
     private final Set<String> relayed = ConcurrentHashMap.newKeySet();
+
+    /** Runs a command whose stderr goes to a file. Returns its exit status, or nothing if it took too long. */
+    private interface Execution {
+        OptionalInt run(Words words, Path errors) throws IOException, InterruptedException;
+    }
 
     public TestProcess(Context context, CommandLauncher launcher) {
         this.context = context;
@@ -38,14 +45,31 @@ public final class TestProcess {
      */
     public TestResult run(Path folder, Words words, Duration patience, String test, String program)
             throws IOException, InterruptedException {
+        return collect(words, patience, test, program, (all, errors) -> Children.await(launcher.start(
+                context.process(command(all)).directory(context.absoluteFolder().resolve(folder).toFile())
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(errors.toFile())), patience));
+    }
+
+    /** Runs a command without a time limit. This saves the start and the warm-up of a JVM. */
+    public TestResult runInThisJvm(Path folder, Words words, String test, String program)
+            throws IOException, InterruptedException {
+        return collect(words, FOREVER, test, program, (all, errors) -> {
+            try (OutputStream err = Files.newOutputStream(errors)) {
+                int status = Cli.run(context.in(folder).printingTo(OutputStream.nullOutputStream())
+                        .printingErrorsTo(err), launcher, all.all().toArray(String[]::new));
+                ShutdownHook.haltIfEnding(); // a signal has killed the nodes
+                return OptionalInt.of(status);
+            }
+        });
+    }
+
+    private TestResult collect(Words words, Duration patience, String test, String program, Execution execution)
+            throws IOException, InterruptedException {
         Path note = temporary(".store");
         Path errors = temporary(".errors");
         long begin = System.nanoTime();
         try {
-            List<String> command = command(words.with(List.of("--store-to", note.toString())));
-            OptionalInt status = Children.await(launcher.start(context.process(command)
-                    .directory(context.absoluteFolder().resolve(folder).toFile())
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(errors.toFile())), patience);
+            OptionalInt status = execution.run(words.with(List.of("--store-to", note.toString())), errors);
             Duration time = Duration.ofNanos(System.nanoTime() - begin);
             if (status.isEmpty()) {
                 return TestResult.of(test, program, "", Status.BROKEN, "The test did not finish within "

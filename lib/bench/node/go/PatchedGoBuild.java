@@ -30,6 +30,9 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     /** Prints the packages with C in them. Those of Go's own library also come without it. */
     private static final String HAS_C = "{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}{{end}}";
 
+    /** Otherwise Go asks Git about the folder, which takes time, and links the program again after each commit. */
+    private static final String WITHOUT_GIT = "-buildvcs=false";
+
     /** What nodes mostly include, directly or through others. */
     static final List<String> USUAL = List.of("container/heap", "crypto/sha256", "encoding/json", "flag",
             "hash/fnv", "log/slog", "math/rand", "net/http", "os/exec", "os/signal", "slices", "text/template");
@@ -140,7 +143,7 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     }
 
     private GoCommand.Result listCgoPackages(Program.GoPackage source) throws IOException {
-        List<String> command = new ArrayList<>(List.of("list", "-deps", "-f", HAS_C));
+        List<String> command = new ArrayList<>(List.of("list", WITHOUT_GIT, "-deps", "-f", HAS_C));
         command.addAll(source.flags());
         command.addAll(source.targets());
         return command(source.folder()).run(command);
@@ -163,7 +166,7 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
                 .toList()) {
             overlay = join(other, overlay, joined);
         }
-        List<String> flags = new ArrayList<>();
+        List<String> flags = new ArrayList<>(List.of(WITHOUT_GIT));
         if (!toolchain.flags().contains("-ldflags")) {
             flags.add("-ldflags=-w"); // links faster, and stacks need no DWARF. The program's own flags follow
         }

@@ -40,6 +40,7 @@ public record GoCommand(Context context, Path go, Map<String, String> environmen
     public ProcessBuilder process(List<String> command) {
         ProcessBuilder builder = context.process(command);
         builder.environment().putAll(environment);
+        builder.environment().putIfAbsent("GOGC", "400"); // Go's tools end soon, and need not collect garbage often
         // Go prefers $PWD if it leads to the same folder. Through a link, paths in an overlay would then not match.
         builder.environment().put("PWD", context.absoluteFolder().toString());
         return builder;

@@ -1,0 +1,70 @@
+package bench.cli.scorecard;
+
+import module java.base;
+import bench.base.os.BackgroundTask;
+import bench.cli.print.TestResult;
+
+/**
+ * Runs the tests of a scorecard, several at a time where that cannot change a verdict. Two programs of one author may
+ * use the same file or port, so a test waits for all earlier ones unless its program is isolated: it can use neither.
+ */
+final class LevelScheduler implements AutoCloseable {
+    private final ExecutorService threads;
+    private final boolean mayOverlap;
+    private final List<Future<TestResult>> started = new ArrayList<>();
+    private volatile boolean hasOverlapped;
+
+    /** One program at one level. */
+    interface Test {
+        boolean isIsolated() throws IOException;
+
+        TestResult run() throws IOException, InterruptedException;
+    }
+
+    /** The result of a test that may not have ended yet. */
+    interface Pending {
+        TestResult await() throws IOException, InterruptedException;
+    }
+
+    LevelScheduler(int testsAtOnce) {
+        this.threads = Executors.newFixedThreadPool(testsAtOnce);
+        this.mayOverlap = testsAtOnce > 1;
+    }
+
+    /** Tests begin in the order of these calls. */
+    Pending submit(Test test) {
+        List<Future<TestResult>> earlier = List.copyOf(started);
+        Future<TestResult> result = threads.submit(() -> {
+            if (mayOverlap && test.isIsolated()) {
+                hasOverlapped = true;
+            } else {
+                awaitAll(earlier);
+            }
+            return test.run();
+        });
+        started.add(result);
+        return () -> confirm(test, BackgroundTask.await(result));
+    }
+
+    /** In real time, the load of another test can make a node fail. Such a test is repeated alone. */
+    private TestResult confirm(Test test, TestResult result) throws IOException, InterruptedException {
+        if (!hasOverlapped || result.isValid() || !result.engine().equals("live")) {
+            return result;
+        }
+        awaitAll(started);
+        return test.run();
+    }
+
+    private static void awaitAll(List<Future<TestResult>> tests) throws IOException {
+        for (Future<TestResult> test : tests) {
+            BackgroundTask.await(test);
+        }
+    }
+
+    /** Cancels the tests that have not ended. */
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        threads.close();
+    }
+}
