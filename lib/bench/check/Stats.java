@@ -35,9 +35,10 @@ public record Stats(Set<String> exempt) implements Checker {
     }
 
     private static Map<Keyword, Object> counts(List<Op> ops) {
-        return Keyword.map("count", ops.size(), "ok-count", ops.stream().filter(Op::isOk).count(),
-                "fail-count", ops.stream().filter(Op::isFail).count(),
-                "info-count", ops.stream().filter(Op::isInfo).count());
+        long[] byType = new long[Op.Type.values().length];
+        ops.forEach(op -> byType[op.type().ordinal()]++);
+        return Keyword.map("count", ops.size(), "ok-count", byType[Op.Type.OK.ordinal()],
+                "fail-count", byType[Op.Type.FAIL.ordinal()], "info-count", byType[Op.Type.INFO.ordinal()]);
     }
 
     /** Compares the share of operations that succeeded with the least that will do: 0 to 1, or null for any. */

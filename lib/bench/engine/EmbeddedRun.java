@@ -90,17 +90,13 @@ final class EmbeddedRun {
 
     private Engine.Result judge(TestRun.Outcome outcome) throws IOException {
         recording.failure().ifPresent(store::note);
-        BackgroundTask<?> history =
-                BackgroundTask.start(Executors.callable(() -> store.writeHistory(outcome.history())));
-        BackgroundTask<Stories> explainer =
-                BackgroundTask.start(() -> new Stories(options.workload(), outcome.history(), recording::replay));
+        BackgroundTask<Stories> explainer = BackgroundTask.start(() -> prepareOutput(outcome));
         Optional<StoredCommand> test = Optional.of(request.writeTo(store, engine));
         Stories stories;
         RunResult result;
         try (WaitNotice _ = WaitNotice.of(terminal.err(), "checking the history")) {
             result = RunResult.of(options, outcome);
             stories = explainer.await();
-            history.await();
         }
         if (outcome.broken() != null) {
             String log = LastWords.end(Store.nodeLog(store.folder(), outcome.broken().node()));
@@ -135,6 +131,15 @@ final class EmbeddedRun {
         }
         return new Engine.Result(run.ending(), Optional.of(run), Optional.of(store.folder()), Optional.of(result),
                 false, warning, Optional.empty());
+    }
+
+    /** Does all that needs no verdict, while the checkers run on another thread. */
+    private Stories prepareOutput(TestRun.Outcome outcome) throws IOException {
+        BackgroundTask<?> remarks = BackgroundTask.start(() -> List.of(outcome.advice(), outcome.notes()));
+        store.writeHistory(outcome.history());
+        Stories stories = new Stories(options.workload(), outcome.history(), recording::replay);
+        remarks.await();
+        return stories;
     }
 
     /** Adds source lines to explanations and advice. A valid run is replayed only if it left requests unanswered. */

@@ -30,7 +30,10 @@ public final class Recording implements Journal, AutoCloseable {
     private final BackgroundWriter writer;
     private final int maxEvents;
     private final long maxFileCharacters;
-    private final List<Timed> events = new ArrayList<>();
+    private final List<Event> events = new ArrayList<>();
+
+    /** The time of each event. An object for each pair would keep the garbage collector busy. */
+    private long[] times = new long[BATCH];
     /** How many of these events the writer has got. */
     private int written;
     private long characters;
@@ -38,9 +41,6 @@ public final class Recording implements Journal, AutoCloseable {
     private boolean spilled;
     private boolean isClosed;
     private IOException failure;
-
-    private record Timed(long nanos, Event event) {
-    }
 
     /** @param file the file for events that do not fit in memory, and in the end for all */
     public Recording(Path file) {
@@ -63,7 +63,11 @@ public final class Recording implements Journal, AutoCloseable {
         if (failure != null || isClosed) {
             return; // a journal may end too early, but has no gaps
         }
-        events.add(new Timed(nanos, event));
+        if (events.size() == times.length) {
+            times = Arrays.copyOf(times, 2 * times.length);
+        }
+        times[events.size()] = nanos;
+        events.add(event);
         characters += event instanceof Event.Send send ? send.body().length()
                 : event instanceof Event.Log log ? log.line().length() : 0;
         if (events.size() >= maxEvents || characters >= MAX_CHARACTERS) {
@@ -84,9 +88,16 @@ public final class Recording implements Journal, AutoCloseable {
     }
 
     private void write() {
-        List<Timed> batch = List.copyOf(events.subList(written, events.size()));
+        List<Event> batch = new ArrayList<>(events.subList(written, events.size()));
+        long[] batchTimes = Arrays.copyOfRange(times, written, events.size());
         written = events.size();
-        writer.append(journal -> batch.forEach(each -> journal.record(each.nanos, each.event)));
+        writer.append(journal -> pass(batch, batchTimes, journal));
+    }
+
+    private static void pass(List<Event> events, long[] times, Journal journal) {
+        for (int i = 0; i < events.size(); i++) {
+            journal.record(times[i], events.get(i));
+        }
     }
 
     /** A run goes on even if the file cannot be written; see {@link #failure}. */
@@ -107,7 +118,7 @@ public final class Recording implements Journal, AutoCloseable {
     /** Replays all events, from the first on; none if only some of them could be kept, which would mislead. */
     public synchronized void replay(Journal journal) {
         if (!spilled) {
-            events.forEach(each -> journal.record(each.nanos, each.event));
+            pass(events, times, journal);
             return;
         }
         if (!events.isEmpty()) {

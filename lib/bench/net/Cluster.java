@@ -158,15 +158,17 @@ public final class Cluster {
 
     /** Sends a message; returns null, or the reason why it cannot be sent. */
     private String send(StdoutLine line) {
-        if (!network.knows(line.src())) {
+        String src = network.canonical(line.src());
+        String dest = network.canonical(line.dest());
+        if (src == null) {
             return "it sent a message in the name of '" + line.src() + "', which does not exist";
         }
-        if (!network.knows(line.dest())) {
+        if (dest == null) {
             return network.whyDeparted(line.dest(), line.body().json())
                     .map(why -> "it sent a message to '" + line.dest() + "', " + why).orElse(toNobody(line.dest()));
         }
         if (!overload.isCausedBy(line)) {
-            network.send(line.src(), line.dest(), line.body());
+            network.send(src, dest, line.body());
         }
         return null;
     }

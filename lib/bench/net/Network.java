@@ -67,6 +67,12 @@ public final class Network {
         return inboxes.containsKey(id);
     }
 
+    /** The network's own copy of an id, or null if it is unknown. All events of a journal can share that string. */
+    String canonical(String id) {
+        Inbox inbox = inboxes.get(id);
+        return inbox == null ? null : inbox.id;
+    }
+
     /** Sends a message between two ids that the network knows. */
     public void send(String src, String dest, ObjectNode body) {
         send(src, dest, Body.of(body));
@@ -157,6 +163,7 @@ public final class Network {
         private final String id;
         private final Receiver receiver;
         private final PriorityQueue<Due> queue = new PriorityQueue<>();
+        private final Runnable delivery = this::deliver;
         private Message delivering;
         /** Whether that is with its receiver, who may leave because of it. */
         private boolean hasArrived;
@@ -189,7 +196,7 @@ public final class Network {
                 if (receiver != null) {
                     receiver.expect(due.message, due.nanos);
                 }
-                loop.at(Math.max(due.nanos, loop.now()) + cost.nanos(due.message), this::deliver);
+                loop.at(Math.max(due.nanos, loop.now()) + cost.nanos(due.message), delivery);
             }
         }
 

@@ -14,7 +14,7 @@ public final class LineReader {
 
     private final InputStream in;
     private final int maxBytes;
-    private final byte[] chunk = new byte[1 << 16];
+    private final byte[] chunk = new byte[1 << 13];
     private int start;
     private int end;
     /** What has come since the last line end. Another thread may look at it. */
@@ -49,16 +49,19 @@ public final class LineReader {
      */
     public String next() throws IOException {
         while (true) {
-            int most = Math.min(end, start + maxBytes - line.size());
+            int begun = line.size();
+            int most = Math.min(end, start + maxBytes - begun);
             int stop = start;
             while (stop < most && chunk[stop] != '\n') {
                 stop++;
             }
-            line.write(chunk, start, stop - start);
             if (stop < end) {
+                String text = begun == 0 ? text(chunk, start, stop) : finish(start, stop);
                 wasCut = chunk[stop] != '\n';
                 start = wasCut ? stop : stop + 1;
-                return text();
+                return text;
+            } else if (stop > start) {
+                line.write(chunk, start, stop - start);
             }
             start = 0;
             int read = in.read(chunk);
@@ -67,15 +70,22 @@ public final class LineReader {
                 return null;
             } else if (read < 0) {
                 wasCut = false;
-                return line.size() == 0 ? null : text();
+                return line.size() == 0 ? null : finish(0, 0);
             }
         }
     }
 
-    private String text() {
-        String text = line.toString(StandardCharsets.UTF_8);
+    /** Ends the line that has begun in earlier chunks with this part of the current one. */
+    private String finish(int from, int to) {
+        line.write(chunk, from, to - from);
+        byte[] bytes = line.toByteArray();
         line.reset();
-        return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
+        return text(bytes, 0, bytes.length);
+    }
+
+    private static String text(byte[] bytes, int from, int to) {
+        boolean endsWithReturn = to > from && bytes[to - 1] == '\r';
+        return new String(bytes, from, to - from - (endsWithReturn ? 1 : 0), StandardCharsets.UTF_8);
     }
 
     /** The start of what has come since the last line end; empty if nothing has. */

@@ -25,7 +25,7 @@ import bench.run.client.Interpreter;
 import bench.run.client.RpcClient;
 import bench.run.result.Caveats;
 import bench.run.result.Judge;
-import bench.run.result.StuckKeys;
+import bench.run.result.Remarks;
 import bench.run.stress.Stress;
 import bench.workload.Kafka;
 import bench.workload.ReplicaAudit;
@@ -90,17 +90,25 @@ public final class TestRun {
      * notes are for the reader. A test that could not be finished is broken.
      */
     public record Outcome(History history, Network.Stats stats, List<Cluster.Warning> warnings,
-                          List<Conduct.Misconduct> misconduct, Map<String, Verdict> audit, Map<String, Verdict> advice,
-                          List<String> notes, NodeFailure broken) {
+                          List<Conduct.Misconduct> misconduct, Map<String, Verdict> audit, Remarks remarks,
+                          NodeFailure broken) {
+        public Map<String, Verdict> advice() {
+            return remarks.advice();
+        }
+
+        public List<String> notes() {
+            return remarks.notes();
+        }
+
 
         /** The same, but this node has broken the test. */
         public Outcome brokenBy(NodeFailure breakdown) {
-            return new Outcome(history, stats, warnings, misconduct, audit, advice, notes, breakdown);
+            return new Outcome(history, stats, warnings, misconduct, audit, remarks, breakdown);
         }
 
         /** What a valid run leaves open, in a few words; mostly nothing. */
         public String warning() {
-            return Judge.warning(!warnings.isEmpty(), advice);
+            return Judge.warning(!warnings.isEmpty(), advice());
         }
     }
 
@@ -350,14 +358,8 @@ public final class TestRun {
     private Outcome outcome() {
         History history = recorder.history();
         Caveats.lateness(loop.lateness()).ifPresent(notes::add);
-        Caveats.failures(history, workload.mayAlwaysFail()).ifPresent(notes::add);
-        Caveats.finalReads(history).ifPresent(notes::add);
-        Caveats.alwaysEmptyKey(history, options).ifPresent(notes::add);
-        StuckKeys.note(history).ifPresent(notes::add);
-        notes.addAll(Caveats.errorReplies(history, options));
         return new Outcome(history, stats, warnings, conduct.kinds(), isSimulated ? auditVerdicts : Map.of(),
-                Judge.advice(history, options, commits, isSimulated ? Map.of() : auditVerdicts),
-                List.copyOf(notes), broken);
+                new Remarks(options, history, commits, isSimulated ? Map.of() : auditVerdicts, notes), broken);
     }
 
     private List<String> nodes() {

@@ -273,7 +273,7 @@ public final class Kafka implements Workload {
                 Map<String, List<Message>> messages = messages(reply.any());
                 Map<String, Long> polled = new LinkedHashMap<>();
                 messages.forEach((key, some) -> {
-                    long highest = some.stream().mapToLong(Message::offset).reduce(-1, Math::max);
+                    long highest = OpRecords.maxOffset(some);
                     nextOffsets.merge(key, highest + 1, Math::max);
                     if (!some.isEmpty()) {
                         polled.put(key, Math.max(highest, 0));
@@ -299,14 +299,29 @@ public final class Kafka implements Workload {
             }
             Map<String, List<Message>> messages = new LinkedHashMap<>();
             byKey.forEach((key, pairs) -> {
-                List<Message> some = pairs == null ? List.of()
-                        : pairs instanceof List<?> list ? list.stream().map(Message::of).toList() : null;
-                if (some == null || some.stream().anyMatch(message -> message.offset() == null)) {
+                List<Message> some = pairs == null ? List.of() : readPairs(pairs);
+                if (some == null) {
                     throw new ClientStep.MalformedReply("\"msgs\" must have pairs [offset, message] for key " + key
                             + ", but it has " + Phrases.brief(pairs));
                 }
                 messages.put((String) key, some);
             });
+            return messages;
+        }
+
+        /** Null unless this is a list of pairs of offset and message. */
+        private static List<Message> readPairs(Object pairs) {
+            if (!(pairs instanceof List<?> list)) {
+                return null;
+            }
+            List<Message> messages = new ArrayList<>(list.size());
+            for (Object pair : list) {
+                Message message = Message.of(pair);
+                if (message.offset() == null) {
+                    return null;
+                }
+                messages.add(message);
+            }
             return messages;
         }
     }

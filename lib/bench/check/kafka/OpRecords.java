@@ -32,24 +32,29 @@ public record OpRecords(Op op, Map<String, List<Message>> messages) {
 
     /** Reads the value of an operation: {@code [[:send key message]]} or {@code [[:poll {key [messages]}]]}. */
     public static OpRecords of(Op op) {
-        Map<String, List<Message>> messages = new LinkedHashMap<>();
         if (op.f().equals("send")) {
             Mop send = Mop.all(op.value()).getFirst();
-            messages.put((String) send.key(), List.of(Message.of(send.value())));
-        } else if (op.f().equals("poll") && op.isOk()) {
-            ((Map<?, ?>) ((List<?>) ((List<?>) op.value()).getFirst()).get(1)).forEach((key, polled) -> {
-                List<Message> read = new ArrayList<>();
-                ((List<?>) polled).forEach(message -> read.add(Message.of(message)));
-                messages.put((String) key, read);
-            });
+            return new OpRecords(op, Collections.singletonMap((String) send.key(), List.of(Message.of(send.value()))));
+        }
+        Map<String, List<Message>> messages = new LinkedHashMap<>(2);
+        if (op.f().equals("poll") && op.isOk()) {
+            for (var polled : ((Map<?, ?>) ((List<?>) ((List<?>) op.value()).getFirst()).get(1)).entrySet()) {
+                List<?> pairs = (List<?>) polled.getValue();
+                List<Message> read = new ArrayList<>(pairs.size());
+                for (int i = 0; i < pairs.size(); i++) {
+                    read.add(Message.of(pairs.get(i)));
+                }
+                messages.put((String) polled.getKey(), read);
+            }
         }
         return new OpRecords(op, messages);
     }
 
     /** The value of a poll that returned these messages. */
     public static Object valueOf(Map<String, List<Message>> polled) {
-        Map<String, Object> messages = new LinkedHashMap<>();
-        polled.forEach((key, some) -> messages.put(key, some.stream().map(Message::toList).toList()));
+        Map<String, Object> messages = LinkedHashMap.newLinkedHashMap(polled.size());
+        polled.forEach((key, some) -> messages.put(key,
+                some.isEmpty() ? List.of() : some.stream().map(Message::toList).toList()));
         return List.of(List.of(Keyword.of("poll"), messages));
     }
 
@@ -65,13 +70,17 @@ public record OpRecords(Op op, Map<String, List<Message>> messages) {
     /** For each key, the highest offset that was returned; -1 if none was. */
     public Map<String, Long> maxOffsets() {
         Map<String, Long> offsets = new LinkedHashMap<>();
-        messages.forEach((key, seen) -> {
-            long highest = -1;
-            for (Message message : seen) {
-                highest = message.offset == null ? highest : Math.max(highest, message.offset);
-            }
-            offsets.put(key, highest);
-        });
+        messages.forEach((key, seen) -> offsets.put(key, maxOffset(seen)));
         return offsets;
+    }
+
+    /** The highest offset among these messages; -1 if none has one. */
+    public static long maxOffset(List<Message> messages) {
+        long highest = -1;
+        for (int i = 0; i < messages.size(); i++) {
+            Long offset = messages.get(i).offset;
+            highest = offset == null ? highest : Math.max(highest, offset);
+        }
+        return highest;
     }
 }

@@ -76,6 +76,30 @@ public final class Json {
 
     /** Appends a string in quotes that is safe for a terminal and can be stored as UTF-8. */
     public static void quote(String text, StringBuilder out) {
+        if (needsNoEscape(text)) {
+            out.append('"').append(text).append('"');
+        } else if (!quoteAscii(text, out)) {
+            quoteAny(text, out);
+        }
+    }
+
+    /** The short way for a logged message, which is full of quotes. Returns false unless it is printable ASCII. */
+    private static boolean quoteAscii(String text, StringBuilder out) {
+        byte[] quoted = new byte[2 * text.length()];
+        int length = 0;
+        for (char c : text.toCharArray()) {
+            if (c < ' ' || c >= DELETE) {
+                return false;
+            } else if (c == '"' || c == '\\') {
+                quoted[length++] = '\\';
+            }
+            quoted[length++] = (byte) c;
+        }
+        out.append('"').append(new String(quoted, 0, length, StandardCharsets.ISO_8859_1)).append('"');
+        return true;
+    }
+
+    private static void quoteAny(String text, StringBuilder out) {
         out.append('"');
         int plainStart = 0;
         for (int i = plainUntil(text, 0); i < text.length(); i = plainUntil(text, plainStart)) {
@@ -97,7 +121,7 @@ public final class Json {
                 }
             }
         }
-        (plainStart == 0 ? out.append(text) : out.append(text, plainStart, text.length())).append('"');
+        out.append(text, plainStart, text.length()).append('"');
     }
 
     /** Whether a text is printable ASCII without quotes and backslashes, as most are. */

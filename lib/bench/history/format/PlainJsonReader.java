@@ -32,7 +32,7 @@ public final class PlainJsonReader {
     private boolean hasSpaces;
     private String body;
     /** Inside a body that is kept as text, a hash of each name with the position of its object. Otherwise null. */
-    private Set<Long> skippedNames;
+    private NameHashes skippedNames;
 
     /**
      * A message, or an event of a journal.
@@ -41,6 +41,27 @@ public final class PlainJsonReader {
      * @param body   the field of that name as {@link MessageText} would write it; null unless it is an object
      */
     public record Envelope(ObjectNode fields, String body) {
+    }
+
+    /** A set of numbers. Most bodies have so few names that an array is faster than a hash table. */
+    private static final class NameHashes {
+        private final long[] first = new long[8];
+        private int count;
+        private Set<Long> others;
+
+        boolean add(long hash) {
+            for (int i = 0; i < count; i++) {
+                if (first[i] == hash) {
+                    return false;
+                }
+            }
+            if (count < first.length) {
+                first[count++] = hash;
+                return true;
+            }
+            others = others == null ? new HashSet<>() : others;
+            return others.add(hash);
+        }
     }
 
     private PlainJsonReader(String text, boolean keepsBody) {
@@ -57,8 +78,9 @@ public final class PlainJsonReader {
     /** Reads a line, but keeps its body as text. Empty if the line is not plain. */
     public static Optional<Envelope> readEnvelope(String text) {
         PlainJsonReader reader = new PlainJsonReader(text, true);
-        return reader.line().filter(fields -> reader.body == null || !fields.has("body"))
-                .map(fields -> new Envelope(fields, reader.body));
+        ObjectNode fields = reader.line().orElse(null);
+        return fields == null || reader.body != null && fields.has("body") ? Optional.empty()
+                : Optional.of(new Envelope(fields, reader.body));
     }
 
     private Optional<ObjectNode> line() {
@@ -120,7 +142,7 @@ public final class PlainJsonReader {
 
     private boolean keepBody() {
         int start = position;
-        skippedNames = new HashSet<>();
+        skippedNames = new NameHashes();
         if (value(1) == null) {
             return false;
         }

@@ -22,6 +22,16 @@ public final class Fates {
     private Delays delays = Delays.NONE;
 
     private record Link(String src, String dest) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Link link && src.equals(link.src) && dest.equals(link.dest);
+        }
+
+        /** A record's own hash uses the same factor as a string's, so links such as n1-n20 and n2-n10 collide. */
+        @Override
+        public int hashCode() {
+            return src.hashCode() * 1_000_003 + dest.hashCode();
+        }
     }
 
     /** The random numbers of one link, the number of its messages so far, and what happens to single ones. */
@@ -99,11 +109,13 @@ public final class Fates {
     }
 
     private Stream stream(Link link) {
-        return streams.computeIfAbsent(link, _ -> {
-            Stream stream = new Stream(link);
+        Stream stream = streams.get(link);
+        if (stream == null) {
+            stream = new Stream(link);
             stream.random = random(link);
-            return stream;
-        });
+            streams.put(link, stream);
+        }
+        return stream;
     }
 
     private SplittableRandom random(Link link) {

@@ -46,6 +46,8 @@ public final class ExternalSimNode extends SimulatedNode {
     private OutputReader output;
     private ChildProcessWaiter offspring;
     private SteppedProcess process;
+    private final Supplier<ProcessHandle> handle = () -> process.program();
+    private final Supplier<String> lines = this::nextLine;
     private Optional<StackHook.Trace> trace = Optional.empty();
     /** Why the program waits now; null once it has ended. */
     private Question question = Question.UNASKED;
@@ -111,7 +113,7 @@ public final class ExternalSimNode extends SimulatedNode {
     @Override
     protected long run() {
         isRunning = true;
-        overload.noteTurn(process::program);
+        overload.noteTurn(handle);
         try {
             if (++turns == TURNS_TO_SHARE) {
                 CpuAffinity.shareWith(process.program());
@@ -121,7 +123,7 @@ public final class ExternalSimNode extends SimulatedNode {
                 output.buffer();
             }
             if (question != null) {
-                input.write(process.stdin(), question.unread(), this::nextLine);
+                input.write(process.stdin(), question.unread(), lines);
                 answer();
                 settle();
             }
@@ -190,7 +192,7 @@ public final class ExternalSimNode extends SimulatedNode {
             throw new SimulationAbortedException(around.id(),
                     "passes its messages through a pipeline, and that lives in real time", null);
         }
-        if (offspring.await(question.childrenRun(), isStarting, process::program)) {
+        if (offspring.await(question.childrenRun(), isStarting, handle)) {
             return true;
         }
         if (question.hasChildren() && !output.hasSpoken()) {

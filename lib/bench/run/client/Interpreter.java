@@ -71,6 +71,7 @@ public final class Interpreter {
     public void run(Workload.Generator generator, Stagger pace, long limitNanos, Runnable done) {
         long endNanos = loop.now() + limitNanos;
         phase = new Phase() {
+            private final Runnable nextCall = this::proceed;
             private long alarmNanos = -1;
             private boolean over;
 
@@ -108,14 +109,18 @@ public final class Interpreter {
             }
 
             private void dispatch() {
-                List<Worker> free = new ArrayList<>(workers);
-                free.removeIf(worker -> !worker.isFree());
+                List<Worker> free = new ArrayList<>(workers.size());
+                for (Worker worker : workers) {
+                    if (worker.isFree()) {
+                        free.add(worker);
+                    }
+                }
                 Collections.shuffle(free, random);
                 for (Worker worker : free) {
                     Invocation invocation = generator.next(worker.thread, loop.now());
                     if (invocation != null) {
                         pace.noteOperation(loop.now());
-                        loop.soon(this::proceed);
+                        loop.soon(nextCall);
                         worker.invoke(invocation);
                         return;
                     }
@@ -128,7 +133,7 @@ public final class Interpreter {
             private void callAgainAt(long nanos) {
                 if (nanos != alarmNanos) {
                     alarmNanos = nanos;
-                    loop.at(nanos, this::proceed);
+                    loop.at(nanos, nextCall);
                 }
             }
         };

@@ -62,6 +62,10 @@ public final class RunLogs {
         private final Map<String, LineWriter> writers = new LinkedHashMap<>();
         private boolean closed;
 
+        /** The time of the last line. Many nodes log every message, so the next line often has the same. */
+        private long millis = -1;
+        private String time;
+
         /** @param echo also gets every line, with the node's name; may be null */
         public NodeLogs(Store store, PrintStream echo) {
             this.store = store;
@@ -71,17 +75,20 @@ public final class RunLogs {
         @Override
         public synchronized void record(long nanos, Event event) {
             if (!closed && event instanceof Event.Log(String node, String line)) {
-                // Many nodes log every message, and a format would take longer than the rest of this method.
-                String time = BigDecimal.valueOf(nanos, 9).setScale(3, RoundingMode.HALF_UP) + " s  ";
+                long rounded = (nanos + 500_000) / 1_000_000;
+                if (rounded != millis) {
+                    millis = rounded;
+                    time = BigDecimal.valueOf(millis, 3) + " s  ";
+                }
                 if (echo != null) {
                     echo.println(time + node + ": " + Printable.text(line));
                 }
-                write(node, time, line);
+                write(node, line);
             }
         }
 
         /** Writes a line. If that fails, the test goes on, because it is not the node's fault. */
-        private void write(String node, String time, String text) {
+        private void write(String node, String text) {
             try {
                 if (!writers.containsKey(node)) {
                     writers.put(node, new LineWriter(Files.newOutputStream(Store.nodeLog(store.folder(), node))));

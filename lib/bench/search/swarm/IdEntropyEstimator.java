@@ -20,6 +20,9 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
     /** How many ids show whether they are random, and how many there can be. */
     private static final int SAMPLE = 2_000;
     private static final int FEWEST = 100;
+
+    /** Enough to clear counters and long ids, which nearly all nodes have. */
+    private static final int FIRST_SAMPLE = 300;
     /** Some nodes put their own name, or the second, before the number. */
     private static final int MOST_PREFIXES = 30;
     private static final Pattern PARTS = Pattern.compile("(.*[^0-9a-z])?([0-9a-z]{1,99})");
@@ -31,8 +34,13 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
 
     /** Empty if the ids of this node do not look random, or are long enough for this test. */
     static Optional<IdEntropyEstimator> of(TestOptions test, Player player) {
+        double requests = test.rate() * test.timeLimitSeconds();
+        List<Object> first = ids(FIRST_SAMPLE, test, player);
+        if (first.size() >= FEWEST && odds(first, requests).isEmpty()) {
+            return Optional.empty();
+        }
         List<Object> ids = ids(SAMPLE, test, player);
-        return odds(ids, test.rate() * test.timeLimitSeconds())
+        return odds(ids, requests)
                 // Numbers that only look random are the same in each run.
                 .filter(_ -> Collections.disjoint(ids, ids(FEWEST, test.withSeed(~test.seed()), player)))
                 .map(odds -> new IdEntropyEstimator(odds, dependOnChance(ids, ids(FEWEST, test, player.withTwins()))));

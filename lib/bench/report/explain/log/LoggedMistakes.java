@@ -22,6 +22,9 @@ public final class LoggedMistakes implements Journal {
             + "|No reply to \\S+: its message has no msg_id\\. Otherwise it would get) "
             + "error (?:1[02]: ((.*?)(?:(?:; it was| in \\{).*)?)|13: .*)");
     private static final Pattern TOO_LATE = Pattern.compile("No reply: (\\S+) has probably given up, .*");
+
+    /** Maelstrom's libraries log each message like this. That is most of a log, and the journal has the messages. */
+    private static final Pattern COPIED_MESSAGE = Pattern.compile("[\\d/:. ]*+(?:Received|Sent|Sending) \\{");
     private static final int MOST = 3;
 
     /** What something in a log means, by its pattern. */
@@ -53,7 +56,7 @@ public final class LoggedMistakes implements Journal {
 
     @Override
     public void record(long nanos, Event event) {
-        if (event instanceof Event.Log(String node, String line)) {
+        if (event instanceof Event.Log(String node, String line) && !COPIED_MESSAGE.matcher(line).lookingAt()) {
             Matcher thrown = THROWN.matcher(line);
             Matcher lost = UNHANDLED.matcher(line);
             Optional<String> exception = exceptions.computeIfAbsent(node, _ -> new LoggedExceptions()).next(line);
