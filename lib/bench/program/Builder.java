@@ -42,6 +42,11 @@ public final class Builder {
         this.jbang = new JBang(context, jbang);
     }
 
+    /** A builder for commands in another working directory. */
+    public Builder in(Path folder) {
+        return new Builder(context.in(folder), cache, jbang.command().toAbsolutePath());
+    }
+
     /** Builds a script if anything has changed since its last build. */
     public Build build(Path script) {
         Sources sources = sources(script.toAbsolutePath().normalize());

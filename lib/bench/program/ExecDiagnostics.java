@@ -122,8 +122,12 @@ public final class ExecDiagnostics {
         } else if (ending.equals(".jar")) {
             return Optional.of(List.of("java", "-jar")).filter(_ -> hasMainClass(file));
         }
-        return namedInFirstLine(begin, context).or(() ->
-                Optional.ofNullable(INTERPRETERS.get(ending)).map(command -> List.of(command.split(" "))));
+        return namedInFirstLine(begin, context).or(() -> usualInterpreter(file));
+    }
+
+    /** The command that runs files with this one's extension. */
+    public static Optional<List<String>> usualInterpreter(Path file) {
+        return Optional.ofNullable(INTERPRETERS.get(ending(file))).map(command -> List.of(command.split(" ")));
     }
 
     /** The interpreter in the first line, if it is here. */

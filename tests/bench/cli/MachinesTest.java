@@ -63,6 +63,16 @@ class MachinesTest {
                 .with("XDG_CACHE_HOME", folder.resolve("cache")).run("", launcher(), "version").out());
     }
 
+    @Test
+    void aUserWithAJavaOnThePathKeepsIt() throws IOException {
+        Path old = machine.jdk("old", 21);
+        Path jdk = machine.jdk("jdk", 26);
+        machine.program("jdk/bin/java", "echo \"${JAVA_HOME-unset}\"");
+        assertEquals("unset\n", shell.with("JAVA_HOME", "").with("JAVA_HOME_26_X64", jdk)
+                .with("PATH", old.resolve("bin") + ":" + System.getenv("PATH"))
+                .with("XDG_CACHE_HOME", folder.resolve("cache")).run("", launcher(), "version").out());
+    }
+
     /** Otherwise each command would write 43 MB, find no room, and delete them. */
     @ParameterizedTest
     @CsvSource({"99, false", "101, true"})

@@ -90,6 +90,10 @@ record Candidate(Found program, String workload, List<Challenge> levels, Evidenc
         return levels;
     }
 
+    boolean competesWith(Candidate other) {
+        return !Collections.disjoint(levels, other.levels);
+    }
+
     /** Equal for two builds of one program, and for the files of one program's folder. */
     private Object identity() {
         Path file = program.file();

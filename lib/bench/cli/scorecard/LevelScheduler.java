@@ -8,31 +8,31 @@ import bench.cli.print.TestResult;
  * Runs the tests of a scorecard, several at a time where that cannot change a verdict. Two programs of one author may
  * use the same file or port, so a test waits for all earlier ones unless its program is isolated: it can use neither.
  */
-final class LevelScheduler implements AutoCloseable {
+public final class LevelScheduler implements AutoCloseable {
     private final ExecutorService threads;
     private final boolean mayOverlap;
     private final List<Future<TestResult>> started = new ArrayList<>();
     private volatile boolean hasOverlapped;
 
     /** One program at one level. */
-    interface Test {
+    public interface Test {
         boolean isIsolated() throws IOException;
 
         TestResult run() throws IOException, InterruptedException;
     }
 
     /** The result of a test that may not have ended yet. */
-    interface Pending {
+    public interface Pending {
         TestResult await() throws IOException, InterruptedException;
     }
 
-    LevelScheduler(int testsAtOnce) {
+    public LevelScheduler(int testsAtOnce) {
         this.threads = Executors.newFixedThreadPool(testsAtOnce);
         this.mayOverlap = testsAtOnce > 1;
     }
 
     /** Tests begin in the order of these calls. */
-    Pending submit(Test test) {
+    public Pending submit(Test test) {
         List<Future<TestResult>> earlier = List.copyOf(started);
         Future<TestResult> result = threads.submit(() -> {
             if (mayOverlap && test.isIsolated()) {

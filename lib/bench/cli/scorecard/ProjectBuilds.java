@@ -43,6 +43,22 @@ final class ProjectBuilds {
         return programs;
     }
 
+    /** What the project's own compiler makes of a TypeScript file. It runs once, when the first file needs it. */
+    synchronized Optional<Path> javaScriptOf(Path source) throws IOException, InterruptedException {
+        Path manifest = Stream.iterate(source, each -> !each.equals(top) && each.startsWith(top), Path::getParent)
+                .map(each -> each.resolveSibling("tsconfig.json")).filter(Files::exists).findFirst().orElse(null);
+        if (manifest == null) {
+            return Optional.empty();
+        }
+        Build build = new Build(BuildTool.TYPESCRIPT, manifest.getParent());
+        if (!builds.contains(build)) {
+            builds.add(build);
+            build.tool.build(manifest, context).ifPresent(error -> fail(manifest, build.tool::isNeededFor, error));
+        }
+        String name = build.project.relativize(source).toString().replaceFirst("ts$", "js");
+        return Optional.of(build.project.resolve(BuildTool.TSC_OUTPUT).resolve(name)).filter(Files::exists);
+    }
+
     /** The error of the build that this program needs, if that build has failed. */
     Optional<String> errorOf(Found program) {
         return failures.stream().filter(each -> program.file().startsWith(each.project) && each.affects.test(program))

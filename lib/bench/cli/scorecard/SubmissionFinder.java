@@ -2,14 +2,12 @@ package bench.cli.scorecard;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.term.WaitNotice;
 import bench.cli.course.Catalogue.Challenge;
+import bench.cli.course.Catalogue;
 import bench.cli.scorecard.Candidate.Evidence;
-import bench.engine.Engine.Request;
 import bench.node.LaunchSpec;
 import bench.program.BuildException;
 import bench.program.Builder;
-import bench.program.ExecDiagnostics;
 import bench.program.Program;
 import bench.program.StaleBinary;
 import bench.program.discover.NodeRecognizer;
@@ -17,7 +15,6 @@ import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.ProgramFinder.Sign;
 import bench.program.go.GoBuildInfo;
 import bench.program.go.GoSource;
-import bench.search.pool.SimulationPool;
 
 /**
  * Finds the programs in one person's folder, and the levels of each. It builds projects, reads names, and probes
@@ -25,24 +22,21 @@ import bench.search.pool.SimulationPool;
  */
 public final class SubmissionFinder {
 
-    /** Each probe starts up to six processes. */
-    private static final int MOST_PROBES = 12;
-
-    private final Builder builder;
     private final Context context;
     private final Path top;
     private final List<String> notes = new ArrayList<>();
     private final ProjectBuilds builds;
+    private final StartCheck starts;
 
     /** @param problem why the program serves no workload, if the user should know */
     private record Probed(Found program, Set<String> workloads, Optional<String> problem) {
     }
 
     public SubmissionFinder(Builder builder, Path folder) throws IOException {
-        this.builder = builder;
         this.context = builder.context();
         this.top = context.absoluteFolder().resolve(folder).toRealPath();
         this.builds = new ProjectBuilds(context, top, notes::add);
+        this.starts = new StartCheck(builder.in(top), builds);
     }
 
     /** What the user should know about programs that were not built, are not tested, or are out of date. */
@@ -59,7 +53,8 @@ public final class SubmissionFinder {
             byName.ifPresent(candidate -> named.put(program, candidate));
             // A repository often keeps the name of its first challenge, such as maelstrom-echo.
             if (byName.map(each -> each.namedBy().equals(top) && each.evidence() != Evidence.LEVEL_IN_NAME).orElse(true)
-                    && NodeRecognizer.isLikelyNode(program) && !isBuiltFromGoSourceHere(program)) {
+                    && NodeRecognizer.isLikelyNode(program) && !isBuiltFromGoSourceHere(program)
+                    && programs.stream().noneMatch(other -> isEntryPointOf(program, other))) {
                 unclear.add(program);
             }
         }
@@ -70,7 +65,7 @@ public final class SubmissionFinder {
                 candidates.add(candidate);
             }
         }
-        Map<Found, List<Challenge>> levels = Candidate.assign(candidates);
+        Map<Found, List<Challenge>> levels = new LevelAssigner(context, starts, notes).assign(candidates);
         // A node that lost all its levels to programs with clearer names is a second solution for them.
         levels.putAll(Candidate.assign(probed.stream().filter(each -> !levels.containsKey(each.program())).toList()));
         levels.keySet().forEach(program -> StaleBinary.warning(program.file(), context).ifPresent(notes::add));
@@ -79,7 +74,38 @@ public final class SubmissionFinder {
                     .filter(program -> builds.errorOf(program).isEmpty())
                     .forEach(this::noteUnbuilt);
         }
-        return Submission.of(top, levels, this::refusal);
+        Map<Found, List<Challenge>> working = new LinkedHashMap<>();
+        Map<Found, String> refusals = new HashMap<>();
+        for (Found program : levels.keySet()) {
+            Found started = starts.known(program).working().orElse(program);
+            working.put(started, levels.get(program));
+            refusal(program).ifPresent(why -> refusals.put(started, why));
+        }
+        noteOtherCommands(levels.keySet());
+        return Submission.of(top, working, program -> Optional.ofNullable(refusals.get(program)));
+    }
+
+    /** Whether a manifest starts a function in this source file, which then need not run by itself. */
+    private static boolean isEntryPointOf(Found source, Found other) {
+        return other.source().equals(source.file()) && !other.file().equals(source.file());
+    }
+
+    private void noteOtherCommands(Set<Found> programs) {
+        Map<String, List<Found>> byReason = new LinkedHashMap<>();
+        for (Found program : programs) {
+            StartCheck.Result start = starts.known(program);
+            start.working().ifPresent(started -> start.error().ifPresent(error -> byReason.computeIfAbsent(
+                    "was started in another way, because its usual command " + error,
+                    _ -> new ArrayList<>()).add(program)));
+        }
+        byReason.forEach(this::note);
+    }
+
+    /** One note for all programs to which it applies. */
+    private void note(String predicate, List<Found> programs) {
+        List<String> files = programs.stream().map(each -> context.shown(each.file()).toString()).toList();
+        notes.add(files.getFirst() + " " + predicate + (files.size() == 1 ? "" : (predicate.endsWith(".") ? "" : ".")
+                + " The same holds for " + String.join(", ", files.subList(1, files.size())) + "."));
     }
 
     private void noteUnbuilt(Found program) {
@@ -94,45 +120,38 @@ public final class SubmissionFinder {
                 .isPresent();
     }
 
-    /** Returns the workloads that names have not told. A library may take seconds to stay silent, so probes overlap. */
+    /** Returns the workloads that names have not told. */
     private List<Candidate> probeAll(List<Found> programs, Map<Found, Candidate> named) throws InterruptedException {
-        List<Future<Probed>> results;
-        try (ExecutorService threads = Executors.newFixedThreadPool(MOST_PROBES);
-                WaitNotice _ = WaitNotice.of(context.err(), "asking programs which workloads they serve")) {
-            results = threads.invokeAll(programs.stream().<Callable<Probed>>map(each -> () -> probe(each)).toList());
-        }
         List<Candidate> candidates = new ArrayList<>();
-        Map<String, List<String>> untested = new LinkedHashMap<>();
-        for (Future<Probed> result : results) {
-            Probed probed = SimulationPool.await(result);
+        Map<String, List<Found>> untested = new LinkedHashMap<>();
+        for (Probed probed : WorkloadProbe.together(context, "asking programs which workloads they serve",
+                programs.stream().<Callable<Probed>>map(each -> () -> probe(each)).toList())) {
             Candidate byName = named.get(probed.program);
             probed.workloads.stream().filter(workload -> byName == null || !byName.workload().equals(workload))
                     .forEach(workload -> candidates.add(Candidate.probed(top, probed.program, workload)));
             probed.problem.filter(_ -> byName == null).ifPresent(problem -> untested.computeIfAbsent(problem,
-                    _ -> new ArrayList<>()).add(context.shown(probed.program.file()).toString()));
+                    _ -> new ArrayList<>()).add(probed.program));
         }
-        untested.forEach((problem, files) -> notes.add(files.getFirst() + " was not tested: " + problem
-                + (files.size() == 1 ? "" : " The same holds for " + String.join(", ", files.subList(1, files.size()))
-                + ".")));
+        untested.forEach((problem, same) -> note("was not tested: " + problem, same));
         return candidates;
     }
 
     private Probed probe(Found program) throws InterruptedException {
         String problem;
         try {
-            LaunchSpec launch = launch(program);
-            if (isGo(program) && !NodeRecognizer.binaryMentionsProtocol(
+            LaunchSpec launch = starts.probe(program).launch();
+            if (program.isGo() && !NodeRecognizer.binaryMentionsProtocol(
                     Files.newInputStream(Path.of(launch.words().getFirst())))) {
                 return new Probed(program, Set.of(), Optional.empty()); // a tool in the same module
             }
-            WorkloadProbe probe = new WorkloadProbe(context, launch);
-            boolean answersInit = probe.answersInit();
-            Set<String> workloads = answersInit ? probe.workloads() : Set.of();
+            StartCheck.Result start = starts.check(program);
+            Set<String> workloads = start.answers() ? starts.probe(start.working().orElseThrow()).workloads()
+                    : Set.of();
             if (!workloads.isEmpty()) {
                 return new Probed(program, workloads, Optional.empty());
             }
-            problem = answersInit ? "it answers init, but no request of any level. It may need an argument."
-                    : "it does not answer init. It may be a library, or need an argument.";
+            problem = start.answers() ? "it answers init, but no request of any level. It may need an argument."
+                    : "it " + start.error().orElse("does not answer init. It may be a library, or need an argument.");
         } catch (BuildException | IOException e) {
             problem = reason(e);
         }
@@ -144,60 +163,35 @@ public final class SubmissionFinder {
         Found program = candidate.program();
         if (probed.stream().noneMatch(each -> each.workload().equals(candidate.workload()))) {
             return false;
-        } else if (isGo(program)) {
+        } else if (program.isGo()) {
             return !Files.isDirectory(program.file()) && !GoSource.hasMain(program.file());
         } else if (program.sign() == Sign.CERTAIN) {
             return false;
         }
-        try {
-            if (program.sign() == Sign.SOURCE && new WorkloadProbe(context, launch(program)).answersInit()) {
-                return false;
-            }
-        } catch (BuildException | IOException e) {
-            return false; // its test reports why it cannot start
-        }
         if (program.sign() == Sign.SOURCE) {
-            notes.add(context.shown(program.file()) + " was not tested: it does not answer init, and another program "
-                    + "serves its workload.");
+            if (starts.check(program).answers() || whyNoCommand(program).isPresent()) {
+                return false; // its test runs, or reports why it cannot
+            }
+            notes.add(context.shown(program.file()) + " was not tested: it " + LevelAssigner.IS_MODULE);
         }
         return true;
     }
 
-    private static boolean isGo(Found program) {
-        return Files.isDirectory(program.file()) || program.name().endsWith(".go");
+    /** Why a program cannot be started at all. Finding that out here saves a test for each of its levels. */
+    private Optional<String> refusal(Found program) throws InterruptedException {
+        Optional<String> buildError = builds.errorOf(program);
+        StartCheck.Result start = buildError.isPresent() ? starts.check(program) : starts.known(program);
+        return start.answers() ? Optional.empty() // an earlier build may still work
+                : buildError.or(() -> whyNoCommand(program)).or(() -> start.error().map("It "::concat));
     }
 
-    private LaunchSpec launch(Found program) {
-        return Request.of(prepare(program), builder, List.of(), null).launch(builder);
-    }
-
-    /** Why a program cannot be started at all. Finding that out here saves a process for each of its levels. */
-    private Optional<String> refusal(Found program) {
+    private Optional<String> whyNoCommand(Found program) {
         try {
-            Program.parse(prepare(program), context);
-            return builds.errorOf(program).filter(_ -> !answersInit(program)); // an earlier build may still work
+            Program.parse(StartCheck.bin(program), context);
+            return Optional.empty();
         } catch (BuildException e) {
-            return builds.errorOf(program).or(() -> Optional.of(reason(e)));
+            return Optional.of(reason(e));
         }
-    }
-
-    private boolean answersInit(Found program) {
-        try {
-            return new WorkloadProbe(context, launch(program)).answersInit();
-        } catch (IOException e) {
-            return false;
-        } catch (InterruptedException e) {
-            throw new CancellationException("interrupted");
-        }
-    }
-
-    /** Restores the executable bit that a compiled program loses in many downloads, and returns its {@code --bin}. */
-    private static String prepare(Found program) {
-        if (program.words().size() == 1 && ExecDiagnostics.isNative(program.file())
-                && !Files.isExecutable(program.file())) {
-            program.file().toFile().setExecutable(true); // if that is not allowed, the refusal says what is missing
-        }
-        return Submission.bin(program.words());
     }
 
     /** Without the option, which the user has not typed, and without the line in which Go names the package. */

@@ -2,9 +2,13 @@ package bench.cli.scorecard;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
 import bench.base.os.CpuActivityProbe;
+import bench.base.term.WaitNotice;
 import bench.node.LaunchSpec;
+import bench.report.explain.log.LastWords;
+import bench.search.pool.SimulationPool;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -36,8 +40,47 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(2);
     private static final Duration TICK = Duration.ofMillis(250);
 
+
+    /** Each probe starts up to six processes. */
+    private static final int MOST_PROBES = 12;
     private static final int KEY_DOES_NOT_EXIST = 20;
     private static final JsonMapper JSON = JsonMapper.shared();
+
+    /**
+     * How a program ended although it had got no message, and its stdin was open.
+     *
+     * @param log what it wrote to stderr
+     */
+    record EarlyExit(int status, List<String> log) {
+    }
+
+    /** A program may take seconds to stay silent, so probes overlap. */
+    static <T> List<T> together(Context context, String activity, List<Callable<T>> probes)
+            throws InterruptedException {
+        List<T> results = new ArrayList<>();
+        try (ExecutorService threads = Executors.newFixedThreadPool(MOST_PROBES);
+                WaitNotice _ = WaitNotice.of(context.err(), activity)) {
+            for (Future<T> result : threads.invokeAll(probes)) {
+                results.add(SimulationPool.await(result));
+            }
+        }
+        return results;
+    }
+
+    /** Starts the program without any input. Empty if it waits, as a node does. */
+    Optional<EarlyExit> earlyExit() throws IOException, InterruptedException {
+        try (TemporaryFolder work = TemporaryFolder.create("probe-")) {
+            Path log = work.path().resolve("log");
+            Process node = Children.start(launch.builder(work.path()).redirectError(log.toFile())
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD));
+            try {
+                return new Conversation(node, context.patience()).await(node::waitFor, REPLY_TIMEOUT)
+                        .map(status -> new EarlyExit(status, LastWords.end(log).lines().toList()));
+            } finally {
+                Children.kill(node);
+            }
+        }
+    }
 
     boolean answersInit() throws IOException, InterruptedException {
         return answers(List.of());
@@ -61,8 +104,13 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     }
 
     private boolean answers(List<String> requests) throws IOException, InterruptedException {
-        Process node = Children.start(context.in(launch.folder()).process(launch.words())
-                .redirectError(ProcessBuilder.Redirect.DISCARD));
+        try (TemporaryFolder disk = TemporaryFolder.create("probe-")) {
+            return answers(requests,
+                    Children.start(launch.builder(disk.path()).redirectError(ProcessBuilder.Redirect.DISCARD)));
+        }
+    }
+
+    private boolean answers(List<String> requests, Process node) throws InterruptedException {
         try {
             Conversation conversation = new Conversation(node, context.patience());
             boolean isAnswered = conversation.isAcknowledged(INIT, INIT_TIMEOUT);
@@ -92,19 +140,23 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
 
         boolean isAcknowledged(String request, Duration timeout) throws InterruptedException {
             ObjectNode body = ((ObjectNode) JSON.readTree(request)).put("msg_id", ++lastId);
-            FutureTask<String> reply = new FutureTask<>(() -> replyType(body));
-            Thread reader = Thread.ofPlatform().daemon().start(reply);
+            return await(() -> replyType(body), timeout).equals(Optional.of(body.get("type").asString() + "_ok"));
+        }
+
+        /** Waits for something from the node. Empty if the node is idle for too long, or has closed its stdin. */
+        <T> Optional<T> await(Callable<T> event, Duration timeout) throws InterruptedException {
+            FutureTask<T> result = new FutureTask<>(event);
+            Thread reader = Thread.ofPlatform().daemon().start(result);
             Duration idle = Duration.ZERO;
             for (Duration waited = TICK; !reader.join(TICK); waited = waited.plus(TICK)) {
                 List<ProcessHandle> all = Stream.concat(Stream.of(node.toHandle()), node.descendants()).toList();
                 idle = all.stream().anyMatch(cpu::computes) ? idle : idle.plus(TICK);
                 Duration computed = all.stream().map(cpu::processorTime).reduce(Duration.ZERO, Duration::plus);
                 if (idle.compareTo(timeout) >= 0 || computed.compareTo(patience) >= 0 || waited.equals(LONGEST_WAIT)) {
-                    return false;
+                    return Optional.empty();
                 }
             }
-            return reply.state() == Future.State.SUCCESS // otherwise the node has closed its stdin
-                    && reply.resultNow().equals(body.get("type").asString() + "_ok");
+            return result.state() == Future.State.SUCCESS ? Optional.of(result.resultNow()) : Optional.empty();
         }
 
         /** Empty if the node exits without a reply. */

@@ -70,9 +70,14 @@ final class ManifestEntryPoints {
                 String name = function.group(3).replaceFirst("\\..*", "");
                 found.add(new Found(function.group(1), file, List.of("python3", "-c",
                         "import sys; %s; from %s import %s; sys.exit(%s())".formatted(folders, function.group(2), name,
-                                function.group(3))), Sign.CERTAIN));
+                                function.group(3))), Sign.CERTAIN, moduleFile(file, function.group(2)).orElse(file)));
             }
         }
         return found;
+    }
+
+    private static Optional<Path> moduleFile(Path manifest, String module) {
+        String name = module.replace('.', '/') + ".py";
+        return Stream.of(name, "src/" + name).map(manifest::resolveSibling).filter(Files::exists).findFirst();
     }
 }

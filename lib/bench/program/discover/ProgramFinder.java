@@ -35,6 +35,14 @@ public final class ProgramFinder {
         Found(String name, Path file, List<String> words, Sign sign) {
             this(name, file, words, sign, file);
         }
+
+        public Found startedBy(List<String> command) {
+            return new Found(name, file, command, sign, source);
+        }
+
+        public boolean isGo() {
+            return Files.isDirectory(file) || name.endsWith(".go");
+        }
     }
 
     /** Only one person's folder has such a file: tools look for it at the top of a project. */

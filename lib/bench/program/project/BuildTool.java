@@ -16,14 +16,19 @@ public enum BuildTool {
     GRADLE("(build|settings)\\.gradle(\\.kts)?", "gradlew", "gradle --quiet --no-daemon installDist"),
     CMAKE("CMakeLists\\.txt", null, "cmake -S . -B build", "cmake --build build"),
     MAKE("(GNUm|[Mm])akefile", null, "make"),
-    NPM("package\\.json", null, "npm install --no-save --ignore-scripts --no-audit --no-fund");
+    NPM("package\\.json", null, "npm install --no-save --ignore-scripts --no-audit --no-fund"),
+    TYPESCRIPT("tsconfig\\.json", null, "npx --no -- tsc --noEmit false --rootDir . --outDir " + BuildTool.TSC_OUTPUT);
+
+    /** JavaScript beside its TypeScript source would hide later edits from {@code ts-node}. */
+    public static final String TSC_OUTPUT = ".tsc";
 
     /** Enough for a first build with its downloads. A build that hangs must not block a class. */
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    /** The lines that tell most, in this order: a compiler's error with its place, and any other error. */
+    /** The lines that tell most, in this order: a compiler's error with its place, Gradle's summary, any error. */
     private static final List<Pattern> ERRORS = List.of(
             Pattern.compile(".*\\.\\w+:[\\d:]+ (fatal )?error: .*|(\\[ERROR]|e:) \\S+\\.\\w+:.*"),
+            Pattern.compile("\\* What went wrong: .*"),
             Pattern.compile("(?i).*\\b(error|err!|not found)\\W.*[a-z]{3}.*[^:]"));
     /** The first target of a Makefile may also install packages or start Maelstrom. It may have only these commands. */
     private static final Pattern COMPILING = Pattern.compile(
@@ -34,7 +39,8 @@ public enum BuildTool {
     private static final String OTHER_WORK = "make may do more than compile (%s), so build it yourself";
     private static final int MANIFEST_BYTES = 1 << 20;
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[\\d;]*m");
-    private static final Pattern HAS_DEPENDENCIES = Pattern.compile("\"dependencies\"\\s*:\\s*\\{\\s*\"");
+    private static final Pattern HAS_DEPENDENCIES = Pattern.compile(
+            "\"dependencies\"\\s*:\\s*\\{\\s*\"|\"(typescript|ts-node|tsx)\"\\s*:");
 
     private final Pattern manifest;
     /** The script with which a project may bring its own version of the tool; null if there is no such thing. */
@@ -77,6 +83,7 @@ public enum BuildTool {
             case MAVEN, GRADLE -> ".*\\.(java|kt|scala)";
             case CMAKE, MAKE -> ".*\\.(c|cc|cpp|cxx)";
             case NPM -> ".*\\.[cm]?[jt]s";
+            case TYPESCRIPT -> ".*\\.ts";
         });
     }
 
@@ -124,7 +131,8 @@ public enum BuildTool {
                     .redirectOutput(log.toFile()));
             process.getOutputStream().close();
             OptionalInt status = Children.await(process, TIMEOUT);
-            String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8).replace("\\\n", " ");
+            String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8).replace("\\\n", " ")
+                    .replace("What went wrong:\n", "What went wrong: ");
             return new Output(status, COLOUR.matcher(text).replaceAll("").lines().map(String::strip)
                     .filter(line -> !line.isEmpty()).toList());
         }

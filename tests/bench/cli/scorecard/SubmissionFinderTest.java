@@ -96,6 +96,61 @@ class SubmissionFinderTest {
     }
 
     @Test
+    void aStartScriptForAnotherMachineMakesWayForTheSource() throws Exception {
+        Shell.program(folder.resolve("bin/echo-node"), "echo 'cannot open /Users/me/echo.py' >&2; exit 2");
+        assertEquals("bin/echo-node: 1 refused", find());
+        write("src/echo.py", NODE.formatted("echo_ok"));
+        assertEquals("src/echo.py: 1", find());
+        assertEquals(List.of("bin/echo-node was not tested: it exits with status 2 as it starts: cannot open "
+                + "/Users/me/echo.py"), notes);
+    }
+
+    @Test
+    void aProgramIsNotBlamedForMissingArgumentsOrForAnotherOnesLock() throws Exception {
+        String locking = "import fcntl, time\nlock = open('%s', 'w')\n".formatted(folder.resolve("lock"))
+                + "fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)\ntime.sleep(1)\n" + NODE.formatted("");
+        write("echo.py", locking);
+        write("unique_ids.py", locking);
+        write("counter.py", "# test 4: -- 100\nimport sys\nsys.argv[1]");
+        assertEquals("counter.py: 4, echo.py: 1, unique_ids.py: 2", find());
+    }
+
+    @Test
+    void aLibraryNamedAfterAWorkloadGetsNoLevel() throws Exception {
+        write("kafka.py", "LOGS = {}");
+        write("kafka_single_node.py", NODE.formatted("send_ok"));
+        assertEquals("kafka_single_node.py: 5a", find());
+    }
+
+    @Test
+    void aScriptRunsWithoutTheInterpreterOfItsAuthor() throws Exception {
+        Shell.program(folder.resolve(".bin/venv-python"), "echo 'no such environment' >&2; exit 1");
+        write("echo.py", "#!/usr/bin/env venv-python\n" + NODE.formatted("echo_ok")).toFile().setExecutable(true);
+        assertEquals("echo.py: 1", find());
+        assertEquals(List.of("echo.py was started in another way, because its usual command exits with status 1 as it "
+                + "starts: no such environment"), notes);
+    }
+
+    @Test
+    void typeScriptIsCompiledIfThereIsNoTsx() throws Exception {
+        write(".bin/compiled", NODE.formatted("add_ok"));
+        Shell.program(folder.resolve(".bin/node"), "exec python3 \"$1\"");
+        Shell.program(folder.resolve(".bin/npx"),
+                "[ \"$3\" = tsc ] && mkdir -p $9/src && cp .bin/compiled $9/src/index.js");
+        write("tsconfig.json", "{}");
+        write("src/index.ts", "// answers init_ok");
+        assertEquals("src/index.ts: 4", find());
+    }
+
+    @Test
+    void theModuleOfAnEntryPointIsNotCalledUntested() throws Exception {
+        write("pyproject.toml", "[project.scripts]\nids = \"second:main\"");
+        write("second.py", "def main():\n" + NODE.formatted("generate_ok").indent(4));
+        assertEquals("pyproject.toml ids: 2", find());
+        assertEquals(List.of(), notes);
+    }
+
+    @Test
     void scriptsThatAreNoNodesAreNeverStarted() throws Exception {
         Path trace = folder.resolve("started");
         write("deploy.py", "open('%s', 'w')\n".formatted(trace));
@@ -132,6 +187,10 @@ class SubmissionFinderTest {
         assertEquals("", find());
         assertEquals(List.of("build.gradle could not be built: src/main/java/app/Node.java:2: error: cannot find "
                 + "symbol"), notes);
+
+        write("gradlew", "printf '* What went wrong:\\nNo such plugin\\n\\nBUILD FAILED in 5s\\n'; exit 1");
+        find();
+        assertEquals(List.of("build.gradle could not be built: * What went wrong: No such plugin"), notes);
 
         Files.writeString(Shell.program(folder.resolve(".bin/app"), ""), "#!/usr/bin/env python3\n"
                 + NODE.formatted("add_ok"));

@@ -1,4 +1,5 @@
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -7,9 +8,11 @@ import module java.base;
 import bench.node.go.GoOverlay;
 import bench.node.go.PatchedGoBuild;
 import bench.program.Program;
+import bench.program.go.GoSideEffects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A simulator's clock fits into each Go that is at hand, for Linux and for macOS. */
@@ -40,7 +43,11 @@ class PatchedGoBuildTest {
         }
         found.removeIf(go -> !Files.isExecutable(go.resolve("bin/go")) || !Files.exists(go.resolve("VERSION")));
         assumeFalse(found.isEmpty(), "there is no Go");
-        return List.copyOf(found);
+        Set<Path> distinct = new TreeSet<>();
+        for (Path go : found) {
+            distinct.add(go.toRealPath()); // Debian's /usr/lib/go is a link
+        }
+        return List.copyOf(distinct);
     }
 
     private PatchedGoBuild clock(Path go, Map<String, String> variables) {
@@ -61,6 +68,26 @@ class PatchedGoBuildTest {
                 """);
         Program.GoPackage source = new Program.GoPackage(folder, List.of(), folder, List.of("main.go"), List.of());
         return Files.readAllBytes(clock.build(source, folder.resolve("node")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            os.Stderr.WriteString(time.Now().String())               | false
+            os.WriteFile("state", nil, 0600)                         | true
+            os.Mkdir("lock", 0700)                                   | true
+            os.StartProcess("helper", nil, &os.ProcAttr{})           | true
+            syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM, 0)  | true
+            """)
+    void aBuildShowsWhetherItCanReachFilesPortsOrPrograms(String statement, boolean can) throws IOException {
+        Files.writeString(folder.resolve("main.go"), """
+                package main
+                import ("os"; "syscall"; "time")
+                func main() { time.Sleep(1); %s; os.Exit(syscall.Stdin) }
+                """.formatted(statement));
+        Program.GoPackage source = new Program.GoPackage(folder, List.of(), folder, List.of("main.go"), List.of());
+        for (Path go : installations()) {
+            assertEquals(can, GoSideEffects.arePossible(clock(go, Map.of()).build(source)), go::toString);
+        }
     }
 
     /** With -n, Go only prints what it would do. */

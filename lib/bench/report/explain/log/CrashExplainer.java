@@ -24,6 +24,9 @@ public final class CrashExplainer implements Journal {
     /** How a program reports an error that is no exception, as Rust does when main returns one. */
     private static final Pattern ERROR = Pattern.compile("\\S+ s {2}((?i:error|fatal): .*)");
 
+
+    /** The time that the bench puts before a line of a log, and the one that Go's logger does. */
+    private static final Pattern TIMES = Pattern.compile("^\\S+ s {2}(?:[\\d/]{10} [\\d:.]+ )?");
     private static final String BEFORE_THE_CRASH = "The last message before the crash";
 
     private final NodeFailure broken;
@@ -90,6 +93,17 @@ public final class CrashExplainer implements Journal {
                 .map(error -> Phrases.plain(error.group(1)));
     }
 
+    private boolean hasOnlyStatus() {
+        return broken.reason().matches("exited with status \\d+");
+    }
+
+    /** What Go's {@code log.Fatal} and a shell print before they exit looks like any other line. */
+    private static Optional<String> lastLine(List<String> log) {
+        return log.reversed().stream().findFirst().map(line -> TIMES.matcher(line).replaceFirst(""))
+                .filter(line -> line.matches("\\S.*") && !LoggedMistakes.COPIED_MESSAGE.matcher(line).lookingAt())
+                .map(Phrases::plain);
+    }
+
     private Story tell(List<String> log) {
         Matcher withCause = WITH_CAUSE.matcher(broken.reason());
         Optional<String> cause = withCause.matches() ? Optional.of(withCause.group(1))
@@ -101,7 +115,8 @@ public final class CrashExplainer implements Journal {
             lines.add("It %s at %s.".formatted(broken.reason().replaceFirst("(?s): .*", ""),
                     Times.seconds(thrown.map(LoggedMistakes.Thrown::nanos).orElse(ended.getAsLong()))));
         } else {
-            lines.add(broken.node() + " " + broken.reason());
+            lines.add(broken.node() + " " + broken.reason() + lastLine(log).filter(_ -> hasOnlyStatus())
+                    .map(" after it logged: "::concat).orElse(""));
             cause.ifPresent(exception -> lines.add("It had logged: " + exception));
         }
         if (last != null) {

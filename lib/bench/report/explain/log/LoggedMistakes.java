@@ -24,7 +24,7 @@ public final class LoggedMistakes implements Journal {
     private static final Pattern TOO_LATE = Pattern.compile("No reply: (\\S+) has probably given up, .*");
 
     /** Maelstrom's libraries log each message like this. That is most of a log, and the journal has the messages. */
-    private static final Pattern COPIED_MESSAGE = Pattern.compile("[\\d/:. ]*+(?:Received|Sent|Sending) \\{");
+    static final Pattern COPIED_MESSAGE = Pattern.compile("[\\d/:. ]*+(?:Received|Sent|Sending) \\{");
     private static final int MOST = 3;
 
     /** What something in a log means, by its pattern. */

@@ -56,6 +56,16 @@ class CrashExplainerTest {
     }
 
     @Test
+    void withoutAnExceptionTheLastLineOfTheLogIsInTheTitle() {
+        Stories stories = new Stories("kafka", Histories.of(), CrashExplainerTest::play);
+        NodeFailure exit = new NodeFailure("n1", "exited with status 1");
+        assertEquals("n1 exited with status 1 after it logged: token too long",
+                stories.tell(exit, List.of("0.002 s  2033/05/18 03:33:50 token too long")).title());
+        assertEquals("n1 exited with status 1",
+                stories.tell(exit, List.of("0.002 s  2033/05/18 03:33:50 Received {c0 n1 {}}")).title());
+    }
+
+    @Test
     void aNodeThatWasKilledForAFloodDidNotCrash() {
         Story story = story("got too many messages", "Traceback (most recent call last):", "KeyError: 'value'");
         assertEquals(List.of("n1 got too many messages", "It had logged: KeyError: 'value'",
@@ -91,6 +101,7 @@ class CrashExplainerTest {
 
     @Test
     void aNodeThatSaysNothingIsToldByItsEnd() {
-        assertEquals("n1 exited with status 3", story("exited with status 3").brief());
+        assertEquals("n1 exited with status 3", new Stories("broadcast", Histories.of(), CrashExplainerTest::play)
+                .tell(new NodeFailure("n1", "exited with status 3"), List.of()).brief());
     }
 }

@@ -1,0 +1,133 @@
+package bench.cli.scorecard;
+
+import module java.base;
+import bench.check.Phrases;
+import bench.cli.scorecard.WorkloadProbe.EarlyExit;
+import bench.engine.Engine.Request;
+import bench.program.BuildException;
+import bench.program.Builder;
+import bench.program.ExecDiagnostics;
+import bench.program.Program;
+import bench.program.discover.ProgramFinder.Found;
+
+/**
+ * Finds a command with which a program answers {@code init}. A repository has libraries that are named like programs,
+ * and start scripts that work only on their author's machine. Each program is tried once.
+ */
+final class StartCheck {
+    private static final Pattern ERROR = Pattern.compile("(?i)\\w*(error|exception)\\b:? .*|npm err.*");
+
+    private final Builder builder;
+    private final ProjectBuilds builds;
+    private final Map<Found, Result> results = new ConcurrentHashMap<>();
+
+    /** A program that fails to start is tried again alone, because another one may have held its file or port. */
+    private final ReadWriteLock machine = new ReentrantReadWriteLock();
+
+    /**
+     * @param working the program with the command that has worked
+     * @param exit    how its own command ends before any message; empty if that waits for one, or was not tried
+     */
+    record Result(Optional<Found> working, Optional<EarlyExit> exit) {
+        private static final Result UNKNOWN = new Result(Optional.empty(), Optional.empty());
+
+        boolean answers() {
+            return working.isPresent();
+        }
+
+        /** Whether it has nothing to run, like a module of another program. */
+        boolean isLibrary() {
+            return !answers() && exit.filter(early -> early.status() == 0).isPresent();
+        }
+
+        /** Why its own command does not start a node, without a subject. */
+        Optional<String> error() {
+            return exit.filter(early -> early.status() != 0).map(early -> "exits with status %d as it starts%s"
+                    .formatted(early.status(), mostTelling(early.log()).map(": "::concat).orElse(".")));
+        }
+
+        private static Optional<String> mostTelling(List<String> log) {
+            return Stream.concat(log.stream().filter(ERROR.asMatchPredicate()), log.reversed().stream())
+                    .filter(line -> !line.isBlank()).findFirst().map(Phrases::plain);
+        }
+    }
+
+    /** @param builder works in the folder in which the tests will run */
+    StartCheck(Builder builder, ProjectBuilds builds) {
+        this.builder = builder;
+        this.builds = builds;
+    }
+
+    /** What is known without starting the program. */
+    Result known(Found program) {
+        return results.getOrDefault(program, Result.UNKNOWN);
+    }
+
+    /** Different threads may check different programs. */
+    Result check(Found program) throws InterruptedException {
+        if (!results.containsKey(program)) {
+            try {
+                results.put(program, tryCommands(program));
+            } catch (BuildException | IOException e) {
+                results.put(program, Result.UNKNOWN); // whoever builds or starts it next reports the reason
+            }
+        }
+        return results.get(program);
+    }
+
+    private Result tryCommands(Found program) throws IOException, InterruptedException {
+        machine.readLock().lock();
+        try {
+            Result result = probe(program).answersInit() ? new Result(Optional.of(program), Optional.empty())
+                    : examine(program);
+            if (result.answers() || result.error().isEmpty()) {
+                return result;
+            }
+        } finally {
+            machine.readLock().unlock();
+        }
+        machine.writeLock().lock();
+        try {
+            return examine(program);
+        } finally {
+            machine.writeLock().unlock();
+        }
+    }
+
+    private Result examine(Found program) throws IOException, InterruptedException {
+        Result own = new Result(Optional.empty(), probe(program).earlyExit());
+        Found other = own.error().isEmpty() ? null : otherCommand(program).map(program::startedBy).orElse(null);
+        if (other == null) {
+            return own;
+        }
+        return probe(other).answersInit() ? new Result(Optional.of(other), own.exit)
+                : new Result(Optional.empty(), probe(other).earlyExit());
+    }
+
+    /** TypeScript can be compiled, and a script can do without the interpreter that its first line names. */
+    private Optional<List<String>> otherCommand(Found program) throws IOException, InterruptedException {
+        String file = program.file().toString();
+        if (file.endsWith(".ts")) {
+            return builds.javaScriptOf(program.file()).map(script -> List.of("node", script.toString()));
+        }
+        List<String> variables = program.words().stream().takeWhile(Program.ASSIGNMENT.asMatchPredicate()).toList();
+        return ExecDiagnostics.usualInterpreter(program.file())
+                .filter(interpreter -> builder.context().onPath(interpreter.getFirst()).isPresent())
+                .map(interpreter -> Stream.of(variables, interpreter, List.of(file)).flatMap(List::stream).toList())
+                .filter(command -> !command.equals(program.words()));
+    }
+
+    /** @throws BuildException if the program does not build, or cannot be started at all */
+    WorkloadProbe probe(Found program) {
+        return new WorkloadProbe(builder.context(), Request.of(bin(program), builder, List.of(), null).launch(builder));
+    }
+
+    /** Restores the executable bit that a compiled program loses in many downloads, and returns its {@code --bin}. */
+    static String bin(Found program) {
+        if (program.words().size() == 1 && ExecDiagnostics.isNative(program.file())
+                && !Files.isExecutable(program.file())) {
+            program.file().toFile().setExecutable(true); // if that is not allowed, the refusal says what is missing
+        }
+        return Submission.bin(program.words());
+    }
+}
