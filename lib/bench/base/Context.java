@@ -72,6 +72,13 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
         return new Context(other, environment, in, out, err, installation, processors, limits);
     }
 
+    /** The same context with one more environment variable. */
+    public Context with(String variable, String value) {
+        Map<String, String> more = new HashMap<>(environment);
+        more.put(variable, value);
+        return new Context(folder, more, in, out, err, installation, processors, limits);
+    }
+
     /** The same context with another stdout. */
     public Context printingTo(OutputStream other) {
         return new Context(folder, environment, in, out.redirectedTo(other), err, installation, processors, limits);

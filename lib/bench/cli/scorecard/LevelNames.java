@@ -18,9 +18,9 @@ final class LevelNames {
     private static final List<Title> TITLES = List.of(
             new Title("read-?uncommit", "6b"),
             new Title("read-?commit", "6c"),
-            new Title("efficien.*(2|-ii)$", "3e", "5c"),
-            new Title("efficien.*(1|-i)$", "3d", "5c"),
-            new Title("(?<!in)efficien", "3d", "3e", "5c"),
+            new Title("effici?en.*(2|-ii)$", "3e", "5c"),
+            new Title("effici?en.*(1|-i)$", "3d", "5c"),
+            new Title("(?<!in)effici?en", "3d", "3e", "5c"),
             new Title("fault-?toleran", "3c"),
             new Title("multi(-?node|\\b)", "3b", "5b", "6b", "6c"),
             new Title("single(-?node|\\b)", "3a", "5a", "6a"));

@@ -38,6 +38,8 @@ final class ProjectBuilds {
         buildWithTools(files, programs);
         if (!builds.isEmpty()) {
             programs = new ArrayList<>(ProgramFinder.in(top, true, context));
+            programs.removeIf(each -> each.sign() == Sign.UNBUILT && hasBuilt(each)
+                    && !NodeRecognizer.isUnbuiltMain(each)); // only a part of a program
         }
         buildWithCargo(files.stream().filter(file -> file.endsWith("Cargo.toml")).toList(), programs);
         return programs;

@@ -9,6 +9,9 @@ import bench.program.Builder;
 import bench.program.ExecDiagnostics;
 import bench.program.Program;
 import bench.program.discover.ProgramFinder.Found;
+import bench.program.discover.PythonPath;
+import bench.program.java.Build;
+import bench.report.explain.log.SourceLocation;
 
 /**
  * Finds a command with which a program answers {@code init}. A repository has libraries that are named like programs,
@@ -47,8 +50,10 @@ final class StartCheck {
         }
 
         private static Optional<String> mostTelling(List<String> log) {
+            String place = SourceLocation.in(String.join("\n", log))
+                    .map(found -> " (%s:%d)".formatted(found.file(), found.line())).orElse("");
             return Stream.concat(log.stream().filter(ERROR.asMatchPredicate()), log.reversed().stream())
-                    .filter(line -> !line.isBlank()).findFirst().map(Phrases::plain);
+                    .filter(line -> !line.isBlank()).findFirst().map(line -> Phrases.plain(line) + place);
         }
     }
 
@@ -104,11 +109,22 @@ final class StartCheck {
                 : new Result(Optional.empty(), probe(other).earlyExit());
     }
 
-    /** TypeScript can be compiled, and a script can do without the interpreter that its first line names. */
+    /**
+     * TypeScript can be compiled, a jar may need a newer Java, and a launcher may not find .NET. A script can run as a
+     * module, or without the interpreter that its first line names.
+     */
     private Optional<List<String>> otherCommand(Found program) throws IOException, InterruptedException {
         String file = program.file().toString();
         if (file.endsWith(".ts")) {
             return builds.javaScriptOf(program.file()).map(script -> List.of("node", script.toString()));
+        } else if (file.endsWith(".jar")) {
+            return Optional.of(List.of(Build.Jdk.current().java().toString(), "-jar", file));
+        } else if (Files.exists(Path.of(file + ".dll"))) {
+            return Optional.of(List.of("dotnet", file + ".dll"));
+        }
+        Optional<List<String>> module = file.endsWith(".py") ? PythonPath.asModule(program.file()) : Optional.empty();
+        if (module.isPresent()) {
+            return module;
         }
         List<String> variables = program.words().stream().takeWhile(Program.ASSIGNMENT.asMatchPredicate()).toList();
         return ExecDiagnostics.usualInterpreter(program.file())

@@ -196,6 +196,6 @@ public final class SubmissionFinder {
 
     /** Without the option, which the user has not typed, and without the line in which Go names the package. */
     private String reason(Exception e) {
-        return context.shown(e.getMessage()).replaceFirst("^(--bin: |# \\S+\n)", "");
+        return context.shown(e.getMessage().replaceFirst("^(--bin: |# \\S+\n)", ""));
     }
 }

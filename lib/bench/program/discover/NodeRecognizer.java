@@ -24,6 +24,9 @@ public final class NodeRecognizer {
     private static final Pattern ENTRY_POINT = Pattern.compile("(?i)(_*main_*|index|app|server|node)\\.\\w+");
 
     private static final Pattern MAIN = Pattern.compile("\\b[Mm]ain\\s*\\(");
+
+    /** Its statements need no function around them. */
+    private static final Pattern DOTNET_MAIN = Pattern.compile("Program\\.[cf]s");
     private static final Pattern SHELL_SCRIPT = Pattern.compile("#!.*\\b(ba|da|z|k)?sh\\b");
     private static final Pattern GRADLE_LAUNCHER = Pattern.compile(".*/build/install/[^/]+/bin/[^/.]+");
 
@@ -44,6 +47,8 @@ public final class NodeRecognizer {
                 return sourcesMentionProtocol(module(file));
             } else if (file.toString().endsWith(".go")) {
                 return GoSource.hasMain(file) && sourcesMentionProtocol(module(file.getParent()));
+            } else if (file.toString().endsWith(".dll") || Files.exists(Path.of(file + ".dll"))) {
+                return assembliesMentionProtocol(file.getParent());
             } else if (ExecDiagnostics.isNative(file)) {
                 return binaryMentionsProtocol(Files.newInputStream(file));
             } else if (file.toString().endsWith(".jar")) {
@@ -59,7 +64,7 @@ public final class NodeRecognizer {
     public static boolean isUnbuiltMain(Found program) {
         try {
             return program.sign() == ProgramFinder.Sign.UNBUILT && !TOOL.matcher(program.name()).matches()
-                    && hasMain(program.file());
+                    && (DOTNET_MAIN.matcher(program.name()).matches() || hasMain(program.file()));
         } catch (IOException e) {
             return false;
         }
@@ -99,6 +104,18 @@ public final class NodeRecognizer {
             }
         }
         return false;
+    }
+
+    /** .NET keeps string literals in UTF-16, and a program's libraries beside it. */
+    private static boolean assembliesMentionProtocol(Path folder) throws IOException {
+        try (DirectoryStream<Path> assemblies = Files.newDirectoryStream(folder, "*.dll")) {
+            for (Path assembly : assemblies) {
+                if (Files.readString(assembly, StandardCharsets.ISO_8859_1).replace("\0", "").contains("init_ok")) {
+                    return true;
+                }
+            }
+            return false;
+        }
     }
 
     private static boolean jarMentionsProtocol(Path file) throws IOException {

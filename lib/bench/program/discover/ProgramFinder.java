@@ -150,7 +150,7 @@ public final class ProgramFinder {
             return isOne ? Optional.of(found(program, List.of(program.toString()), Sign.CERTAIN)) : Optional.empty();
         }
         if (!Files.isRegularFile(file) || !Files.isReadable(file) && !Files.isExecutable(file)
-                || DATA.matcher(name).matches()) {
+                || DATA.matcher(name).matches() || hasDotnetLauncher(file)) {
             return Optional.empty();
         }
         if (name.endsWith(".java")) {
@@ -165,6 +165,12 @@ public final class ProgramFinder {
                 : ExecDiagnostics.isUnbuilt(file, context) ? Optional.of(found(file, List.of(file.toString()),
                 Sign.UNBUILT))
                         : Optional.empty();
+    }
+
+    /** .NET builds each program twice: as an assembly, and as an executable that starts it. */
+    private static boolean hasDotnetLauncher(Path file) {
+        return file.toString().endsWith(".dll")
+                && Files.isRegularFile(Path.of(file.toString().replaceFirst("\\.dll$", "")));
     }
 
     private static boolean isTester(Path file) {

@@ -5,10 +5,11 @@ import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.program.discover.ProgramFinder.Found;
 
-/** Lets a Python script in a subfolder import a module at the top of its repository, where Python does not look. */
-final class PythonPath {
+/** Lets a Python script in a subfolder import the other modules of its repository. */
+public final class PythonPath {
 
     private static final Pattern IMPORT = Pattern.compile("(?m)^(?:from|import)\\s+(\\w+)");
+    private static final Pattern RELATIVE_IMPORT = Pattern.compile("(?m)^from\\s+(\\.+)");
     private static final int HEAD_BYTES = 10_000;
 
     private PythonPath() {
@@ -28,6 +29,21 @@ final class PythonPath {
         } catch (IOException e) {
             return program; // its test says why it cannot be read
         }
+    }
+
+    /** The command that runs a script as a module of its package, if it has relative imports, which need that. */
+    public static Optional<List<String>> asModule(Path script) throws IOException {
+        int levels = RELATIVE_IMPORT.matcher(LenientText.head(script, HEAD_BYTES)).results()
+                .mapToInt(dots -> dots.group(1).length()).max().orElse(0);
+        if (levels == 0) {
+            return Optional.empty();
+        }
+        Path root = script.getParent();
+        for (int i = 0; root.getParent() != null && (i < levels || Files.exists(root.resolve("__init__.py"))); i++) {
+            root = root.getParent();
+        }
+        String module = root.relativize(script).toString().replaceFirst("\\.py$", "").replace('/', '.');
+        return Optional.of(List.of("PYTHONPATH=" + root, "python3", "-m", module));
     }
 
     private static boolean hasModule(Path folder, String name) {

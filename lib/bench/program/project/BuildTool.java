@@ -14,6 +14,7 @@ public enum BuildTool {
 
     MAVEN("pom\\.xml", "mvnw", "mvn --batch-mode --quiet package -DskipTests"),
     GRADLE("(build|settings)\\.gradle(\\.kts)?", "gradlew", "gradle --quiet --no-daemon installDist"),
+    DOTNET(".*\\.(slnx?|[cf]sproj)", null, "dotnet build -v:quiet -nodeReuse:false -p:UseSharedCompilation=false"),
     CMAKE("CMakeLists\\.txt", null, "cmake -S . -B build", "cmake --build build"),
     MAKE("(GNUm|[Mm])akefile", null, "make"),
     NPM("package\\.json", null, "npm install --no-save --ignore-scripts --no-audit --no-fund"),
@@ -25,11 +26,15 @@ public enum BuildTool {
     /** Enough for a first build with its downloads. A build that hangs must not block a class. */
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    /** The lines that tell most, in this order: a compiler's error with its place, Gradle's summary, any error. */
+    /** The lines that tell most, in this order: a compiler's error with its place, a tool's summary, any error. */
     private static final List<Pattern> ERRORS = List.of(
             Pattern.compile(".*\\.\\w+:[\\d:]+ (fatal )?error: .*|(\\[ERROR]|e:) \\S+\\.\\w+:.*"),
-            Pattern.compile("\\* What went wrong: .*"),
+            Pattern.compile("\\* What went wrong: .*|CMake Error.*"),
             Pattern.compile("(?i).*\\b(error|err!|not found)\\W.*[a-z]{3}.*[^:]"));
+    /** Gradle and CMake print the reason on the line below this one. */
+    private static final Pattern HEADING = Pattern.compile("(What went wrong:|CMake Error.*:)\n *");
+    private static final Pattern OLD_JDK = Pattern.compile("invalid (source|target) release|release version \\d+ not");
+
     /** The first target of a Makefile may also install packages or start Maelstrom. It may have only these commands. */
     private static final Pattern COMPILING = Pattern.compile(
             "((/\\S*/)?([\\w-]+-)?(cc|gcc|clang|[cg]\\+\\+|clang\\+\\+|ar|ranlib)(-\\d+)?|mkdir|echo) [^;&|`<>$]*"
@@ -81,18 +86,31 @@ public enum BuildTool {
     private boolean compiles(Found source) {
         return source.name().matches(switch (this) {
             case MAVEN, GRADLE -> ".*\\.(java|kt|scala)";
+            case DOTNET -> ".*\\.[cf]s";
             case CMAKE, MAKE -> ".*\\.(c|cc|cpp|cxx)";
             case NPM -> ".*\\.[cm]?[jt]s";
             case TYPESCRIPT -> ".*\\.ts";
         });
     }
 
-    /** Builds the project of a manifest. Returns the first error; empty if there is none. */
+    /**
+     * Builds the project of a manifest. Returns the first error; empty if there is none. A Maven project that is too
+     * new for the user's JDK gets the bench's.
+     */
     public Optional<String> build(Path manifest, Context context) throws IOException, InterruptedException {
+        Optional<String> error = runCommands(manifest, context);
+        return this == MAVEN && error.filter(OLD_JDK.asPredicate()).isPresent()
+                ? runCommands(manifest, context.with("JAVA_HOME", System.getProperty("java.home"))) : error;
+    }
+
+    private Optional<String> runCommands(Path manifest, Context context) throws IOException, InterruptedException {
         Path folder = manifest.getParent();
         for (String command : commands) {
             List<String> words = new ArrayList<>(List.of(command.split(" ")));
             String name = words.getFirst();
+            if (this == DOTNET) {
+                words.add(manifest.toString()); // a folder may have both a solution and a project
+            }
             if (wrapper != null && Files.exists(folder.resolve(wrapper))) {
                 words.set(0, wrapper);
                 words.addFirst("sh"); // the script loses its executable bit in many downloads
@@ -131,8 +149,8 @@ public enum BuildTool {
                     .redirectOutput(log.toFile()));
             process.getOutputStream().close();
             OptionalInt status = Children.await(process, TIMEOUT);
-            String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8).replace("\\\n", " ")
-                    .replace("What went wrong:\n", "What went wrong: ");
+            String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8).replace("\\\n", " ");
+            text = HEADING.matcher(text).replaceAll("$1 ");
             return new Output(status, COLOUR.matcher(text).replaceAll("").lines().map(String::strip)
                     .filter(line -> !line.isEmpty()).toList());
         }

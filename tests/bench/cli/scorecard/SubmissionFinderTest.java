@@ -132,6 +132,38 @@ class SubmissionFinderTest {
     }
 
     @Test
+    void aScriptWithRelativeImportsRunsAsAModule() throws Exception {
+        write("src/nodes/loop.py", "def run():\n" + NODE.formatted("echo_ok").indent(4));
+        write("src/nodes/echo.py", "from .loop import run\nrun()");
+        assertEquals("src/nodes/echo.py: 1", find());
+    }
+
+    @Test
+    void aDotnetProjectIsBuiltAndItsAssemblyIsProbed() throws Exception {
+        write(".bin/node", NODE.formatted("add_ok"));
+        Shell.program(folder.resolve(".bin/dotnet"), """
+                [ "$1" = build ] || exec python3 .bin/node
+                mkdir -p bin/Debug && cd bin/Debug && touch App.runtimeconfig.json
+                printf 'MZi\\0n\\0i\\0t\\0_\\0o\\0k\\0' >App.dll""");
+        write("App.csproj", "");
+        write("Program.cs", "await new Node().Run();");
+        write("KafkaLog.cs", "class KafkaLog {}");
+        assertEquals("bin/Debug/App.dll: 4", find());
+        Shell.program(folder.resolve("bin/Debug/App"), "echo 'You must install .NET' >&2; exit 131");
+        assertEquals("bin/Debug/App: 4", find());
+    }
+
+    @Test
+    void mavenGetsANewerJdkIfItAsksForOne() throws Exception {
+        write("pom.xml", "");
+        write("src/Node.java", "package app;\nclass Node { void main() {} }");
+        write("mvnw", "[ -e .jdk ] || { touch .jdk; echo '[ERROR] invalid target release: 21'; exit 1; }\n"
+                + "echo \"$JAVA_HOME\" >.jdk");
+        find();
+        assertEquals(List.of(System.getProperty("java.home")), Files.readAllLines(folder.resolve(".jdk")));
+    }
+
+    @Test
     void typeScriptIsCompiledIfThereIsNoTsx() throws Exception {
         write(".bin/compiled", NODE.formatted("add_ok"));
         Shell.program(folder.resolve(".bin/node"), "exec python3 \"$1\"");

@@ -4,7 +4,7 @@ import module java.base;
 import bench.node.stack.Frame;
 
 /** The line of a program that failed, as the usual languages name it below an exception. */
-record SourceLocation(String file, int line) {
+public record SourceLocation(String file, int line) {
 
     /** Such as {@code File "a.py", line 7}, {@code (a.java:7)}, {@code a.js:7:12}, {@code a.cs:line 7}. */
     private static final Pattern PLACE = Pattern.compile("([^\\s\"'():]+\\.(?:java|kt|scala|clj|py|m?js|cjs|ts|go|rs|rb"
@@ -18,7 +18,7 @@ record SourceLocation(String file, int line) {
     private static final String LAST_CALL_LAST = "most recent call last";
 
     /** The place in the program's own code that was reached last; empty if the log names none. */
-    static Optional<SourceLocation> in(String log) {
+    public static Optional<SourceLocation> in(String log) {
         return stackIn(log).stream().findFirst().map(frame ->
                 new SourceLocation(frame.file().substring(frame.file().lastIndexOf('/') + 1), frame.line()));
     }
