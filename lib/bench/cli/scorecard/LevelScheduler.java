@@ -14,16 +14,14 @@ public final class LevelScheduler implements AutoCloseable {
     private final List<Future<TestResult>> started = new ArrayList<>();
     private volatile boolean hasOverlapped;
 
+    /** Tests share the read lock. One that is repeated alone takes the write lock. */
+    private final ReadWriteLock machine = new ReentrantReadWriteLock(true);
+
     /** One program at one level. */
     public interface Test {
         boolean isIsolated() throws IOException;
 
         TestResult run() throws IOException, InterruptedException;
-    }
-
-    /** The result of a test that may not have ended yet. */
-    public interface Pending {
-        TestResult await() throws IOException, InterruptedException;
     }
 
     public LevelScheduler(int testsAtOnce) {
@@ -32,7 +30,7 @@ public final class LevelScheduler implements AutoCloseable {
     }
 
     /** Tests begin in the order of these calls. */
-    public Pending submit(Test test) {
+    public Future<TestResult> submit(Test test) {
         List<Future<TestResult>> earlier = List.copyOf(started);
         Future<TestResult> result = threads.submit(() -> {
             if (mayOverlap && test.isIsolated()) {
@@ -40,19 +38,25 @@ public final class LevelScheduler implements AutoCloseable {
             } else {
                 awaitAll(earlier);
             }
-            return test.run();
+            TestResult first = run(test, machine.readLock());
+            return mayHaveFailedUnderLoad(first) ? run(test, machine.writeLock()) : first;
         });
         started.add(result);
-        return () -> confirm(test, BackgroundTask.await(result));
+        return result;
     }
 
-    /** In real time, the load of another test can make a node fail. Such a test is repeated alone. */
-    private TestResult confirm(Test test, TestResult result) throws IOException, InterruptedException {
-        if (!hasOverlapped || result.isValid() || !result.engine().equals("live")) {
-            return result;
+    /** In real time, the load of another test can make a node fail. */
+    private boolean mayHaveFailedUnderLoad(TestResult result) {
+        return hasOverlapped && !result.isValid() && result.engine().equals("live");
+    }
+
+    private static TestResult run(Test test, Lock lock) throws IOException, InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            return test.run();
+        } finally {
+            lock.unlock();
         }
-        awaitAll(started);
-        return test.run();
     }
 
     private static void awaitAll(List<Future<TestResult>> tests) throws IOException {

@@ -3,6 +3,7 @@ package bench.cli.scorecard;
 import static bench.cli.UsageException.require;
 
 import module java.base;
+import bench.base.os.BackgroundTask;
 import bench.base.shell.Words;
 import bench.base.term.Printable;
 import bench.base.term.TerminalStream;
@@ -51,7 +52,7 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
     private static final int MOST_TESTS_AT_ONCE = 4;
     private static final long HEAP_BYTES_PER_TEST = 900_000_000;
 
-    private record Row(Challenge level, Submission submission, LevelScheduler.Pending result) {
+    private record Row(Challenge level, Submission submission, Future<TestResult> result) {
     }
 
     /** Tests the programs, and prints a row for each test in the order of the levels. */
@@ -97,9 +98,9 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
                 .map(each -> new Row(level, each, scheduler.submit(runners.get(each).at(level))))).toList();
     }
 
-    private TestResult await(Row row) throws IOException, InterruptedException {
+    private TestResult await(Row row) throws IOException {
         try (WaitNotice _ = WaitNotice.of(builder.context().err(), "testing level " + row.level.level())) {
-            return row.result.await();
+            return BackgroundTask.await(row.result);
         }
     }
 

@@ -36,8 +36,8 @@ class LevelSchedulerTest {
 
     private static void run(LevelScheduler.Test... tests) throws Exception {
         try (LevelScheduler scheduler = new LevelScheduler(tests.length)) {
-            for (LevelScheduler.Pending result : Stream.of(tests).map(scheduler::submit).toList()) {
-                result.await();
+            for (Future<TestResult> result : Stream.of(tests).map(scheduler::submit).toList()) {
+                result.get();
             }
         }
     }
@@ -49,8 +49,8 @@ class LevelSchedulerTest {
     }
 
     @Test
-    void aFailureInRealTimeIsRepeatedAlone() throws Exception {
+    void aFailureInRealTimeIsRepeatedBeforeLaterProgramsLeaveFilesBehind() throws Exception {
         run(test("1", false, "live"), test("2", false, "sim"), test("3a", true, "sim"));
-        assertEquals(List.of("1 begins", "1 ends", "2 begins", "2 ends", "1 begins", "1 ends"), events);
+        assertEquals(List.of("1 begins", "1 ends", "1 begins", "1 ends", "2 begins", "2 ends"), events);
     }
 }
