@@ -66,18 +66,24 @@ public final class Cli {
     private final Cache cache;
     private final Optional<Path> maelstrom;
 
-    private Cli(Context context, CommandLauncher launcher) {
+    private Cli(Context context, CommandLauncher launcher, Runnable beforeRealTime) {
         this.context = context;
         this.cache = Cache.at(context.installation().cache(), context.err());
         this.maelstrom = RealMaelstrom.find(context, cache);
-        this.engines = new Engines(new Builder(context, cache, context.home().resolve("lib/bin/jbang")), maelstrom);
+        this.engines = new Engines(new Builder(context, cache, context.home().resolve("lib/bin/jbang")), maelstrom,
+                beforeRealTime);
         this.processes = new TestProcess(context, launcher);
     }
 
     /** Runs a command line, and returns its exit status. */
     public static int run(Context context, CommandLauncher launcher, String... words) {
+        return run(context, launcher, () -> { }, words);
+    }
+
+    /** @param beforeRealTime is called before a test falls back to real time, where other work would disturb it */
+    public static int run(Context context, CommandLauncher launcher, Runnable beforeRealTime, String... words) {
         try {
-            return new Cli(context, launcher).line(words.length > 0 ? words[0] : "")
+            return new Cli(context, launcher, beforeRealTime).line(words.length > 0 ? words[0] : "")
                     .registerConverter(Path.class, context::resolve)
                     .setOut(new PrintWriter(context.out(), true))
                     .setErr(new PrintWriter(context.err(), true))

@@ -28,16 +28,22 @@ import bench.run.TestRun;
 /**
  * The three engines, and the choice of the default one.
  *
- * @param maelstrom the command of upstream Maelstrom, if that is installed
+ * @param maelstrom      the command of upstream Maelstrom, if that is installed
+ * @param beforeRealTime is called before each run for which real time replaces the simulator
  */
-public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine jepsen, Optional<Path> maelstrom) {
+public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine jepsen, Optional<Path> maelstrom,
+                      Runnable beforeRealTime) {
 
     public static final List<String> NAMES = List.of("jepsen", "live", "sim");
 
     public Engines(Builder builder, Optional<Path> maelstrom) {
+        this(builder, maelstrom, () -> { });
+    }
+
+    public Engines(Builder builder, Optional<Path> maelstrom, Runnable beforeRealTime) {
         this(builder, new SimEngine(new SimulationProbe(builder), new ScriptCache(), new FallbackPrinter()),
                 new LiveEngine(builder, _ -> { }, false),
-                new JepsenEngine(builder, maelstrom, new Summary(builder.context())), maelstrom);
+                new JepsenEngine(builder, maelstrom, new Summary(builder.context())), maelstrom, beforeRealTime);
     }
 
     /** Whether upstream Maelstrom is installed, with all programs that it calls. */
@@ -65,7 +71,10 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
 
     /** Real time in place of the simulator. Its first run says why, and what is lost. */
     public Engine liveBecause(String reason) {
-        return new LiveEngine(builder, out -> fallbacks().print(Fallback.toRealTime(reason), out), false);
+        return new LiveEngine(builder, out -> {
+            fallbacks().print(Fallback.toRealTime(reason), out);
+            beforeRealTime.run();
+        }, false);
     }
 
     /** Whether simulated runs can precede one of upstream Maelstrom. Prints a note if not. */

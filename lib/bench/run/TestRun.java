@@ -100,7 +100,6 @@ public final class TestRun {
             return remarks.notes();
         }
 
-
         /** The same, but this node has broken the test. */
         public Outcome brokenBy(NodeFailure breakdown) {
             return new Outcome(history, stats, warnings, misconduct, audit, remarks, breakdown);

@@ -84,6 +84,11 @@ public interface Workload {
         return StressConfiguration.Ranges.DEFAULT;
     }
 
+    /** How much work its randomized runs get, as a share of the usual amount. */
+    default double searchEffort() {
+        return 1;
+    }
+
     /** An audit after the test that goes beyond Maelstrom; null for none. */
     default ReplicaAudit audit(History history) {
         return null;

@@ -17,7 +17,8 @@ public final class AtomicFile {
         if (Files.exists(file) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             return Files.write(file, content); // a link, which stays one, or a device such as /dev/stdout
         }
-        Path fresh = file.resolveSibling("." + file.getFileName() + "-" + ProcessHandle.current().pid());
+        Path fresh = file.resolveSibling("." + file.getFileName() + "-" + ProcessHandle.current().pid() + "-"
+                + Thread.currentThread().threadId());
         try {
             Files.write(fresh, content);
             return Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);

@@ -17,7 +17,7 @@ public record OwnTest(String source, List<String> options) {
     private static final int HEAD_BYTES = 10_000;
 
     /** Words of fly.io's titles that are not in the name of the workload. */
-    private static final Map<String, String> TITLES = Map.of("unique", "unique-ids", "idgen", "unique-ids",
+    private static final Map<String, String> TITLES = Map.of("uniqueid", "unique-ids", "idgen", "unique-ids",
             "growonly", "g-counter", "replicatedlog", "kafka", "commitlog", "kafka", "transaction", "txn-rw-register",
             "totallyavailable", "txn-rw-register");
 

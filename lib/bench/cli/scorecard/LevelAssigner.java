@@ -3,8 +3,7 @@ package bench.cli.scorecard;
 import module java.base;
 import bench.base.Context;
 import bench.cli.course.Catalogue.Challenge;
-import bench.cli.course.Catalogue;
-import bench.cli.course.OwnTest;
+import bench.program.ExecDiagnostics;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.ProgramFinder.Sign;
 
@@ -13,48 +12,53 @@ import bench.program.discover.ProgramFinder.Sign;
  *
  * @param notes gets a sentence for each program that is passed over
  */
-record LevelAssigner(Context context, StartCheck starts, List<String> notes) {
-    static final String IS_MODULE = "does not answer init, and another program serves its workload.";
+record LevelAssigner(Context context, StartChecker starts, List<String> notes) {
+    static final String WHY_A_MODULE_IS_SKIPPED = "does not answer init, and another program serves its workload.";
+    private static final Pattern START_SCRIPT = Pattern.compile("[^.]*|.*\\.(ba)?sh");
 
-    /** Gives each level to its best candidates. One that exits at once makes way if the next one works. */
+    /**
+     * Gives each level to its best candidates. A library, or a start script that exits at once, makes way if another
+     * candidate works. A program that crashes does not: the other one may be an old attempt.
+     */
     Map<Found, List<Challenge>> assign(List<Candidate> all) throws InterruptedException {
-        Map<Found, List<Challenge>> levels = Candidate.assign(all);
-        checkStarts(all.stream().filter(each -> levels.containsKey(each.program())));
-        List<Candidate> exiting = all.stream().filter(each -> levels.containsKey(each.program())
-                && !answers(each) && starts.known(each.program()).exit().isPresent()).toList();
-        checkStarts(all.stream().filter(each -> exiting.stream().anyMatch(each::competesWith)));
+        Set<Found> best = Candidate.assign(all).keySet();
+        checkStarts(best.stream());
+        List<Candidate> replaceable = all.stream()
+                .filter(each -> best.contains(each.program()) && isReplaceable(each.program())).toList();
+        checkStarts(all.stream().filter(each -> replaceable.stream().anyMatch(each::competesWith))
+                .map(Candidate::program));
         List<Candidate> left = new ArrayList<>(all);
-        for (Candidate candidate : exiting) {
-            StartCheck.Result start = starts.known(candidate.program());
-            if (all.stream().anyMatch(other -> other.competesWith(candidate) && answers(other)
-                    && (start.isLibrary() || !levels.containsKey(other.program())))) {
-                left.removeIf(each -> each == candidate || each.competesWith(candidate)
-                        && !levels.containsKey(each.program()) && !answers(each));
+        for (Candidate candidate : replaceable) {
+            List<Candidate> rivals = all.stream().filter(candidate::competesWith).toList();
+            if (rivals.stream().anyMatch(this::works)) {
+                left.remove(candidate);
+                left.removeIf(each -> rivals.contains(each) && !best.contains(each.program()) && !works(each));
                 notes.add(context.shown(candidate.program().file()) + " was not tested: it "
-                        + start.error().orElse(IS_MODULE));
+                        + starts.known(candidate.program()).error().orElse(WHY_A_MODULE_IS_SKIPPED));
             }
         }
         return Candidate.assign(left);
     }
 
-    private boolean answers(Candidate candidate) {
-        return starts.known(candidate.program()).answers();
+    private boolean isReplaceable(Found program) {
+        StartChecker.Result start = starts.known(program);
+        boolean isStartScript = START_SCRIPT.matcher(program.file().getFileName().toString()).matches()
+                && !ExecDiagnostics.isNative(program.file());
+        return start.isLibrary() || isStartScript && !start.answers() && start.error().isPresent();
     }
 
-    /** Leaves out what the bench builds itself: a test says more about such a program. */
-    private void checkStarts(Stream<Candidate> candidates) throws InterruptedException {
-        List<Found> programs = candidates.map(Candidate::program).distinct()
-                .filter(each -> each.sign() != Sign.UNBUILT && !each.isGo() && !each.name().endsWith(".java")).toList();
-        WorkloadProbe.together(context, "starting the programs", programs.stream().<Callable<StartCheck.Result>>map(
-                each -> () -> takesArguments(each) ? starts.known(each) : starts.check(each)).toList());
+    private boolean works(Candidate candidate) {
+        return isBuiltByBench(candidate.program()) || starts.known(candidate.program()).answers();
     }
 
-    private static boolean takesArguments(Found program) throws IOException {
-        for (Challenge level : Catalogue.challenges()) {
-            if (OwnTest.ofLevel(level, program.file()).contains("--")) {
-                return true;
-            }
-        }
-        return false;
+    /** Such a program is not started here, because its test says more about it. */
+    private static boolean isBuiltByBench(Found program) {
+        return program.sign() != Sign.UNBUILT && (program.isGo() || program.name().endsWith(".java"));
+    }
+
+    private void checkStarts(Stream<Found> programs) throws InterruptedException {
+        WorkloadProbe.inParallel(context, "starting the programs", programs.distinct()
+                .filter(each -> each.sign() != Sign.UNBUILT && !isBuiltByBench(each))
+                .<Callable<StartChecker.Result>>map(each -> () -> starts.check(each)).toList());
     }
 }

@@ -1,67 +1,61 @@
 package bench.cli.scorecard;
 
 import module java.base;
+
 import bench.base.os.BackgroundTask;
 import bench.cli.print.TestResult;
 
 /**
  * Runs the tests of a scorecard, several at a time where that cannot change a verdict. Two programs of one author may
  * use the same file or port, so a test waits for all earlier ones unless its program is isolated: it can use neither.
+ * A test that load could disturb, such as one in real time, asks to be alone.
  */
 public final class LevelScheduler implements AutoCloseable {
+    private final int testsAtOnce;
     private final ExecutorService threads;
-    private final boolean mayOverlap;
     private final List<Future<TestResult>> started = new ArrayList<>();
-    private volatile boolean hasOverlapped;
 
-    /** Tests share the read lock. One that is repeated alone takes the write lock. */
-    private final ReadWriteLock machine = new ReentrantReadWriteLock(true);
+    /** A running test has one permit, or all of them if it is alone. */
+    private final Semaphore machine;
 
     /** One program at one level. */
     public interface Test {
         boolean isIsolated() throws IOException;
 
-        TestResult run() throws IOException, InterruptedException;
+        /** @param becomeAlone waits until no other test runs. None begins until this one has ended */
+        TestResult run(Runnable becomeAlone) throws IOException, InterruptedException;
     }
 
     public LevelScheduler(int testsAtOnce) {
+        this.testsAtOnce = testsAtOnce;
         this.threads = Executors.newFixedThreadPool(testsAtOnce);
-        this.mayOverlap = testsAtOnce > 1;
+        this.machine = new Semaphore(testsAtOnce, true);
     }
 
-    /** Tests begin in the order of these calls. */
+    /** Tests get their threads in the order of these calls. */
     public Future<TestResult> submit(Test test) {
         List<Future<TestResult>> earlier = List.copyOf(started);
-        Future<TestResult> result = threads.submit(() -> {
-            if (mayOverlap && test.isIsolated()) {
-                hasOverlapped = true;
-            } else {
-                awaitAll(earlier);
+        started.add(threads.submit(() -> {
+            if (testsAtOnce > 1 && !test.isIsolated()) {
+                for (Future<TestResult> other : earlier) {
+                    BackgroundTask.await(other);
+                }
             }
-            TestResult first = run(test, machine.readLock());
-            return mayHaveFailedUnderLoad(first) ? run(test, machine.writeLock()) : first;
-        });
-        started.add(result);
-        return result;
+            return run(test);
+        }));
+        return started.getLast();
     }
 
-    /** In real time, the load of another test can make a node fail. */
-    private boolean mayHaveFailedUnderLoad(TestResult result) {
-        return hasOverlapped && !result.isValid() && result.engine().equals("live");
-    }
-
-    private static TestResult run(Test test, Lock lock) throws IOException, InterruptedException {
-        lock.lockInterruptibly();
+    private TestResult run(Test test) throws IOException, InterruptedException {
+        machine.acquire();
+        AtomicInteger permits = new AtomicInteger(1);
         try {
-            return test.run();
+            return test.run(() -> {
+                machine.release(permits.getAndSet(testsAtOnce)); // first, or two such tests would wait for each other
+                machine.acquireUninterruptibly(testsAtOnce);
+            });
         } finally {
-            lock.unlock();
-        }
-    }
-
-    private static void awaitAll(List<Future<TestResult>> tests) throws IOException {
-        for (Future<TestResult> test : tests) {
-            BackgroundTask.await(test);
+            machine.release(permits.get());
         }
     }
 

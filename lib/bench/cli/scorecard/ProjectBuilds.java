@@ -55,7 +55,8 @@ final class ProjectBuilds {
         Build build = new Build(BuildTool.TYPESCRIPT, manifest.getParent());
         if (!builds.contains(build)) {
             builds.add(build);
-            build.tool.build(manifest, context).ifPresent(error -> fail(manifest, build.tool::isNeededFor, error));
+            build.tool.build(manifest, context).ifPresent(error -> // after a type error, it still writes the files
+                    notes.accept("tsc reports for %s: %s".formatted(context.shown(manifest), error)));
         }
         String name = build.project.relativize(source).toString().replaceFirst("ts$", "js");
         return Optional.of(build.project.resolve(BuildTool.TSC_OUTPUT).resolve(name)).filter(Files::exists);

@@ -50,6 +50,8 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
 
     /** A search uses all processors by itself. Further tests only fill the gaps, and each needs memory. */
     private static final int MOST_TESTS_AT_ONCE = 4;
+
+    /** What a run of 200,000 operations needs, ten times those of an official one. */
     private static final long HEAP_BYTES_PER_TEST = 900_000_000;
 
     private record Row(Challenge level, Submission submission, Future<TestResult> result) {

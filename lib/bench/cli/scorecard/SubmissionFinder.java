@@ -3,7 +3,6 @@ package bench.cli.scorecard;
 import module java.base;
 import bench.base.Context;
 import bench.cli.course.Catalogue.Challenge;
-import bench.cli.course.Catalogue;
 import bench.cli.scorecard.Candidate.Evidence;
 import bench.node.LaunchSpec;
 import bench.program.BuildException;
@@ -26,7 +25,7 @@ public final class SubmissionFinder {
     private final Path top;
     private final List<String> notes = new ArrayList<>();
     private final ProjectBuilds builds;
-    private final StartCheck starts;
+    private final StartChecker starts;
 
     /** @param problem why the program serves no workload, if the user should know */
     private record Probed(Found program, Set<String> workloads, Optional<String> problem) {
@@ -36,7 +35,7 @@ public final class SubmissionFinder {
         this.context = builder.context();
         this.top = context.absoluteFolder().resolve(folder).toRealPath();
         this.builds = new ProjectBuilds(context, top, notes::add);
-        this.starts = new StartCheck(builder.in(top), builds);
+        this.starts = new StartChecker(builder.in(top), builds);
     }
 
     /** What the user should know about programs that were not built, are not tested, or are out of date. */
@@ -54,7 +53,7 @@ public final class SubmissionFinder {
             // A repository often keeps the name of its first challenge, such as maelstrom-echo.
             if (byName.map(each -> each.namedBy().equals(top) && each.evidence() != Evidence.LEVEL_IN_NAME).orElse(true)
                     && NodeRecognizer.isLikelyNode(program) && !isBuiltFromGoSourceHere(program)
-                    && programs.stream().noneMatch(other -> isEntryPointOf(program, other))) {
+                    && programs.stream().noneMatch(other -> isStartedBy(program, other))) {
                 unclear.add(program);
             }
         }
@@ -86,14 +85,14 @@ public final class SubmissionFinder {
     }
 
     /** Whether a manifest starts a function in this source file, which then need not run by itself. */
-    private static boolean isEntryPointOf(Found source, Found other) {
+    private static boolean isStartedBy(Found source, Found other) {
         return other.source().equals(source.file()) && !other.file().equals(source.file());
     }
 
     private void noteOtherCommands(Set<Found> programs) {
         Map<String, List<Found>> byReason = new LinkedHashMap<>();
         for (Found program : programs) {
-            StartCheck.Result start = starts.known(program);
+            StartChecker.Result start = starts.known(program);
             start.working().ifPresent(started -> start.error().ifPresent(error -> byReason.computeIfAbsent(
                     "was started in another way, because its usual command " + error,
                     _ -> new ArrayList<>()).add(program)));
@@ -124,7 +123,7 @@ public final class SubmissionFinder {
     private List<Candidate> probeAll(List<Found> programs, Map<Found, Candidate> named) throws InterruptedException {
         List<Candidate> candidates = new ArrayList<>();
         Map<String, List<Found>> untested = new LinkedHashMap<>();
-        for (Probed probed : WorkloadProbe.together(context, "asking programs which workloads they serve",
+        for (Probed probed : WorkloadProbe.inParallel(context, "asking programs which workloads they serve",
                 programs.stream().<Callable<Probed>>map(each -> () -> probe(each)).toList())) {
             Candidate byName = named.get(probed.program);
             probed.workloads.stream().filter(workload -> byName == null || !byName.workload().equals(workload))
@@ -144,7 +143,7 @@ public final class SubmissionFinder {
                     Files.newInputStream(Path.of(launch.words().getFirst())))) {
                 return new Probed(program, Set.of(), Optional.empty()); // a tool in the same module
             }
-            StartCheck.Result start = starts.check(program);
+            StartChecker.Result start = starts.check(program);
             Set<String> workloads = start.answers() ? starts.probe(start.working().orElseThrow()).workloads()
                     : Set.of();
             if (!workloads.isEmpty()) {
@@ -172,7 +171,8 @@ public final class SubmissionFinder {
             if (starts.check(program).answers() || whyNoCommand(program).isPresent()) {
                 return false; // its test runs, or reports why it cannot
             }
-            notes.add(context.shown(program.file()) + " was not tested: it " + LevelAssigner.IS_MODULE);
+            notes.add(context.shown(program.file()) + " was not tested: it "
+                    + starts.known(program).error().orElse(LevelAssigner.WHY_A_MODULE_IS_SKIPPED));
         }
         return true;
     }
@@ -180,14 +180,14 @@ public final class SubmissionFinder {
     /** Why a program cannot be started at all. Finding that out here saves a test for each of its levels. */
     private Optional<String> refusal(Found program) throws InterruptedException {
         Optional<String> buildError = builds.errorOf(program);
-        StartCheck.Result start = buildError.isPresent() ? starts.check(program) : starts.known(program);
+        StartChecker.Result start = buildError.isPresent() ? starts.check(program) : starts.known(program);
         return start.answers() ? Optional.empty() // an earlier build may still work
                 : buildError.or(() -> whyNoCommand(program)).or(() -> start.error().map("It "::concat));
     }
 
     private Optional<String> whyNoCommand(Found program) {
         try {
-            Program.parse(StartCheck.bin(program), context);
+            Program.parse(StartChecker.prepare(program), context);
             return Optional.empty();
         } catch (BuildException e) {
             return Optional.of(reason(e));

@@ -46,25 +46,28 @@ final class SubmissionRunner {
             }
 
             @Override
-            public TestResult run() throws IOException, InterruptedException {
-                return refusal.isPresent() ? refusal.get().as(level.level()) : test(level);
+            public TestResult run(Runnable becomeAlone) throws IOException, InterruptedException {
+                TestResult result = refusal.isPresent() ? refusal.get().as(level.level()) : test(level, becomeAlone);
+                refusal = result.engine().isEmpty() ? Optional.of(result) : refusal;
+                return result;
             }
         };
     }
 
-    /** A Java script runs inside the bench's JVM and can break it, so its test gets a process of its own. */
-    private TestResult test(Challenge level) throws IOException, InterruptedException {
+    /** A test gets a process of its own for a Java script, which could break this JVM, or if it needs a whole heap. */
+    private TestResult test(Challenge level, Runnable becomeAlone) throws IOException, InterruptedException {
         Words command = new Words(submission.challenge(level, top)).with(options);
-        TestResult result = submission.file().toString().endsWith(".java")
-                ? processes.run(top, command, TestProcess.FOREVER, level.level(), submission.shown())
-                : processes.runInThisJvm(top, command, level.level(), submission.shown());
-        if (result.engine().isEmpty()) {
-            refusal = Optional.of(result);
+        if (!submission.file().toString().endsWith(".java")) {
+            TestResult result = processes.runInThisJvm(top, command, becomeAlone, level.level(), submission.shown());
+            if (result.story().stream().noneMatch(line -> line.contains(OutOfMemoryError.class.getName()))) {
+                return result;
+            }
         }
-        return result;
+        becomeAlone.run();
+        return processes.run(top, command, TestProcess.FOREVER, level.level(), submission.shown());
     }
 
-    /** Only a Go program can be known to have none. Its tests use the same build. */
+    /** Only a Go binary shows that it cannot reach files or ports. The tests use the same build. */
     private synchronized boolean hasNoSideEffects() throws IOException {
         if (isIsolated == null) {
             Context quiet = builder.context().in(top).printingErrorsTo(OutputStream.nullOutputStream());

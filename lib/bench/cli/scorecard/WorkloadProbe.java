@@ -40,7 +40,6 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(2);
     private static final Duration TICK = Duration.ofMillis(250);
 
-
     /** Each probe starts up to six processes. */
     private static final int MOST_PROBES = 12;
     private static final int KEY_DOES_NOT_EXIST = 20;
@@ -55,7 +54,7 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     }
 
     /** A program may take seconds to stay silent, so probes overlap. */
-    static <T> List<T> together(Context context, String activity, List<Callable<T>> probes)
+    static <T> List<T> inParallel(Context context, String activity, List<Callable<T>> probes)
             throws InterruptedException {
         List<T> results = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(MOST_PROBES);

@@ -17,7 +17,7 @@ import bench.run.result.Figures;
 import bench.search.pool.Crew;
 import bench.search.seeds.Variants;
 
-/** Runs a nested {@code maelstrom test} or {@code challenge}, mostly in a process that ends with this one. */
+/** Runs a nested {@code maelstrom test} or {@code challenge}, in a child process or in this JVM. */
 public final class TestProcess {
 
     public static final Duration FOREVER = Duration.ofDays(10_000);
@@ -51,14 +51,17 @@ public final class TestProcess {
     }
 
     /** Runs a command without a time limit. This saves the start and the warm-up of a JVM. */
-    public TestResult runInThisJvm(Path folder, Words words, String test, String program)
+    public TestResult runInThisJvm(Path folder, Words words, Runnable beforeRealTime, String test, String program)
             throws IOException, InterruptedException {
         return collect(words, FOREVER, test, program, (all, errors) -> {
             try (OutputStream err = Files.newOutputStream(errors)) {
                 int status = Cli.run(context.in(folder).printingTo(OutputStream.nullOutputStream())
-                        .printingErrorsTo(err), launcher, all.all().toArray(String[]::new));
+                        .printingErrorsTo(err), launcher, beforeRealTime, all.all().toArray(String[]::new));
                 ShutdownHook.haltIfEnding(); // a signal has killed the nodes
                 return OptionalInt.of(status);
+            } catch (VirtualMachineError e) {
+                Files.writeString(errors, "The bench itself failed: " + e);
+                return OptionalInt.of(Status.BROKEN.status());
             }
         });
     }

@@ -19,7 +19,10 @@ public final class Remarks {
     private Map<String, Verdict> advice;
     private List<String> notes;
 
-    /** The last three arguments hold what the run has found out and its history does not show. */
+    /**
+     * @param commits     has read the run's journal
+     * @param adviceOfRun what the run itself has found, like {@code notesOfRun}
+     */
     public Remarks(TestOptions options, History history, CommittedOffsetsChecker commits,
                    Map<String, Verdict> adviceOfRun, List<String> notesOfRun) {
         this.options = options;

@@ -21,7 +21,7 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
     private static final int SAMPLE = 2_000;
     private static final int FEWEST = 100;
 
-    /** Enough to clear counters and long ids, which nearly all nodes have. */
+    /** Enough to recognize counters and long ids, which nearly all nodes have. */
     private static final int FIRST_SAMPLE = 300;
     /** Some nodes put their own name, or the second, before the number. */
     private static final int MOST_PREFIXES = 30;

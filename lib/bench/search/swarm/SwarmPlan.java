@@ -37,7 +37,7 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, int early
     }
 
     public static SwarmPlan of(TestOptions official, List<TestOptions> mix, CostModel costs) {
-        double share = costs.searchMillis() / mix.size();
+        double share = costs.searchMillis() * official.newWorkload().searchEffort() / mix.size();
         List<TestOptions> ordered = mix.stream().flatMap(test -> slots(test, (int) (share / costs.millis(test))))
                 .sorted(Comparator.comparingDouble(Slot::position)).map(Slot::test).toList();
         int affordable = countWithin(MOST_BUDGETS * costs.searchMillis(), ordered, costs);

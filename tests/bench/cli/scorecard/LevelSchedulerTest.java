@@ -2,7 +2,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
 
-import bench.check.Status;
 import bench.cli.print.TestResult;
 import bench.cli.scorecard.LevelScheduler;
 import org.junit.jupiter.api.Test;
@@ -10,31 +9,19 @@ import org.junit.jupiter.api.Test;
 /** Which tests of a scorecard run at the same time. */
 class LevelSchedulerTest {
     private final List<String> events = new CopyOnWriteArrayList<>();
-    private final CountDownLatch isolatedHasRun = new CountDownLatch(1);
 
-    /** A failing test. Unless it is isolated itself, it lasts until an isolated one has run. */
-    private LevelScheduler.Test test(String name, boolean isIsolated, String engine) {
-        return new LevelScheduler.Test() {
-            @Override
-            public boolean isIsolated() {
-                return isIsolated;
-            }
+    /** Lets two tests go on only when both are running. */
+    private final Phaser both = new Phaser(2);
 
-            @Override
-            public TestResult run() throws InterruptedException {
-                if (isIsolated) {
-                    isolatedHasRun.countDown();
-                } else {
-                    events.add(name + " begins");
-                    isolatedHasRun.await();
-                    events.add(name + " ends");
-                }
-                return new TestResult(name, "node", engine, Status.INVALID, List.of(), Duration.ZERO);
-            }
-        };
+    private record FakeTest(boolean isIsolated, Consumer<Runnable> work) implements LevelScheduler.Test {
+        @Override
+        public TestResult run(Runnable becomeAlone) {
+            work.accept(becomeAlone);
+            return null;
+        }
     }
 
-    private static void run(LevelScheduler.Test... tests) throws Exception {
+    private static void run(FakeTest... tests) throws Exception {
         try (LevelScheduler scheduler = new LevelScheduler(tests.length)) {
             for (Future<TestResult> result : Stream.of(tests).map(scheduler::submit).toList()) {
                 result.get();
@@ -42,15 +29,30 @@ class LevelSchedulerTest {
         }
     }
 
+    private void work(String name) {
+        events.add(name + " begins");
+        LockSupport.parkNanos(50_000_000); // time for another test to get in between, if it could
+        events.add(name + " ends");
+    }
+
     @Test
     void onlyAnIsolatedProgramRunsBesideEarlierOnes() throws Exception {
-        run(test("1", false, "sim"), test("2", false, "sim"), test("3a", true, "sim"));
+        FakeTest first = new FakeTest(false, _ -> {
+            both.arriveAndAwaitAdvance();
+            work("1");
+        });
+        run(first, new FakeTest(false, _ -> work("2")), new FakeTest(true, _ -> both.arriveAndAwaitAdvance()));
         assertEquals(List.of("1 begins", "1 ends", "2 begins", "2 ends"), events);
     }
 
     @Test
-    void aFailureInRealTimeIsRepeatedBeforeLaterProgramsLeaveFilesBehind() throws Exception {
-        run(test("1", false, "live"), test("2", false, "sim"), test("3a", true, "sim"));
-        assertEquals(List.of("1 begins", "1 ends", "1 begins", "1 ends", "2 begins", "2 ends"), events);
+    void twoRunningTestsThatAskToBeAloneTakeTurns() throws Exception {
+        FakeTest live = new FakeTest(true, becomeAlone -> {
+            both.arriveAndAwaitAdvance();
+            becomeAlone.run();
+            work("live");
+        });
+        run(live, live);
+        assertEquals(List.of("live begins", "live ends", "live begins", "live ends"), events);
     }
 }

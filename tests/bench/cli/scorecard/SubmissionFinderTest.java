@@ -116,6 +116,13 @@ class SubmissionFinderTest {
     }
 
     @Test
+    void aProgramThatCrashesIsNotReplacedByAnOldAttempt() throws Exception {
+        write("echo.py", "def main(:");
+        write("old/echo.py", NODE.formatted("echo_ok"));
+        assertEquals("echo.py: 1 refused", find());
+    }
+
+    @Test
     void aLibraryNamedAfterAWorkloadGetsNoLevel() throws Exception {
         write("kafka.py", "LOGS = {}");
         write("kafka_single_node.py", NODE.formatted("send_ok"));

@@ -24,7 +24,6 @@ public final class CrashExplainer implements Journal {
     /** How a program reports an error that is no exception, as Rust does when main returns one. */
     private static final Pattern ERROR = Pattern.compile("\\S+ s {2}((?i:error|fatal): .*)");
 
-
     /** The time that the bench puts before a line of a log, and the one that Go's logger does. */
     private static final Pattern TIMES = Pattern.compile("^\\S+ s {2}(?:[\\d/]{10} [\\d:.]+ )?");
     private static final String BEFORE_THE_CRASH = "The last message before the crash";

@@ -2,6 +2,8 @@ package bench.cli.scorecard;
 
 import module java.base;
 import bench.check.Phrases;
+import bench.cli.course.Catalogue;
+import bench.cli.course.OwnTest;
 import bench.cli.scorecard.WorkloadProbe.EarlyExit;
 import bench.engine.Engine.Request;
 import bench.program.BuildException;
@@ -15,9 +17,9 @@ import bench.report.explain.log.SourceLocation;
 
 /**
  * Finds a command with which a program answers {@code init}. A repository has libraries that are named like programs,
- * and start scripts that work only on their author's machine. Each program is tried once.
+ * and start scripts that work only on their author's machine. The results are remembered.
  */
-final class StartCheck {
+final class StartChecker {
     private static final Pattern ERROR = Pattern.compile("(?i)\\w*(error|exception)\\b:? .*|npm err.*");
 
     private final Builder builder;
@@ -29,7 +31,7 @@ final class StartCheck {
 
     /**
      * @param working the program with the command that has worked
-     * @param exit    how its own command ends before any message; empty if that waits for one, or was not tried
+     * @param exit    how it ends before any message; empty if it waits for one, or was not tried
      */
     record Result(Optional<Found> working, Optional<EarlyExit> exit) {
         private static final Result UNKNOWN = new Result(Optional.empty(), Optional.empty());
@@ -43,7 +45,7 @@ final class StartCheck {
             return !answers() && exit.filter(early -> early.status() == 0).isPresent();
         }
 
-        /** Why its own command does not start a node, without a subject. */
+        /** Why a command does not start it, as the rest of a sentence that begins with "it". */
         Optional<String> error() {
             return exit.filter(early -> early.status() != 0).map(early -> "exits with status %d as it starts%s"
                     .formatted(early.status(), mostTelling(early.log()).map(": "::concat).orElse(".")));
@@ -57,8 +59,8 @@ final class StartCheck {
         }
     }
 
-    /** @param builder works in the folder in which the tests will run */
-    StartCheck(Builder builder, ProjectBuilds builds) {
+    /** @param builder has the repository as its working directory */
+    StartChecker(Builder builder, ProjectBuilds builds) {
         this.builder = builder;
         this.builds = builds;
     }
@@ -72,7 +74,7 @@ final class StartCheck {
     Result check(Found program) throws InterruptedException {
         if (!results.containsKey(program)) {
             try {
-                results.put(program, tryCommands(program));
+                results.put(program, tryUndisturbed(program));
             } catch (BuildException | IOException e) {
                 results.put(program, Result.UNKNOWN); // whoever builds or starts it next reports the reason
             }
@@ -80,11 +82,10 @@ final class StartCheck {
         return results.get(program);
     }
 
-    private Result tryCommands(Found program) throws IOException, InterruptedException {
+    private Result tryUndisturbed(Found program) throws IOException, InterruptedException {
         machine.readLock().lock();
         try {
-            Result result = probe(program).answersInit() ? new Result(Optional.of(program), Optional.empty())
-                    : examine(program);
+            Result result = tryCommands(program);
             if (result.answers() || result.error().isEmpty()) {
                 return result;
             }
@@ -93,20 +94,37 @@ final class StartCheck {
         }
         machine.writeLock().lock();
         try {
-            return examine(program);
+            return tryCommands(program);
         } finally {
             machine.writeLock().unlock();
         }
     }
 
-    private Result examine(Found program) throws IOException, InterruptedException {
+    private Result tryCommands(Found program) throws IOException, InterruptedException {
+        if (probe(program).answersInit()) {
+            return new Result(Optional.of(program), Optional.empty());
+        } else if (takesArguments(program)) {
+            return Result.UNKNOWN;
+        }
         Result own = new Result(Optional.empty(), probe(program).earlyExit());
         Found other = own.error().isEmpty() ? null : otherCommand(program).map(program::startedBy).orElse(null);
         if (other == null) {
             return own;
+        } else if (probe(other).answersInit()) {
+            return new Result(Optional.of(other), own.exit);
         }
-        return probe(other).answersInit() ? new Result(Optional.of(other), own.exit)
-                : new Result(Optional.empty(), probe(other).earlyExit());
+        // If its own command has reached the source, that error is the real one, except for a relative import.
+        boolean hasRun = SourceLocation.in(String.join("\n", own.exit.orElseThrow().log())).isPresent();
+        return hasRun && !other.words().contains("-m") ? own : new Result(Optional.empty(), probe(other).earlyExit());
+    }
+
+    private static boolean takesArguments(Found program) throws IOException {
+        for (Catalogue.Challenge level : Catalogue.challenges()) {
+            if (OwnTest.ofLevel(level, program.file()).contains("--")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -135,11 +153,12 @@ final class StartCheck {
 
     /** @throws BuildException if the program does not build, or cannot be started at all */
     WorkloadProbe probe(Found program) {
-        return new WorkloadProbe(builder.context(), Request.of(bin(program), builder, List.of(), null).launch(builder));
+        return new WorkloadProbe(builder.context(),
+                Request.of(prepare(program), builder, List.of(), null).launch(builder));
     }
 
     /** Restores the executable bit that a compiled program loses in many downloads, and returns its {@code --bin}. */
-    static String bin(Found program) {
+    static String prepare(Found program) {
         if (program.words().size() == 1 && ExecDiagnostics.isNative(program.file())
                 && !Files.isExecutable(program.file())) {
             program.file().toFile().setExecutable(true); // if that is not allowed, the refusal says what is missing
