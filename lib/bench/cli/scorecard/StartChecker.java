@@ -25,6 +25,7 @@ final class StartChecker {
     private final Builder builder;
     private final ProjectBuilds builds;
     private final Map<Found, Result> results = new ConcurrentHashMap<>();
+    private final Map<Found, WorkloadProbe> probes = new ConcurrentHashMap<>();
 
     /** A program that fails to start is tried again alone, because another one may have held its file or port. */
     private final ReadWriteLock machine = new ReentrantReadWriteLock();
@@ -151,10 +152,14 @@ final class StartChecker {
                 .filter(command -> !command.equals(program.words()));
     }
 
-    /** @throws BuildException if the program does not build, or cannot be started at all */
+    /**
+     * Builds the program on the first call.
+     *
+     * @throws BuildException if it does not build, or cannot be started at all
+     */
     WorkloadProbe probe(Found program) {
-        return new WorkloadProbe(builder.context(),
-                Request.of(prepare(program), builder, List.of(), null).launch(builder));
+        return probes.computeIfAbsent(program, _ -> new WorkloadProbe(builder.context(),
+                Request.of(prepare(program), builder, List.of(), null).launch(builder)));
     }
 
     /** Restores the executable bit that a compiled program loses in many downloads, and returns its {@code --bin}. */
