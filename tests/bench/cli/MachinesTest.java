@@ -64,11 +64,11 @@ class MachinesTest {
     }
 
     @Test
-    void aUserWithAJavaOnThePathKeepsIt() throws IOException {
+    void withoutAJavaHomeNodesGetOursAndBuildToolsNone() throws IOException {
         Path old = machine.jdk("old", 21);
         Path jdk = machine.jdk("jdk", 26);
-        machine.program("jdk/bin/java", "echo \"${JAVA_HOME-unset}\"");
-        assertEquals("unset\n", shell.with("JAVA_HOME", "").with("JAVA_HOME_26_X64", jdk)
+        machine.program("jdk/bin/java", "echo \"$JAVA_HOME [${MAELSTROM_USER_JAVA_HOME-unset}]\"");
+        assertEquals(jdk + " []\n", shell.with("JAVA_HOME", "").with("JAVA_HOME_26_X64", jdk)
                 .with("PATH", old.resolve("bin") + ":" + System.getenv("PATH"))
                 .with("XDG_CACHE_HOME", folder.resolve("cache")).run("", launcher(), "version").out());
     }

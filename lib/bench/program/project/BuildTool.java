@@ -23,6 +23,8 @@ public enum BuildTool {
     /** JavaScript beside its TypeScript source would hide later edits from {@code ts-node}. */
     public static final String TSC_OUTPUT = ".tsc";
 
+    /** What {@code JAVA_HOME} was before {@code lib/bin/maelstrom} set it. Empty selects the Java on the PATH. */
+    private static final String USER_JAVA_HOME = "MAELSTROM_USER_JAVA_HOME";
     /** Enough for a first build with its downloads. A build that hangs must not block a class. */
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
@@ -98,7 +100,8 @@ public enum BuildTool {
      * new for the user's JDK gets the bench's.
      */
     public Optional<String> build(Path manifest, Context context) throws IOException, InterruptedException {
-        Optional<String> error = runCommands(manifest, context);
+        String jdk = context.environment().get(USER_JAVA_HOME);
+        Optional<String> error = runCommands(manifest, jdk == null ? context : context.with("JAVA_HOME", jdk));
         return this == MAVEN && error.filter(OLD_JDK.asPredicate()).isPresent()
                 ? runCommands(manifest, context.with("JAVA_HOME", System.getProperty("java.home"))) : error;
     }
