@@ -15,7 +15,10 @@ final class LivelockGuard {
 
     private static final int MOST_MESSAGES_A_SECOND = 3_000;
 
-    /** Messages for each request that do not count. Fly.io allows no more. */
+    /**
+     * Messages for each request that do not count. Fly.io allows no more. They may come much later, as when a node
+     * sends everything again after a partition.
+     */
     private static final int MESSAGES_FOR_A_REQUEST = 30;
     private static final long SECOND_NANOS = 1_000_000_000;
 
@@ -23,7 +26,8 @@ final class LivelockGuard {
     private final EventLoop loop;
     private final Duration patience;
     private long messagesSinceNanos;
-    private int messages;
+    /** Below 0 while requests have paid for more messages than have come. */
+    private long messages;
     private long turnsSinceNanos;
     private long lookedNanos = System.nanoTime();
     /** The program's processor time, soon after the second began; null until somebody looks. */
@@ -46,7 +50,7 @@ final class LivelockGuard {
         }
         if (loop.now() >= messagesSinceNanos + SECOND_NANOS) {
             messagesSinceNanos = loop.now();
-            messages = 0;
+            messages = Math.min(0, messages);
         }
         if (++messages > MOST_MESSAGES_A_SECOND) {
             throw new SimulationAbortedException(node, "got more than " + MOST_MESSAGES_A_SECOND

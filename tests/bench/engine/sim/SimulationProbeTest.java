@@ -365,6 +365,26 @@ class SimulationProbeTest {
         assertTrue(valid("python3 signals.py", ECHO).out().startsWith("Engine: sim "));
     }
 
+    /** As when a node retries everything after a partition. */
+    @Test
+    void aBurstThatEarlierRequestsAccountForIsSimulated() throws IOException {
+        Files.writeString(folder.resolve("burst.py"), """
+                import json, sys
+                def send(dest, body):
+                    print(json.dumps({"src": message["dest"], "dest": dest, "body": body}), flush=True)
+                for count, message in enumerate(map(json.loads, sys.stdin)):
+                    body = message["body"]
+                    if body["type"] != "retry":
+                        send(message["src"], dict(body, type=body["type"] + "_ok", in_reply_to=body["msg_id"]))
+                    for _ in range(5000 if count == 150 and message["dest"] == "n0" else 0):
+                        send("n1", {"type": "retry"})
+                """);
+        Shell.Result result = test("python3 burst.py", List.of("-w", "echo", "--node-count", "2", "--rate", "20",
+                "--time-limit", "20", "--engine", "sim", "--seed", "1"));
+        assertEquals(0, result.status(), result::out);
+        assertTrue(Pattern.compile("Messages +1\\d\\b").matcher(result.out()).find(), result::out);
+    }
+
     @Test
     void nodesThatAnswerEachOtherWithoutEndAreLeftToRealTime() throws IOException {
         Files.writeString(folder.resolve("chatty.py"), """
