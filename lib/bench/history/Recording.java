@@ -12,8 +12,8 @@ public final class Recording implements Journal, AutoCloseable {
     /** The most text of a journal that a page shows; a browser opens this much in two or three seconds. */
     public static final int MAX_TEXT_BYTES = 32_000_000;
 
-    /** The events of about twenty runs of 3d's command, or 200 MB of memory. */
-    private static final int MAX_EVENTS = 2_000_000;
+    /** An event takes about 100 bytes, so these take a twelfth of the heap, and at least 200 MB. */
+    private static final int MAX_EVENTS = Math.clamp(Runtime.getRuntime().maxMemory() / 1_200, 2_000_000, 20_000_000);
     /** A report reads all events three times, which takes half a minute for 400 MB in the file. */
     private static final long MAX_CHARACTERS = Math.max(100_000_000, Runtime.getRuntime().maxMemory() / 10);
 

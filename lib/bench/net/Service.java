@@ -192,8 +192,8 @@ public interface Service {
             }
             JsonNode expected = field(request, "from");
             if (current != null && !current.equals(expected)) {
-                return error(PRECONDITION_FAILED, "current value %s is not %s".formatted(
-                        Edn.write(Json.read(current)), dialect.expected(expected)));
+                return error(PRECONDITION_FAILED,
+                        "current value " + Edn.write(Json.read(current)) + " is not " + dialect.expected(expected));
             }
             return new Step(body("cas_ok"), field(request, "to"));
         }
