@@ -33,6 +33,7 @@ import bench.cli.test.WhyCommand;
 import bench.engine.Engines;
 import bench.engine.jepsen.RealMaelstrom;
 import bench.program.BuildException;
+import bench.program.BuildMemo;
 import bench.program.Builder;
 import bench.program.Cache;
 import bench.program.InstallException;
@@ -66,9 +67,9 @@ public final class Cli {
     private final Cache cache;
     private final Optional<Path> maelstrom;
 
-    private Cli(Context context, CommandLauncher launcher, Runnable beforeRealTime) {
+    private Cli(Context context, CommandLauncher launcher, BuildMemo builds, Runnable beforeRealTime) {
         this.context = context;
-        this.cache = Cache.at(context.installation().cache(), context.err());
+        this.cache = Cache.at(context.installation().cache(), context.err()).with(builds);
         this.maelstrom = RealMaelstrom.find(context, cache);
         this.engines = new Engines(new Builder(context, cache, context.home().resolve("lib/bin/jbang")), maelstrom,
                 beforeRealTime);
@@ -77,13 +78,18 @@ public final class Cli {
 
     /** Runs a command line, and returns its exit status. */
     public static int run(Context context, CommandLauncher launcher, String... words) {
-        return run(context, launcher, () -> { }, words);
+        return run(context, launcher, BuildMemo.NONE, () -> { }, words);
     }
 
-    /** @param beforeRealTime is called before a test falls back to real time, where other work would disturb it */
-    public static int run(Context context, CommandLauncher launcher, Runnable beforeRealTime, String... words) {
+    /**
+     * Runs a command line as a part of another command.
+     *
+     * @param beforeRealTime is called before a test falls back to real time, where other work would disturb it
+     */
+    public static int run(Context context, CommandLauncher launcher, BuildMemo builds, Runnable beforeRealTime,
+                          String... words) {
         try {
-            return new Cli(context, launcher, beforeRealTime).line(words.length > 0 ? words[0] : "")
+            return new Cli(context, launcher, builds, beforeRealTime).line(words.length > 0 ? words[0] : "")
                     .registerConverter(Path.class, context::resolve)
                     .setOut(new PrintWriter(context.out(), true))
                     .setErr(new PrintWriter(context.err(), true))

@@ -8,9 +8,10 @@ import bench.base.io.TemporaryFolder;
  * The user's folder for downloads and builds. Several commands may use it at once. Whatever has its final name is
  * complete, because it was assembled elsewhere and then moved.
  *
- * @param err is told when another command keeps this one waiting
+ * @param err  is told when another command keeps this one waiting
+ * @param memo the builds that this command need not check again
  */
-public record Cache(Path folder, PrintStream err) {
+public record Cache(Path folder, PrintStream err, BuildMemo memo) {
 
     /** How a line on stderr begins that is no complaint. */
     public static final String WAITING = "maelstrom: waiting for another command that builds in ";
@@ -32,7 +33,7 @@ public record Cache(Path folder, PrintStream err) {
     public static Cache at(Path folder, PrintStream err) {
         try {
             Files.createDirectories(folder);
-            return Files.isWritable(folder) ? new Cache(folder.toRealPath(), err) : temporary(err);
+            return Files.isWritable(folder) ? new Cache(folder.toRealPath(), err, BuildMemo.NONE) : temporary(err);
         } catch (IOException e) {
             return temporary(err);
         }
@@ -40,10 +41,15 @@ public record Cache(Path folder, PrintStream err) {
 
     private static Cache temporary(PrintStream err) {
         try {
-            return new Cache(TemporaryFolder.create("gossip-glomers-").path(), err); // it lasts until the JVM ends
+            Path folder = TemporaryFolder.create("gossip-glomers-").path(); // it lasts until the JVM ends
+            return new Cache(folder, err, BuildMemo.NONE);
         } catch (IOException e) {
             throw new InstallException("maelstrom: cannot write to a cache folder: " + e.getMessage());
         }
+    }
+
+    public Cache with(BuildMemo other) {
+        return new Cache(folder, err, other);
     }
 
     public interface Action<T> {

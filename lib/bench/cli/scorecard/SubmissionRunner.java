@@ -9,6 +9,7 @@ import bench.cli.test.TestProcess;
 import bench.node.go.GoPatchException;
 import bench.node.go.PatchedGoBuild;
 import bench.program.BuildException;
+import bench.program.BuildMemo;
 import bench.program.Builder;
 import bench.program.Program;
 import bench.program.go.GoSideEffects;
@@ -20,6 +21,7 @@ final class SubmissionRunner {
     private final Submission submission;
     private final Path top;
     private final List<String> options;
+    private final BuildMemo builds = BuildMemo.ofFixedSources();
     private Boolean isIsolated;
 
     /** Why the program could not be run at an earlier level. The reason is the same at all others. */
@@ -58,7 +60,8 @@ final class SubmissionRunner {
     private TestResult test(Challenge level, Runnable becomeAlone) throws IOException, InterruptedException {
         Words command = new Words(submission.challenge(level, top)).with(options);
         if (!submission.file().toString().endsWith(".java")) {
-            TestResult result = processes.runInThisJvm(top, command, becomeAlone, level.level(), submission.shown());
+            TestResult result = processes.runInThisJvm(top, command, builds, becomeAlone, level.level(),
+                    submission.shown());
             if (result.story().stream().noneMatch(line -> line.contains(OutOfMemoryError.class.getName()))) {
                 return result;
             }
@@ -73,7 +76,8 @@ final class SubmissionRunner {
             Context quiet = builder.context().in(top).printingErrorsTo(OutputStream.nullOutputStream());
             try {
                 isIsolated = Program.parse(submission.binIn(top), quiet) instanceof Program.GoPackage source
-                        && !GoSideEffects.arePossible(PatchedGoBuild.onPath(quiet, builder.cache()).build(source));
+                        && !GoSideEffects.arePossible(
+                                PatchedGoBuild.onPath(quiet, builder.cache().with(builds)).build(source));
             } catch (BuildException | GoPatchException e) {
                 isIsolated = false; // its test reports the reason
             }

@@ -10,6 +10,7 @@ import bench.base.term.WaitNotice;
 import bench.check.Status;
 import bench.cli.Cli;
 import bench.cli.print.TestResult;
+import bench.program.BuildMemo;
 import bench.program.Cache;
 import bench.program.ShellWords;
 import bench.report.StoredRun;
@@ -51,12 +52,12 @@ public final class TestProcess {
     }
 
     /** Runs a command without a time limit. This saves the start and the warm-up of a JVM. */
-    public TestResult runInThisJvm(Path folder, Words words, Runnable beforeRealTime, String test, String program)
-            throws IOException, InterruptedException {
+    public TestResult runInThisJvm(Path folder, Words words, BuildMemo builds, Runnable beforeRealTime, String test,
+                                   String program) throws IOException, InterruptedException {
         return collect(words, FOREVER, test, program, (all, errors) -> {
             try (OutputStream err = Files.newOutputStream(errors)) {
                 int status = Cli.run(context.in(folder).printingTo(OutputStream.nullOutputStream())
-                        .printingErrorsTo(err), launcher, beforeRealTime, all.all().toArray(String[]::new));
+                        .printingErrorsTo(err), launcher, builds, beforeRealTime, all.all().toArray(String[]::new));
                 ShutdownHook.haltIfEnding(); // a signal has killed the nodes
                 return OptionalInt.of(status);
             } catch (VirtualMachineError e) {

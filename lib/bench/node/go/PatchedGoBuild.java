@@ -53,7 +53,8 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
      * @throws GoPatchException if it needs C, does not compile, or the patch does not support this Go
      */
     public Path build(Program.GoPackage source) {
-        return cache.exclusively(() -> build(source, new GoBuild(context, cache).patchedFile(source)));
+        return cache.memo().get(List.of(source, environment), Path.class,
+                () -> cache.exclusively(() -> build(source, new GoBuild(context, cache).patchedFile(source))));
     }
 
     /**

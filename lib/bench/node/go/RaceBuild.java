@@ -31,7 +31,17 @@ public record RaceBuild(Context context, Cache cache) {
      *
      * @param waitsForLibrary if false, the library is compiled in the background, and this build fails until it is
      */
-    public Binary build(Program.GoPackage source, boolean waitsForLibrary) throws IOException {
+    public Binary build(Program.GoPackage source, boolean waitsForLibrary) {
+        return cache.memo().get(List.of(source), Binary.class, () -> {
+            try {
+                return compile(source, waitsForLibrary);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    private Binary compile(Program.GoPackage source, boolean waitsForLibrary) throws IOException {
         GoToolchain toolchain = toolchain(source.folder());
         Path patched = new GoBuild(context, cache).patchedFile(source);
         Path file = Files.createDirectories(patched.getParent().resolveSibling("clock-race"))
