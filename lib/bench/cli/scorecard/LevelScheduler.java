@@ -7,13 +7,15 @@ import bench.cli.print.TestResult;
 
 /**
  * Runs the tests of a scorecard, several at a time where that cannot change a verdict. Two programs of one author may
- * use the same file or port, so a test waits for all earlier ones unless its program is isolated: it can use neither.
- * A test that load could disturb, such as one in real time, asks to be alone.
+ * use the same file or port, so they take turns, except for those that are isolated: they can use neither. A test that
+ * load could disturb, such as one in real time, asks to be alone.
  */
 public final class LevelScheduler implements AutoCloseable {
     private final int testsAtOnce;
-    private final ExecutorService threads;
-    private final List<Future<TestResult>> started = new ArrayList<>();
+    /** Finds out which tests are isolated. That builds their programs, ahead of the tests. */
+    private final ExecutorService dispatcher = Executors.newSingleThreadExecutor();
+    private final ExecutorService inTurn = Executors.newSingleThreadExecutor();
+    private final ExecutorService sideBySide;
 
     /** A running test has one permit, or all of them if it is alone. */
     private final Semaphore machine;
@@ -28,22 +30,22 @@ public final class LevelScheduler implements AutoCloseable {
 
     public LevelScheduler(int testsAtOnce) {
         this.testsAtOnce = testsAtOnce;
-        this.threads = Executors.newFixedThreadPool(testsAtOnce);
+        this.sideBySide = Executors.newFixedThreadPool(Math.max(1, testsAtOnce - 1)); // leaves a permit for inTurn
         this.machine = new Semaphore(testsAtOnce, true);
     }
 
-    /** Tests get their threads in the order of these calls. */
+    /** Tests that take turns do so in the order of these calls. */
     public Future<TestResult> submit(Test test) {
-        List<Future<TestResult>> earlier = List.copyOf(started);
-        started.add(threads.submit(() -> {
-            if (testsAtOnce > 1 && !test.isIsolated()) {
-                for (Future<TestResult> other : earlier) {
-                    BackgroundTask.await(other);
-                }
-            }
+        FutureTask<Boolean> isolated = new FutureTask<>(() -> testsAtOnce > 1 && test.isIsolated());
+        FutureTask<TestResult> result = new FutureTask<>(() -> {
+            BackgroundTask.await(isolated); // throws what the dispatcher has met
             return run(test);
-        }));
-        return started.getLast();
+        });
+        dispatcher.execute(() -> {
+            isolated.run();
+            (isolated.state() == Future.State.SUCCESS && isolated.resultNow() ? sideBySide : inTurn).execute(result);
+        });
+        return result;
     }
 
     private TestResult run(Test test) throws IOException, InterruptedException {
@@ -62,7 +64,9 @@ public final class LevelScheduler implements AutoCloseable {
     /** Cancels the tests that have not ended. */
     @Override
     public void close() {
-        threads.shutdownNow();
-        threads.close();
+        dispatcher.shutdownNow();
+        dispatcher.close();
+        Stream.of(inTurn, sideBySide).forEach(ExecutorService::shutdownNow);
+        Stream.of(inTurn, sideBySide).forEach(ExecutorService::close);
     }
 }

@@ -22,7 +22,7 @@ class LevelSchedulerTest {
     }
 
     private static void run(FakeTest... tests) throws Exception {
-        try (LevelScheduler scheduler = new LevelScheduler(tests.length)) {
+        try (LevelScheduler scheduler = new LevelScheduler(tests.length + 1)) {
             for (Future<TestResult> result : Stream.of(tests).map(scheduler::submit).toList()) {
                 result.get();
             }
@@ -36,13 +36,25 @@ class LevelSchedulerTest {
     }
 
     @Test
-    void onlyAnIsolatedProgramRunsBesideEarlierOnes() throws Exception {
+    void programsThatAreNotIsolatedTakeTurns() throws Exception {
         FakeTest first = new FakeTest(false, _ -> {
             both.arriveAndAwaitAdvance();
             work("1");
         });
         run(first, new FakeTest(false, _ -> work("2")), new FakeTest(true, _ -> both.arriveAndAwaitAdvance()));
         assertEquals(List.of("1 begins", "1 ends", "2 begins", "2 ends"), events);
+    }
+
+    @Test
+    void aProgramThatIsNotIsolatedDoesNotWaitForOneThatIs() throws Exception {
+        run(new FakeTest(true, _ -> {
+            both.arriveAndAwaitAdvance();
+            events.add("1");
+        }), new FakeTest(false, _ -> {
+            events.add("2");
+            both.arriveAndAwaitAdvance();
+        }));
+        assertEquals(List.of("2", "1"), events);
     }
 
     @Test
