@@ -41,6 +41,22 @@ record Candidate(Found program, String workload, List<Challenge> levels, Evidenc
         if (!hasFileName || rank(program) == GENERIC_NAMES.size() && program.name().contains(".")) {
             return Optional.empty(); // it may be a module of a program
         }
+        return byFolder(home, top, program);
+    }
+
+    /**
+     * The same program for a later challenge that a folder around it names. People begin a challenge with a copy of
+     * an earlier one, and keep its name, as in {@code broadcast/target/debug/echo}.
+     */
+    Optional<Candidate> asCopy(Path home, Path top) throws IOException {
+        return byFolder(home, top, program).filter(copy -> !copy.namedBy.equals(top) && copy.order() > order());
+    }
+
+    private int order() {
+        return Catalogue.levels().stream().map(Challenge::workload).toList().indexOf(workload);
+    }
+
+    private static Optional<Candidate> byFolder(Path home, Path top, Found program) throws IOException {
         for (Path folder : folders(top, program)) {
             Optional<String> workload = OwnTest.workloadInName(home, folder);
             if (workload.isPresent()) {

@@ -18,6 +18,7 @@ final class LevelNames {
     private static final List<Title> TITLES = List.of(
             new Title("read-?uncommit", "6b"),
             new Title("read-?commit", "6c"),
+            new Title("toleran.*-effici?en|(?<!in)effici?en.*toleran", "3c", "3d", "3e"),
             new Title("effici?en.*(2|-ii)$", "3e", "5c"),
             new Title("effici?en.*(1|-i)$", "3d", "5c"),
             new Title("(?<!in)effici?en", "3d", "3e", "5c"),

@@ -57,6 +57,7 @@ public final class SubmissionFinder {
                 unclear.add(program);
             }
         }
+        renameCopies(named);
         List<Candidate> probed = probeAll(unclear, named);
         List<Candidate> candidates = new ArrayList<>(probed);
         for (Candidate candidate : named.values()) {
@@ -82,6 +83,17 @@ public final class SubmissionFinder {
         }
         noteOtherCommands(levels.keySet());
         return Submission.of(top, working, program -> Optional.ofNullable(refusals.get(program)));
+    }
+
+    /** Where a program's name and its folder disagree, the folder counts if the program serves that workload. */
+    private void renameCopies(Map<Found, Candidate> named) throws IOException, InterruptedException {
+        Map<Found, Candidate> copies = new LinkedHashMap<>();
+        for (Candidate each : named.values()) {
+            each.asCopy(context.home(), top).filter(copy -> NodeRecognizer.isLikelyNode(copy.program()))
+                    .ifPresent(copy -> copies.put(copy.program(), copy));
+        }
+        probeEach(copies.keySet()).stream().filter(each -> each.workloads.contains(copies.get(each.program).workload()))
+                .forEach(each -> named.put(each.program, copies.get(each.program)));
     }
 
     /** Whether a manifest starts a function in this source file, which then need not run by itself. */
@@ -123,8 +135,7 @@ public final class SubmissionFinder {
     private List<Candidate> probeAll(List<Found> programs, Map<Found, Candidate> named) throws InterruptedException {
         List<Candidate> candidates = new ArrayList<>();
         Map<String, List<Found>> untested = new LinkedHashMap<>();
-        for (Probed probed : WorkloadProbe.inParallel(context, "asking programs which workloads they serve",
-                programs.stream().<Callable<Probed>>map(each -> () -> probe(each)).toList())) {
+        for (Probed probed : probeEach(programs)) {
             Candidate byName = named.get(probed.program);
             probed.workloads.stream().filter(workload -> byName == null || !byName.workload().equals(workload))
                     .forEach(workload -> candidates.add(Candidate.probed(top, probed.program, workload)));
@@ -133,6 +144,11 @@ public final class SubmissionFinder {
         }
         untested.forEach((problem, same) -> note("was not tested: " + problem, same));
         return candidates;
+    }
+
+    private List<Probed> probeEach(Collection<Found> programs) throws InterruptedException {
+        return WorkloadProbe.inParallel(context, "asking programs which workloads they serve",
+                programs.stream().<Callable<Probed>>map(each -> () -> probe(each)).toList());
     }
 
     private Probed probe(Found program) throws InterruptedException {

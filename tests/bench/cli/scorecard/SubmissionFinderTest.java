@@ -72,6 +72,7 @@ class SubmissionFinderTest {
             broadcast.py broadcast_d.py               | broadcast.py: 3a 3b 3c 3e, broadcast_d.py: 3d
             kafka/a/main.py kafka/c/main.py           | kafka/a/main.py: 5a, kafka/c/main.py: 5c
             3a/broadcast.py 3b/broadcast.py           | 3a/broadcast.py: 3a, 3b/broadcast.py: 3b
+            fault-tolerant-efficient-broadcast.py     | fault-tolerant-efficient-broadcast.py: 3c 3d 3e
             kafka/multi-node-efficient/main.py        | kafka/multi-node-efficient/main.py: 5c
             txn_read_uncommitted.py txn_single.py     | txn_read_uncommitted.py: 6b, txn_single.py: 6a
             3e-multi-node-broadcast.py                | 3e-multi-node-broadcast.py: 3e
@@ -93,6 +94,14 @@ class SubmissionFinderTest {
         assertEquals("kafka_5c.py: 5c, main.py: 1 4 5a 5b", find());
         assertEquals(List.of("handlers/echo.py was not tested: it does not answer init, and another program serves "
                 + "its workload."), notes);
+    }
+
+    @Test
+    void aCopyThatKeptItsOldNameGetsTheLevelOfItsFolder() throws Exception {
+        write("kafka-a/echo.py", NODE.formatted("echo_ok send_ok"));
+        write("counter/echo.py", NODE.formatted("echo_ok"));
+        write("echo/unique_ids.py", NODE.formatted("echo_ok generate_ok"));
+        assertEquals("counter/echo.py: 1, echo/unique_ids.py: 2, kafka-a/echo.py: 5a", find());
     }
 
     @Test
