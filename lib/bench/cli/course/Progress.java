@@ -104,6 +104,15 @@ public record Progress(Map<String, Pass> passed, Map<String, Integer> hints, Str
         return folder.resolve(FILE);
     }
 
+    /** Notes that the run which has passed a level also passes another one with the same command. */
+    public static synchronized void passAlso(Context context, String tested, String level) {
+        Progress progress = in(context);
+        if (progress.passed.containsKey(tested)) {
+            progress.passed.put(level, progress.passed.get(tested));
+            progress.keepIn(context);
+        }
+    }
+
     /** Notes how a script did at a level, and says what to do next. The tests of a scorecard may end together. */
     public static synchronized void note(Context context, String level, Path script, String engine,
                                          Engine.Result result) throws IOException {

@@ -66,7 +66,7 @@ public record TestResult(String test, String program, String engine, Status endi
         return new TestResult(test, program, engine, ending, story, time, store, results, others, ran);
     }
 
-    /** The same for another test, which the program cannot do either. */
+    /** This result as that of another test, which need not run because it would end in the same way. */
     public TestResult as(String other) {
         return new TestResult(other, program, engine, ending, story, Duration.ZERO, store, results, figures, search);
     }

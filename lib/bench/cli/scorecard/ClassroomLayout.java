@@ -14,12 +14,12 @@ record ClassroomLayout(Context context) {
     /** What people call the folders within a project. Nobody has such a name. */
     private static final Set<String> OF_PROJECTS = Set.of("src", "cmd", "bin", "exe", "app", "apps", "packages",
             "crates", "services", "internal", "pkg", "nodes", "challenges", "solutions", "target", "build", "dist",
-            "out", "zig-out", "_build");
+            "out", "zig-out", "_build", "golang", "rust", "python", "java", "kotlin", "javascript", "typescript");
 
     /** The folder of each person, by the name to show; none if these folders are not those of people. */
     Map<String, Path> people(List<Path> folders, boolean isTable) throws IOException {
         boolean isOne = folders.size() == 1;
-        boolean isOfMany = isOne && !isOnePersons(folders.getFirst());
+        boolean isOfMany = isOne && !isOnePersons(folders.getFirst()) && (isTable || !isOneClone(folders.getFirst()));
         if (isOne && !isOfMany && !isTable) {
             return Map.of();
         }
@@ -47,6 +47,15 @@ record ClassroomLayout(Context context) {
             }
         }
         return false;
+    }
+
+    /** Whether this is a Git repository that has all its programs in one folder, which is no repository itself. */
+    private boolean isOneClone(Path folder) throws IOException {
+        if (!Files.exists(folder.resolve(".git"))) {
+            return false;
+        }
+        List<Path> parts = foldersIn(folder).stream().filter(part -> hasPrograms(part, true)).limit(2).toList();
+        return parts.size() == 1 && !Files.exists(parts.getFirst().resolve(".git"));
     }
 
     /** The folders in this one that may be people's: not hidden ones, nor those that the bench itself makes. */

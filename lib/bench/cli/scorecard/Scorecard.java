@@ -12,7 +12,9 @@ import bench.check.Status;
 import bench.cli.course.Catalogue.Challenge;
 import bench.cli.course.Catalogue;
 import bench.cli.course.OwnTest;
+import bench.cli.course.Progress;
 import bench.cli.print.TestResult;
+import bench.cli.test.FailureMemory;
 import bench.cli.test.TestProcess;
 import bench.program.Builder;
 import bench.program.ShellWords;
@@ -54,7 +56,8 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
     /** What a run of 200,000 operations needs, ten times those of an official one. */
     private static final long HEAP_BYTES_PER_TEST = 900_000_000;
 
-    private record Row(Challenge level, Submission submission, Future<TestResult> result) {
+    /** @param tested the level whose test decides the row: its own, or an earlier one with the same command */
+    private record Row(Challenge level, Submission submission, Challenge tested, Future<TestResult> result) {
     }
 
     /** Tests the programs, and prints a row for each test in the order of the levels. */
@@ -73,8 +76,8 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
                 if (result.engine().isEmpty()) {
                     refused.put(row.submission.shown(), result);
                 } else {
-                    out.println(!out.isTerminal() ? markdown(row.level, row.submission, result)
-                            : row(out, row.level, result) + details(row.level, row.submission, result));
+                    out.println(!out.isTerminal() ? markdown(row, result)
+                            : row(out, row.level, result) + details(row.tested, row.submission, result));
                 }
             }
         }
@@ -87,22 +90,47 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
 
     /** Tests in real time need the machine for themselves. */
     private int testsAtOnce() {
-        int most = Math.min(MOST_TESTS_AT_ONCE, builder.context().processors());
+        int most = Math.min(MOST_TESTS_AT_ONCE, builder.context().processors() + 1);
         return isSimulated ? Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_TEST, 1, most) : 1;
     }
 
     private List<Row> schedule(List<Submission> submissions, LevelScheduler scheduler) throws IOException {
-        Path top = folder.orElse(builder.context().home()).toRealPath();
+        Path top = top().toRealPath();
         Map<Submission, SubmissionRunner> runners = new LinkedHashMap<>();
         submissions.forEach(each -> runners.put(each, new SubmissionRunner(builder, processes, each, top, judge)));
-        return Catalogue.challenges().stream().flatMap(level -> submissions.stream()
-                .filter(each -> each.levels().contains(level))
-                .map(each -> new Row(level, each, scheduler.submit(runners.get(each).at(level))))).toList();
+        List<Row> rows = new ArrayList<>();
+        Map<List<?>, Row> byCommand = new HashMap<>();
+        for (Challenge level : Catalogue.challenges()) {
+            for (Submission each : submissions.stream().filter(its -> its.levels().contains(level)).toList()) {
+                List<?> command = List.of(each, options(level, each));
+                Row same = byCommand.get(command);
+                rows.add(same != null && !FailureMemory.hasAny(top, level.level())
+                        ? new Row(level, each, same.level, same.result)
+                        : new Row(level, each, level, scheduler.submit(runners.get(each).at(level))));
+                byCommand.putIfAbsent(command, rows.getLast());
+            }
+        }
+        return rows;
+    }
+
+    private Path top() {
+        return folder.orElse(builder.context().home());
+    }
+
+    private List<String> options(Challenge level, Submission submission) throws IOException {
+        return folder.isEmpty() ? level.options() : OwnTest.ofLevel(level, submission.file());
     }
 
     private TestResult await(Row row) throws IOException {
         try (WaitNotice _ = WaitNotice.of(builder.context().err(), "testing level " + row.level.level())) {
-            return BackgroundTask.await(row.result);
+            TestResult result = BackgroundTask.await(row.result);
+            if (row.tested.equals(row.level)) {
+                return result;
+            } else if (result.isValid()) {
+                Progress.passAlso(builder.context().in(top()).printingTo(OutputStream.nullOutputStream()),
+                        row.tested.level(), row.level.level());
+            }
+            return result.as(row.level.level());
         }
     }
 
@@ -153,7 +181,7 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
 
     /** The command that runs a test again, with the same seed if the test had a search. */
     private String repeatCommand(Challenge level, Submission submission, TestResult result) throws IOException {
-        Path top = folder.orElse(builder.context().home());
+        Path top = top();
         Words command = new Words(submission.challenge(level, top)).with(judge).startingWith("maelstrom")
                 .with(result.search().map(search -> List.of("--search-seed", Long.toString(search.seed())))
                         .orElse(List.of()));
@@ -195,15 +223,17 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
     }
 
     /** A row with the command that repeats it. Its limits have a column of their own. */
-    private String markdown(Challenge level, Submission submission, TestResult result) throws IOException {
+    private String markdown(Row row, TestResult result) throws IOException {
+        Challenge level = row.level;
         Figures figures = result.figures();
-        List<String> options = folder.isEmpty() ? level.options() : OwnTest.ofLevel(level, submission.file());
-        String bin = submission.binIn(folder.orElse(builder.context().home()));
+        List<String> options = options(level, row.submission);
+        String bin = row.submission.binIn(top());
         String command = ShellWords.join(Stream.concat(Stream.of("--bin", bin), options.stream()).toList())
                 .replace("|", "\\|");
         String verdict = result.story().isEmpty() ? "valid" : result.isValid() ? "valid, with a warning: "
                 + reason(result) : "%s: %s Repeat: `%s`".formatted(result.ending(),
-                        reason(result).replaceFirst("(?<![.!?])$", "."), repeatCommand(level, submission, result));
+                        reason(result).replaceFirst("(?<![.!?])$", "."),
+                        repeatCommand(row.tested, row.submission, result));
         String limits = LIMIT.matcher(command).results().map(limit -> limit.group(1) + " " + limit.group(2))
                 .collect(Collectors.joining(", "));
         return "| " + String.join(" | ", level.level(), level.name(), "`" + LIMIT.matcher(command).replaceAll("") + "`",

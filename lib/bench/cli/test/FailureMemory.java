@@ -20,7 +20,7 @@ import picocli.CommandLine.ParameterException;
  *
  * @param stem the path of both files, without their endings
  */
-record FailureMemory(Context context, Path stem) {
+public record FailureMemory(Context context, Path stem) {
 
     private static final String FOLDER = ".maelstrom-failures";
     private static final int LONGEST_NAME = 80;
@@ -39,6 +39,16 @@ record FailureMemory(Context context, Path stem) {
         return new FailureMemory(context, context.resolve(FOLDER).resolve(folderName(program)).resolve(name));
     }
 
+    /** Whether a failure of any program at this level is remembered in a working directory. */
+    public static boolean hasAny(Path folder, String level) {
+        return list(folder.resolve(FOLDER).toFile()).flatMap(FailureMemory::list)
+                .anyMatch(file -> file.getName().matches(level + "[-.].*"));
+    }
+
+    /** Empty if there is no such folder, which a test that is running may have just deleted. */
+    private static Stream<File> list(File folder) {
+        return Stream.ofNullable(folder.listFiles()).flatMap(Stream::of);
+    }
     private static String folderName(String program) {
         String safe = program.replaceAll("[^\\w.-]", "_");
         return safe.equals(program) && safe.length() <= LONGEST_NAME && !safe.startsWith(".") ? safe

@@ -1,13 +1,52 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What a scorecard says is in tests/expected/scorecard.txt. */
 class ScorecardTest {
 
     private static final int COLUMNS = 100;
+
+    private static List<JsonNode> rows(Path folder) {
+        Shell.Result result = MaelstromCommand.runImpatiently(Shell.in(folder).with("MAELSTROM_OTHER_RUNS", "1"),
+                "scorecard", ".", "--engine", "sim", "--json");
+        return JsonMapper.shared().readTree(result.out()).valueStream().toList();
+    }
+
+    private static void copySolution(String script, Path copy) throws IOException {
+        Files.createDirectories(copy.getParent());
+        Files.writeString(copy, Files.readString(Shell.home().resolve(script)).replace("lib/Maelstrom.java",
+                Shell.home().resolve("lib/Maelstrom.java").toString()));
+    }
+
+    @Test
+    void oneTestPassesTwoLevelsWithTheSameCommand(@TempDir Path folder) throws IOException {
+        copySolution("kafka.java", folder.resolve("kafka_bc.java"));
+        List<JsonNode> rows = rows(folder);
+        assertEquals(List.of("5b", "5c"), rows.stream().map(row -> row.path("test").asString()).toList());
+        assertEquals(rows.getFirst().path("store"), rows.getLast().path("store"));
+        assertEquals(Set.of("5b", "5c"), Set.copyOf(JsonMapper.shared().readTree(folder.resolve("store/progress.json"))
+                .path("passed").propertyNames()));
+    }
+
+    @Test
+    void aLevelWithARememberedFailureGetsItsOwnTest(@TempDir Path folder) throws IOException {
+        copySolution("echo.java", folder.resolve("kafka_bc.java"));
+        MaelstromCommand.runImpatiently(Shell.in(folder), "challenge", "5c", "kafka_bc.java", "--engine", "sim");
+        assertEquals(2, rows(folder).stream().map(row -> row.path("store")).distinct().count());
+    }
+
+    @Test
+    void aCloneWithItsProgramsInOneFolderIsNoClass(@TempDir Path folder) throws IOException {
+        copySolution("echo.java", folder.resolve("mine/echo.java"));
+        Files.createDirectory(folder.resolve(".git"));
+        assertEquals("mine/echo.java", rows(folder).getFirst().path("program").asString());
+    }
 
     @Test
     void onATerminalItFits(@TempDir Path folder) throws IOException {
