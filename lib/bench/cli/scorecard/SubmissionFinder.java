@@ -155,13 +155,12 @@ public final class SubmissionFinder {
         String problem;
         try {
             LaunchSpec launch = starts.probe(program).launch();
-            if (program.isGo() && !NodeRecognizer.binaryMentionsProtocol(
-                    Files.newInputStream(Path.of(launch.words().getFirst())))) {
+            Path code = program.isGo() ? Path.of(launch.words().getFirst()) : program.file();
+            if (program.isGo() && !NodeRecognizer.binaryMentionsProtocol(Files.newInputStream(code))) {
                 return new Probed(program, Set.of(), Optional.empty()); // a tool in the same module
             }
             StartChecker.Result start = starts.check(program);
-            Set<String> workloads = start.answers() ? starts.probe(start.working().orElseThrow()).workloads()
-                    : Set.of();
+            Set<String> workloads = start.answers() ? workloads(start.working().orElseThrow(), code) : Set.of();
             if (!workloads.isEmpty()) {
                 return new Probed(program, workloads, Optional.empty());
             }
@@ -171,6 +170,16 @@ public final class SubmissionFinder {
             problem = reason(e);
         }
         return new Probed(program, Set.of(), Optional.of(problem));
+    }
+
+    /** A program that answers no request, but has code for just one workload, has a bug that its test will show. */
+    private Set<String> workloads(Found program, Path code) throws IOException, InterruptedException {
+        Set<String> answered = starts.probe(program).workloads();
+        if (!answered.isEmpty() || !Files.isRegularFile(code)) {
+            return answered;
+        }
+        Set<String> mentioned = WorkloadProbe.mentionedIn(code);
+        return mentioned.size() == 1 ? mentioned : Set.of();
     }
 
     /** Whether a file such as {@code handlers/echo.py} is only a part of a program that serves the same workload. */

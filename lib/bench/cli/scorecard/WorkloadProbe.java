@@ -42,6 +42,8 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
 
     /** Each probe starts up to six processes. */
     private static final int MOST_PROBES = 12;
+    /** A larger binary is mostly debug information, which comes last. */
+    private static final int LARGEST_PROGRAM_BYTES = 16 << 20;
     private static final int KEY_DOES_NOT_EXIST = 20;
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -99,6 +101,16 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
             return served;
         } catch (ExecutionException e) {
             throw new IOException(e.getCause().getMessage(), e.getCause());
+        }
+    }
+
+    /** The workloads whose replies, such as {@code broadcast_ok}, occur as text in a script or a binary. */
+    static Set<String> mentionedIn(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            String code = new String(in.readNBytes(LARGEST_PROGRAM_BYTES), StandardCharsets.ISO_8859_1);
+            return REQUESTS.keySet().stream().filter(workload -> code.contains(
+                            JSON.readTree(REQUESTS.get(workload).getLast()).get("type").asString() + "_ok"))
+                    .collect(Collectors.toSet());
         }
     }
 

@@ -97,6 +97,14 @@ class SubmissionFinderTest {
     }
 
     @Test
+    void aProgramThatCrashesOnItsOnlyWorkloadIsTestedOnIt() throws Exception {
+        write("main.py", NODE.formatted("add_ok").replace("== 20", "== 21"));
+        assertEquals("main.py: 4", find());
+        write("main.py", NODE.formatted("") + "by_argument = ['add_ok', 'send_ok']");
+        assertEquals("", find());
+    }
+
+    @Test
     void aCopyThatKeptItsOldNameGetsTheLevelOfItsFolder() throws Exception {
         write("kafka-a/echo.py", NODE.formatted("echo_ok send_ok"));
         write("counter/echo.py", NODE.formatted("echo_ok"));
