@@ -11,32 +11,33 @@ import bench.cli.print.TestResult;
  * load could disturb, such as one in real time, asks to be alone.
  */
 public final class LevelScheduler implements AutoCloseable {
+    private static final int ALL_PERMITS = Integer.MAX_VALUE;
+
     private final int testsAtOnce;
     /** Finds out which tests are isolated. That builds their programs, ahead of the tests. */
     private final ExecutorService dispatcher = Executors.newSingleThreadExecutor();
     private final ExecutorService inTurn = Executors.newSingleThreadExecutor();
     private final ExecutorService sideBySide;
 
-    /** A running test has one permit, or all of them if it is alone. */
-    private final Semaphore machine;
+    /** A running test and the dispatcher's build each have one permit. A test that is alone has them all. */
+    private final Semaphore machine = new Semaphore(ALL_PERMITS, true);
 
     /** One program at one level. */
     public interface Test {
         boolean isIsolated() throws IOException;
 
-        /** @param becomeAlone waits until no other test runs. None begins until this one has ended */
+        /** @param becomeAlone waits until no other test or build runs. None begins until this one has ended */
         TestResult run(Runnable becomeAlone) throws IOException, InterruptedException;
     }
 
     public LevelScheduler(int testsAtOnce) {
         this.testsAtOnce = testsAtOnce;
-        this.sideBySide = Executors.newFixedThreadPool(Math.max(1, testsAtOnce - 1)); // leaves a permit for inTurn
-        this.machine = new Semaphore(testsAtOnce, true);
+        this.sideBySide = Executors.newFixedThreadPool(Math.max(1, testsAtOnce - 1)); // inTurn runs one more
     }
 
     /** Tests that take turns do so in the order of these calls. */
     public Future<TestResult> submit(Test test) {
-        FutureTask<Boolean> isolated = new FutureTask<>(() -> testsAtOnce > 1 && test.isIsolated());
+        FutureTask<Boolean> isolated = new FutureTask<>(() -> testsAtOnce > 1 && isIsolated(test));
         FutureTask<TestResult> result = new FutureTask<>(() -> {
             BackgroundTask.await(isolated); // throws what the dispatcher has met
             return run(test);
@@ -48,13 +49,22 @@ public final class LevelScheduler implements AutoCloseable {
         return result;
     }
 
+    private boolean isIsolated(Test test) throws IOException, InterruptedException {
+        machine.acquire();
+        try {
+            return test.isIsolated();
+        } finally {
+            machine.release();
+        }
+    }
+
     private TestResult run(Test test) throws IOException, InterruptedException {
         machine.acquire();
         AtomicInteger permits = new AtomicInteger(1);
         try {
             return test.run(() -> {
-                machine.release(permits.getAndSet(testsAtOnce)); // first, or two such tests would wait for each other
-                machine.acquireUninterruptibly(testsAtOnce);
+                machine.release(permits.getAndSet(ALL_PERMITS)); // first, or two such tests would wait for each other
+                machine.acquireUninterruptibly(ALL_PERMITS);
             });
         } finally {
             machine.release(permits.get());

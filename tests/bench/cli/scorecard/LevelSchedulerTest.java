@@ -21,7 +21,7 @@ class LevelSchedulerTest {
         }
     }
 
-    private static void run(FakeTest... tests) throws Exception {
+    private static void run(LevelScheduler.Test... tests) throws Exception {
         try (LevelScheduler scheduler = new LevelScheduler(tests.length + 1)) {
             for (Future<TestResult> result : Stream.of(tests).map(scheduler::submit).toList()) {
                 result.get();
@@ -55,6 +55,28 @@ class LevelSchedulerTest {
             both.arriveAndAwaitAdvance();
         }));
         assertEquals(List.of("2", "1"), events);
+    }
+
+    @Test
+    void aTestThatAsksToBeAloneWaitsForTheBuildOfALaterOne() throws Exception {
+        run(new FakeTest(true, becomeAlone -> {
+            both.arriveAndAwaitAdvance();
+            becomeAlone.run();
+            work("live");
+        }), new LevelScheduler.Test() {
+            @Override
+            public boolean isIsolated() {
+                both.arriveAndAwaitAdvance();
+                work("build");
+                return true;
+            }
+
+            @Override
+            public TestResult run(Runnable becomeAlone) {
+                return null;
+            }
+        });
+        assertEquals(List.of("build begins", "build ends", "live begins", "live ends"), events);
     }
 
     @Test

@@ -54,7 +54,8 @@ class SubmissionFinderTest {
 
     /** Fake tools belong into {@code .bin}. */
     private String find() throws Exception {
-        Shell shell = Shell.in(folder).with("PATH", folder.resolve(".bin") + ":" + System.getenv("PATH"));
+        Shell shell = Shell.in(folder).with("PATH", folder.resolve(".bin") + ":" + System.getenv("PATH"))
+                .with("MAELSTROM_USER_JAVA_HOME", "/users/jdk");
         Context context = Contexts.of(shell, OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), 1,
                 Context.NodeLimits.DEFAULT);
         Builder builder = new Builder(context, Contexts.cache(cache), Path.of("jbang"));
@@ -244,9 +245,9 @@ class SubmissionFinderTest {
         assertEquals(List.of("build.gradle could not be built: src/main/java/app/Node.java:2: error: cannot find "
                 + "symbol"), notes);
 
-        write("gradlew", "printf '* What went wrong:\\nNo such plugin\\n\\nBUILD FAILED in 5s\\n'; exit 1");
+        write("gradlew", "printf '* What went wrong:\\n%s is too old\\n\\nBUILD FAILED in 5s\\n' $JAVA_HOME; exit 1");
         find();
-        assertEquals(List.of("build.gradle could not be built: * What went wrong: No such plugin"), notes);
+        assertEquals(List.of("build.gradle could not be built: * What went wrong: /users/jdk is too old"), notes);
 
         Files.writeString(Shell.program(folder.resolve(".bin/app"), ""), "#!/usr/bin/env python3\n"
                 + NODE.formatted("add_ok"));
