@@ -199,10 +199,11 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
                 .map(line -> "\n" + INDENT + line).collect(Collectors.joining());
     }
 
-    /** A figure as people read it; empty if there is none. */
+    /** A figure as people read it; empty if there is none. One with four digits or more is rounded. */
     private static String shown(Double figure) {
         return figure == null ? ""
-                : figure == Math.rint(figure) ? Long.toString(Math.round(figure)) : "%.4g".formatted(figure);
+                : figure == Math.rint(figure) || figure >= 1_000 ? Long.toString(Math.round(figure))
+                : "%.4g".formatted(figure);
     }
 
     private static String millis(Double figure) {
