@@ -178,7 +178,8 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
 
         /** Why the nodes of a script cannot be in one JVM at all, where a debugger can stop them. */
         public Optional<String> refusalInJvm(Request request) {
-            List<String> impure = Purity.impureCalls(request.build().orElseThrow().jar());
+            List<String> impure = obstacles(request).isEmpty() ? List.of()
+                    : Purity.impureCalls(request.build().orElseThrow().jar());
             return impure.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", impure)
                     + "\nNodes that share one process and run in virtual time cannot do that. "
                     + "--engine live starts a process for each node, but there, too, only handlers and timers may call "
