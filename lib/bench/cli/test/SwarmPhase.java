@@ -2,6 +2,7 @@ package bench.cli.test;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.os.IdleCoreTask;
 import bench.base.term.StatusLine.ProgressBar;
 import bench.base.term.WaitNotice;
 import bench.check.Status;
@@ -14,6 +15,7 @@ import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.Engines.SimEngine;
+import bench.program.go.GoSideEffects;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.scenario.CommandWriter;
@@ -172,14 +174,14 @@ final class SwarmPhase {
         }
 
         boolean failsEarly = hasEarlyRuns && play(search::playEarlyRuns, count).showsBug();
-        Optional<Engine.Result> official = hasOfficialRun && !failsEarly ? Optional.of(runOfficial(isRemembered))
-                : Optional.empty();
+        Part rest = wanted.isPresent() ? search::playUntil : (_, pool, progress) -> search.playPlan(pool, progress);
+        Optional<Engine.Result> official = hasOfficialRun && !failsEarly
+                ? Optional.of(runOfficialBeside(rest, count, isRemembered)) : Optional.empty();
         if (official.isPresent() && official.get().ending() != Status.VALID) {
             return official.get();
         }
         Optional<RaceCheck> raceCheck = failsEarly ? Optional.empty() : RaceCheck.begin(engine, request, isSeedFixed);
-        SwarmResult others = play(wanted.isPresent() ? search::playUntil
-                : (_, pool, progress) -> search.playPlan(pool, progress), count);
+        SwarmResult others = play(rest, count);
         Optional<Engine.Result> verdict = others.showsBug() ? fail(others, official)
                 : raceCheck.isPresent() ? checkRaces(raceCheck.get(), others, official)
                 : Optional.of(judge(others, Optional.empty(), official));
@@ -190,6 +192,26 @@ final class SwarmPhase {
             return search(hasOfficialRun, isRemembered);
         }
         return failsEarly ? confirmAsProcess(verdict.get()) : verdict.get();
+    }
+
+    /**
+     * Gives idle cores to the randomized runs, if their nodes cannot disturb the official run through a file or a port.
+     * Only a Go binary shows that.
+     */
+    private Engine.Result runOfficialBeside(Part part, int count, boolean isRemembered) throws IOException {
+        if (cores == 1 || !engine.canStall(request)) {
+            return runOfficial(isRemembered);
+        }
+        Path binary = engine.programs().answeringProgram(request);
+        try (IdleCoreTask _ = IdleCoreTask.start(cores, idleCores -> {
+            if (!GoSideEffects.arePossible(binary)) {
+                try (SimulationPool pool = new SimulationPool(idleCores, () -> engine.player(request))) {
+                    part.play(count, pool, (_, _) -> { });
+                }
+            }
+        })) {
+            return runOfficial(isRemembered);
+        }
     }
 
     private Engine.Result runOfficial(boolean isRemembered) throws IOException {
@@ -214,7 +236,7 @@ final class SwarmPhase {
         return result;
     }
 
-    /** Each part has a pool of its own, so that no thread of it competes with the official run. */
+    /** Each part has a pool of its own, whose threads give their cores back when it ends. */
     private SwarmResult play(Part part, int count) throws InterruptedException {
         ProgressBar bar = new ProgressBar(context.out(), count, "runs");
         try (SimulationPool pool = new SimulationPool(cores, () -> engine.player(request));

@@ -15,6 +15,7 @@ import bench.search.swarm.SwarmResult.Failure;
  * Looks for a failure that the official run of a test misses, in the runs of a {@link SwarmPlan}. Several run at a
  * time, but their results count in the order of the plan. So neither the number of cores nor the load changes what
  * the search finds. When it stops early, later runs may still be going on: closing their pool cancels them.
+ * After an interrupt, it can go on with another pool.
  */
 public final class SwarmSearch {
 
@@ -76,18 +77,21 @@ public final class SwarmSearch {
     private SwarmResult play(int count, Predicate<TestOptions> allows, BooleanSupplier stops, SimulationPool pool,
                              SearchProgress progress) throws InterruptedException {
         int end = soFar().showsBug() ? Math.min(count, 1) : count; // one run may still show ids that are too short
-        Queue<Future<Ended>> pending = new ArrayDeque<>();
+        Map<Integer, Future<Ended>> pending = new HashMap<>();
+        Function<Integer, Future<Ended>> start = index ->
+                pool.submit(player -> allows.test(plan.test(index)) ? playOne(index, player) : null);
         while (next < end && soFar().failure().isEmpty() && !stops.getAsBoolean()) {
-            while (pending.size() < WINDOW && next + pending.size() < end) {
-                int index = next + pending.size();
-                pending.add(pool.submit(player -> allows.test(plan.test(index)) ? playOne(index, player) : null));
+            int windowEnd = Math.min(end, next + WINDOW);
+            if (windowEnd == plan.size() && pool.size() > 1) {
+                pending.computeIfAbsent(windowEnd - 1, start); // may be a long official run, which would end alone
             }
-            Future<Ended> run = pending.remove();
-            TestOptions test = plan.test(next++);
+            IntStream.range(next, windowEnd).forEach(index -> pending.computeIfAbsent(index, start));
+            Future<Ended> run = pending.remove(next);
+            TestOptions test = plan.test(next);
             if (allows.test(test)) {
                 count(test, SimulationPool.await(run));
             }
-            progress.update(next, failures.size());
+            progress.update(++next, failures.size());
         }
         return soFar();
     }

@@ -1,5 +1,6 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -131,6 +132,25 @@ class SwarmSearchTest {
             }
         }
         assertEquals(1, counts.size(), counts::toString);
+    }
+
+    @Test
+    void anInterruptedSearchGoesOnWithoutLosingARun(@TempDir Path folder) throws Exception {
+        Scripts scripts = Scripts.compile("plain", """
+                record Echo(Object echo) {}
+                record EchoOk(Object echo) {}
+                void main() { Maelstrom.serve(node -> node.on(Echo.class, it -> new EchoOk(it.echo()))); }""", folder);
+        TestOptions official = Scripts.parse("any", List.of("-w", "echo", "--node-count", "1", "--time-limit", "2"), 1);
+        SwarmSearch search = new SwarmSearch(official, new RunsPerWorkload(List.of(official), 1), CostModel.IN_JVM);
+        try (SimulationPool pool = new SimulationPool(1, () -> scripts.player("plain"))) {
+            search.playUntil(2, pool, (_, _) -> { });
+            pool.submit(_ -> assertThrows(InterruptedException.class, new CountDownLatch(1)::await)); // blocks the pool
+            Thread.currentThread().interrupt();
+            assertThrows(InterruptedException.class, () -> search.playUntil(5, pool, (_, _) -> { }));
+        }
+        try (SimulationPool pool = new SimulationPool(2, () -> scripts.player("plain"))) {
+            assertEquals(5, search.playUntil(5, pool, (_, _) -> { }).played());
+        }
     }
 
     @Test
