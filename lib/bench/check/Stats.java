@@ -50,7 +50,7 @@ public record Stats(Set<String> exempt) implements Checker {
             float fraction = invoked == 0 ? 1 : (float) ((double) ok / invoked);
             boolean valid = required == null || required <= fraction;
             return Verdict.of(Keyword.map("ok-fraction", fraction), valid ? List.of() : List.of(
-                    unavailable(history, "Only %d of %s succeeded; %s must.".formatted(ok,
+                    unavailable(history, "Only %,d of %s succeeded; %s must.".formatted(ok,
                             Nouns.count(invoked, "operation"), required == 1 ? "all" : percent(required)))));
         };
     }
