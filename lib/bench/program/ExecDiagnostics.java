@@ -14,6 +14,9 @@ public final class ExecDiagnostics {
     /** How to come from a file that no system starts to one that it does, by the ending of its name. */
     private static final Map<String, String> INSTEAD = paragraph(1);
 
+    private static final List<String> TYPESCRIPT_MANIFESTS =
+            List.of("package.json", "deno.json", "deno.jsonc", "deno.lock");
+
     /** Such as {@code broadcast.java.txt}: some editors, and Windows, add an ending that they do not show. */
     private static final Pattern HIDDEN_ENDING = Pattern.compile("(.+\\.(?:java|py|js|rb|go|sh))\\.txt");
 
@@ -77,8 +80,8 @@ public final class ExecDiagnostics {
         if (INSTEAD.containsKey(ending) && !startsItself) {
             return Optional.of(" " + INSTEAD.get(ending).formatted(word));
         }
-        Optional<String> command = Optional.ofNullable(INTERPRETERS.get(ending))
-                .map(interpreter -> "--bin '" + interpreter + " " + word + "'");
+        Optional<String> interpreter = interpreter(file);
+        Optional<String> command = interpreter.map(words -> "--bin '" + words + " " + word + "'");
         if (!Files.isExecutable(file)) {
             String reason = isMountedWithNoexec(file)
                     ? " is on a file system that starts no programs (it is mounted with noexec): build it in another "
@@ -101,7 +104,7 @@ public final class ExecDiagnostics {
                             isOldMac ? "/\\n/g" : "$//"));
         }
         return command.filter(_ -> !startsItself).map(other -> " needs the first line #!/usr/bin/env "
-                + (INTERPRETERS.get(ending).contains(" ") ? "-S " : "") + INTERPRETERS.get(ending)
+                + (interpreter.orElseThrow().contains(" ") ? "-S " : "") + interpreter.orElseThrow()
                 + ", because otherwise a shell runs it; or type " + other);
     }
 
@@ -125,9 +128,21 @@ public final class ExecDiagnostics {
         return namedInFirstLine(begin, context).or(() -> usualInterpreter(file));
     }
 
-    /** The command that runs files with this one's extension. */
+    /** The command that runs files with this one's extension, in a project like its own. */
     public static Optional<List<String>> usualInterpreter(Path file) {
-        return Optional.ofNullable(INTERPRETERS.get(ending(file))).map(command -> List.of(command.split(" ")));
+        return interpreter(file).map(command -> List.of(command.split(" ")));
+    }
+
+    private static Optional<String> interpreter(Path file) {
+        return ending(file).equals(".ts") && isInDenoProject(file) ? Optional.of("deno run --allow-all")
+                : Optional.ofNullable(INTERPRETERS.get(ending(file)));
+    }
+
+    /** The nearest manifest decides. A project for both Node.js and Deno runs on Node.js. */
+    private static boolean isInDenoProject(Path file) {
+        return Stream.iterate(file.getParent(), Objects::nonNull, Path::getParent)
+                .flatMap(folder -> TYPESCRIPT_MANIFESTS.stream().filter(name -> Files.exists(folder.resolve(name))))
+                .findFirst().filter(name -> name.startsWith("deno")).isPresent();
     }
 
     /** The interpreter in the first line, if it is here. */

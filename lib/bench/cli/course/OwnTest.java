@@ -21,9 +21,9 @@ public record OwnTest(String source, List<String> options) {
             "growonly", "g-counter", "replicatedlog", "kafka", "commitlog", "kafka", "transaction", "txn-rw-register",
             "totallyavailable", "txn-rw-register");
 
-    /** The number of a level in a name, such as {@code 3a} or {@code challenge-4}. Others may mean anything. */
+    /** A level in a name, such as {@code 3a}, {@code 3bc} or {@code challenge-4}. Other numbers may mean anything. */
     private static final Pattern LEVEL = Pattern.compile("(?i)(?:.*[^a-z0-9])?(?:(?:challenge|chapter|level|part"
-            + "|exercise|task|ch|ex)[^a-z0-9]*0*([1-6][a-e]?)|0*([1-6][a-e]))(?:[^a-z0-9].*)?|0*([1-6])");
+            + "|exercise|task|ch|ex)[^a-z0-9]*0*([1-6][a-e]?)|0*([1-6][a-e])b?c?d?e?)(?:[^a-z0-9].*)?|0*([1-6])");
 
     /** The options that the first of these files brings: the program, and the files among its arguments. */
     public static Optional<OwnTest> of(Path home, List<Path> files) throws IOException {

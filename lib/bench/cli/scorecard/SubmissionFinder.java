@@ -160,7 +160,7 @@ public final class SubmissionFinder {
                 return new Probed(program, Set.of(), Optional.empty()); // a tool in the same module
             }
             StartChecker.Result start = starts.check(program);
-            Set<String> workloads = start.answers() ? workloads(start.working().orElseThrow(), code) : Set.of();
+            Set<String> workloads = workloads(start, code);
             if (!workloads.isEmpty()) {
                 return new Probed(program, workloads, Optional.empty());
             }
@@ -172,10 +172,14 @@ public final class SubmissionFinder {
         return new Probed(program, Set.of(), Optional.of(problem));
     }
 
-    /** A program that answers no request, but has code for just one workload, has a bug that its test will show. */
-    private Set<String> workloads(Found program, Path code) throws IOException, InterruptedException {
-        Set<String> answered = starts.probe(program).workloads();
-        if (!answered.isEmpty() || !Files.isRegularFile(code)) {
+    /**
+     * A program that waits for messages and answers none may need peers, or have a bug. If it has code for just one
+     * workload, the tests of that workload will tell.
+     */
+    private Set<String> workloads(StartChecker.Result start, Path code) throws IOException, InterruptedException {
+        Set<String> answered = start.answers() ? starts.probe(start.working().orElseThrow()).workloads() : Set.of();
+        boolean exitsAtOnce = !start.answers() && start.exit().isPresent();
+        if (!answered.isEmpty() || exitsAtOnce || !Files.isRegularFile(code)) {
             return answered;
         }
         Set<String> mentioned = WorkloadProbe.mentionedIn(code);

@@ -70,6 +70,7 @@ class SubmissionFinderTest {
     @CsvSource(delimiter = '|', textBlock = """
             ch3a-broadcast/main.py ch3c/main.py       | ch3a-broadcast/main.py: 3a, ch3c/main.py: 3c
             6bc-txn.py Broadcast3D.py 05_a_kafka.py   | 05_a_kafka.py: 5a, 6bc-txn.py: 6b 6c, Broadcast3D.py: 3d
+            challenge-3bc.py 5ab/main.py              | 5ab/main.py: 5a 5b, challenge-3bc.py: 3b 3c
             broadcast.py broadcast_d.py               | broadcast.py: 3a 3b 3c 3e, broadcast_d.py: 3d
             kafka/a/main.py kafka/c/main.py           | kafka/a/main.py: 5a, kafka/c/main.py: 5c
             3a/broadcast.py 3b/broadcast.py           | 3a/broadcast.py: 3a, 3b/broadcast.py: 3b
@@ -102,6 +103,25 @@ class SubmissionFinderTest {
         write("main.py", NODE.formatted("add_ok").replace("== 20", "== 21"));
         assertEquals("main.py: 4", find());
         write("main.py", NODE.formatted("") + "by_argument = ['add_ok', 'send_ok']");
+        assertEquals("", find());
+    }
+
+    @Test
+    void aProgramThatNeedsPeersForInitIsTestedOnItsOnlyWorkload() throws Exception {
+        write("main.py", NODE.formatted("txn_ok").replace("    kind =",
+                "    peer = message['body']['node_ids'][1]\n    kind ="));
+        write("library.py", "import sys\ndef serve(): return sys.stdin, 'in_reply_to', 'init_ok', 'echo_ok'");
+        assertEquals("main.py: 6a 6b 6c", find());
+    }
+
+    @Test
+    void typeScriptInADenoProjectRunsOnDeno() throws Exception {
+        write("deno.json", "{}");
+        write("src/main.ts", NODE.formatted("echo_ok"));
+        Shell.program(folder.resolve(".bin/deno"), "[ $1 = run ] && exec python3 \"$3\"");
+        Shell.program(folder.resolve(".bin/npx"), "exit 1");
+        assertEquals("src/main.ts: 1", find());
+        write("src/package.json", "{}");
         assertEquals("", find());
     }
 
