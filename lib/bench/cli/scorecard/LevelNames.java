@@ -21,7 +21,7 @@ final class LevelNames {
             new Title("toleran.*-effici?en|(?<!in)effici?en.*toleran", "3c", "3d", "3e"),
             new Title("effici?en.*(2|-ii)$", "3e", "5c"),
             new Title("effici?en.*(1|-i)$", "3d", "5c"),
-            new Title("(?<!in)effici?en", "3d", "3e", "5c"),
+            new Title("(?<!in)effici?en|performant", "3d", "3e", "5c"),
             new Title("fault-?toleran", "3c"),
             new Title("multi(-?node|\\b)", "3b", "5b", "6b", "6c"),
             new Title("single(-?node|\\b)", "3a", "5a", "6a"));

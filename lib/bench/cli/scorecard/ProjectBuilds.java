@@ -42,7 +42,14 @@ final class ProjectBuilds {
                     && !NodeRecognizer.isUnbuiltMain(each)); // only a part of a program
         }
         buildWithCargo(files.stream().filter(file -> file.endsWith("Cargo.toml")).toList(), programs);
-        return programs;
+        return programs.isEmpty() ? programsInLib() : programs;
+    }
+
+    /** The folder {@code lib} mostly has parts of programs, or our helper. Some people keep their nodes there. */
+    private List<Found> programsInLib() throws IOException {
+        Path lib = top.resolve("lib");
+        return Files.isDirectory(lib) && Files.notExists(lib.resolve("Maelstrom.java"))
+                ? ProgramFinder.in(lib, false, context) : List.of();
     }
 
     /** What the project's own compiler makes of a TypeScript file. It runs once, when the first file needs it. */

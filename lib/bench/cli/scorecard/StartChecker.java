@@ -20,7 +20,10 @@ import bench.report.explain.log.SourceLocation;
  * and start scripts that work only on their author's machine. The results are remembered.
  */
 final class StartChecker {
-    private static final Pattern ERROR = Pattern.compile("(?i)\\w*(error|exception)\\b:? .*|npm err.*");
+    private static final Pattern ERROR = Pattern.compile("(?i)\\w*(error|exception)\\b:? .*|npm err.*|panic: .*");
+
+    /** Rust prints the reason on the line below this one. */
+    private static final Pattern RUST_PANIC = Pattern.compile("thread .* panicked at .*:\n");
 
     private final Builder builder;
     private final ProjectBuilds builds;
@@ -53,9 +56,11 @@ final class StartChecker {
         }
 
         private static Optional<String> mostTelling(List<String> log) {
-            String place = SourceLocation.in(String.join("\n", log))
+            String text = String.join("\n", log);
+            String place = SourceLocation.in(text)
                     .map(found -> " (%s:%d)".formatted(found.file(), found.line())).orElse("");
-            return Stream.concat(log.stream().filter(ERROR.asMatchPredicate()), log.reversed().stream())
+            Stream<String> lines = RUST_PANIC.matcher(text).replaceAll("panic: ").lines();
+            return Stream.concat(lines.filter(ERROR.asMatchPredicate()), log.reversed().stream())
                     .filter(line -> !line.isBlank()).findFirst().map(line -> Phrases.plain(line) + place);
         }
     }

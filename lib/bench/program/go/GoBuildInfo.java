@@ -81,6 +81,9 @@ public record GoBuildInfo(String name, Path source, List<String> flags, boolean 
 
     /** Why one that is not current cannot be built again, and what to do instead. */
     public String whyNotCurrent(Context context) {
+        if (name.equals("cmd/go")) {
+            return "it is the go command. Give --bin the source that follows go run, and maelstrom builds it";
+        }
         String folder = source == null ? "FOLDER"
                 : (context.shown(source).isAbsolute() ? "" : "./") + context.shown(source);
         String bin = flags.isEmpty() ? folder : ShellWords.join(Stream.of(List.of("go", "run"), flags, List.of(folder))

@@ -78,6 +78,7 @@ class SubmissionFinderTest {
             kafka/multi-node-efficient/main.py        | kafka/multi-node-efficient/main.py: 5c
             txn_read_uncommitted.py txn_single.py     | txn_read_uncommitted.py: 6b, txn_single.py: 6a
             3e-multi-node-broadcast.py                | 3e-multi-node-broadcast.py: 3e
+            kafka.py performant_kafka.py              | kafka.py: 5a 5b, performant_kafka.py: 5c
             5-bad-kafka.py                            | 5-bad-kafka.py: 5a 5b 5c
             counter/cas/main.py counter/crdt/main.py  | counter/cas/main.py: 4, counter/crdt/main.py: 4
             """)
@@ -123,6 +124,25 @@ class SubmissionFinderTest {
         assertEquals("src/main.ts: 1", find());
         write("src/package.json", "{}");
         assertEquals("", find());
+    }
+
+    @Test
+    void libIsSearchedOnlyIfThereIsNoOtherProgram() throws Exception {
+        write("lib/counter.py", NODE.formatted("add_ok"));
+        assertEquals("lib/counter.py: 4", find());
+        write("echo.py", NODE.formatted("echo_ok"));
+        assertEquals("echo.py: 1", find());
+    }
+
+    @Test
+    void aPanicAtTheStartIsShownWithItsReason() throws Exception {
+        Shell.program(folder.resolve("echo-node"), """
+                printf "thread 'main' panicked at src/main.rs:3:5:\\nno argument\\nnote: run with a backtrace\\n" >&2
+                exit 101""");
+        write("src/echo.py", NODE.formatted("echo_ok"));
+        find();
+        assertEquals(List.of("echo-node was not tested: it exits with status 101 as it starts: panic: no argument "
+                + "(main.rs:3)"), notes);
     }
 
     @Test

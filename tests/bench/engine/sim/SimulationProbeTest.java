@@ -12,6 +12,7 @@ import bench.node.LaunchSpec;
 import bench.node.NodeFactory;
 import bench.node.external.ExternalSimNode;
 import bench.node.preload.ShimBuild;
+import bench.program.go.GoBuildInfo;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -266,6 +267,10 @@ class SimulationProbeTest {
         assertTrue(valid("./node", broadcast).out().startsWith("Engine: sim "));
         assertTrue(valid("./node/main.go", broadcast).out().startsWith("Engine: sim "));
         assertTrue(valid("go run node/main.go", broadcast).out().startsWith("Engine: sim "));
+
+        String advice = new GoBuildInfo("cmd/go", null, List.of(), false, false, List.of())
+                .whyNotCurrent(Contexts.in(folder)); // a start script has called go run
+        assertTrue(advice.contains("Give --bin the source that follows go run"), advice);
     }
 
     /** A clock inside Go runs one goroutine at a time, and this one would never let another do its part. */
