@@ -20,8 +20,9 @@ class NodeDisksTest {
             assert disk == os.environ["MAELSTROM_DISK"]
             with open(disk + "/starts", "a+") as starts:
                 starts.seek(0)
-                print("starts before:", len(starts.readlines()), file=sys.stderr, flush=True)
+                before = len(starts.readlines())
                 starts.write("one\\n")
+            os.write(2, b"starts before: %d\\n" % before)
             """ + Python.ECHO;
 
     private static final String STARTER_IN_PYTHON = """
@@ -40,8 +41,8 @@ class NodeDisksTest {
                         FileChannel starts = FileChannel.open(node.disk().resolve("starts"), StandardOpenOption.CREATE,
                                 StandardOpenOption.WRITE);
                         starts.lock();
-                        node.log("starts before: " + starts.size() / 4);
                         starts.write(ByteBuffer.wrap("one\\n".getBytes()), starts.size());
+                        node.log("starts before: " + (starts.size() / 4 - 1));
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
@@ -72,11 +73,13 @@ class NodeDisksTest {
         assertEquals(0, run.status(), run.out() + run.err());
         int all = 0;
         for (String node : List.of("n0", "n1")) {
-            List<String> logged = Files.readAllLines(folder.resolve("store/latest/node-logs/" + node + ".log"));
-            assertEquals(IntStream.range(0, logged.size()).mapToObj(before -> "starts before: " + before).toList(),
-                    logged.stream().map(line -> line.replaceFirst("^[\\d.]+ s  ", "")).toList());
-            assertEquals(logged.size(), Files.readAllLines(folder.resolve("store/latest/disks/" + node + "/starts"))
-                    .size());
+            List<String> logged = Files.readAllLines(folder.resolve("store/latest/node-logs/" + node + ".log")).stream()
+                    .map(line -> line.replaceFirst("^[\\d.]+ s  ", "")).toList();
+            int stored = Files.readAllLines(folder.resolve("store/latest/disks/" + node + "/starts")).size();
+            // In real time, a restarted node can be killed again between its write and its log line.
+            assertEquals(IntStream.range(0, stored).mapToObj(before -> "starts before: " + before)
+                    .filter(line -> engine.equals("sim") || line.endsWith(" 0") || logged.contains(line)).toList(),
+                    logged);
             all += logged.size();
         }
         assertTrue(all > 2, "no node was killed");
