@@ -47,8 +47,11 @@ public final class Carriers {
             String body = send.body();
             if (run.isToNode(send.src(), send.dest()) && body.contains(value)) { // a quick check: there may be many
                 Set<String> names = new HashSet<>();
-                walk("", Json.tree(body),
-                        (field, scalar) -> names.addAll(scalar.equals(value) ? Set.of(field) : Set.of()));
+                walk("", Json.tree(body), (field, scalar) -> {
+                    if (scalar.equals(value)) {
+                        names.add(field);
+                    }
+                });
                 if (!names.isEmpty()) {
                     mentionedTo.add(send.dest());
                 }
@@ -69,7 +72,8 @@ public final class Carriers {
         } else if (json.isArray()) {
             json.forEach(item -> walk(field, item, visitor));
         } else {
-            visitor.accept(field, json.toString());
+            // Gossip can have millions of numbers, and toString() would create a JSON generator for each.
+            visitor.accept(field, json.isIntegralNumber() ? json.asString() : json.toString());
         }
     }
 
