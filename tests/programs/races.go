@@ -36,6 +36,7 @@ type node struct {
 	reads    int
 	latest   int
 	settings map[string]int
+	table    []*int
 }
 
 func has(race string) bool { return slices.Contains(os.Args, race) }
@@ -116,6 +117,9 @@ func (n *node) tick() {
 
 func main() {
 	n := &node{settings: map[string]int{"peers": 0}}
+	if has("large") { // no race, but a heap of 80 MB
+		n.table = make([]*int, 10_000_000)
+	}
 	go n.tick()
 	for input := bufio.NewScanner(os.Stdin); input.Scan(); {
 		var m message

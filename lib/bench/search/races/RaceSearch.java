@@ -36,8 +36,11 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
     /** A run ends here, so that a node that sends much costs no more than others. */
     private static final int MOST_MESSAGES = 600;
 
-    /** Garbage collection can make two runs of a seed differ, so it happens only if memory gets short. */
-    private static final Map<String, String> COLLECTOR = Map.of("GOGC", "off", "GOMEMLIMIT", "64MiB");
+    /**
+     * Garbage collection can make two runs of a seed differ. With this setting, the first one comes at a heap of 64 MB.
+     * A memory limit would not do: Go collects without a pause in a node that needs more.
+     */
+    private static final String GC_PERCENT = "1600";
 
     private record Run(List<DataRace> races, Optional<NodeFailure> broken) {
     }
@@ -98,7 +101,7 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
         AtomicInteger starts = new AtomicInteger();
         return ExternalSimNode.factory(launch, null).madeBy(around -> {
             Map<String, String> environment = new HashMap<>(launch.environment());
-            environment.putAll(COLLECTOR);
+            environment.put("GOGC", GC_PERCENT);
             environment.put("GORACE", "atexit_sleep_ms=0 log_path=\"%s/%06d\"".formatted(logs, starts.addAndGet(1)));
             LaunchSpec own = new LaunchSpec(launch.of(binary.file()).words(), launch.folder(), environment);
             return ExternalSimNode.factory(own, null).create(around.withoutStalls());

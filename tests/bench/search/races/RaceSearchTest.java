@@ -67,6 +67,11 @@ class RaceSearchTest {
         assertFalse(json().contains("data race"));
     }
 
+    @Test
+    void aNodeWithALargeHeapIsChecked() {
+        assertContains(test(shell, 0, "large"), NONE);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"slice", "counter", "field", "handover"})
     void aRaceOnAVariableIsAWarningWithItsLines(String race) throws IOException {
