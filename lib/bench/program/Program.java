@@ -173,7 +173,9 @@ public sealed interface Program {
         List<String> found = Stream.concat(TALKATIVE.contains(command) ? Stream.of("--silent") : Stream.of(),
                 args.stream().map(arg -> absolute(arg, context))).toList();
         boolean isName = !command.contains(File.separator) && !command.endsWith(".java");
-        if (isName && !Files.exists(file)) {
+        // A folder named node or ruby must not hide the interpreter.
+        boolean isOnlyFolder = Files.isDirectory(file) && GoSource.of(file, found).isEmpty();
+        if (isName && (!Files.exists(file) || isOnlyFolder && context.onPath(command).isPresent())) {
             return new Executable(context.onPath(command).orElseThrow(() -> new BuildException(
                     "--bin: there is no file " + file.normalize() + ", and no program " + command + " on the PATH"
                             + Optional.of(WslPaths.program(command)).filter(other -> !other.equals(command)
