@@ -60,6 +60,10 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
     private record Row(Challenge level, Submission submission, Challenge tested, Future<TestResult> result) {
     }
 
+    /** Why programs could not be run. All those of a project that does not build have the same reason. */
+    private record Refusal(String sign, List<String> reason) {
+    }
+
     /** Tests the programs, and prints a row for each test in the order of the levels. */
     List<TestResult> fill(TerminalStream out) throws IOException, InterruptedException {
         List<Submission> submissions = folder.isPresent() ? submissions(folder.get()) : solutions();
@@ -68,22 +72,22 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
                         "").stripTrailing())
                 : "| " + String.join(" | ", MARKDOWN) + " |\n" + "| --- ".repeat(MARKDOWN.size()) + "|");
         List<TestResult> results = new ArrayList<>();
-        Map<String, TestResult> refused = new LinkedHashMap<>();
+        Map<Refusal, Set<String>> refused = new LinkedHashMap<>();
         try (LevelScheduler scheduler = new LevelScheduler(testsAtOnce())) {
             for (Row row : schedule(submissions, scheduler)) {
                 TestResult result = await(row);
                 results.add(result);
                 if (result.engine().isEmpty()) {
-                    refused.put(row.submission.shown(), result);
+                    refused.computeIfAbsent(new Refusal(sign(result), result.story()), _ -> new LinkedHashSet<>())
+                            .add(row.submission.shown());
                 } else {
                     out.println(!out.isTerminal() ? markdown(row, result)
                             : row(out, row.level, result) + details(row.tested, row.submission, result));
                 }
             }
         }
-        refused.forEach((script, result) ->
-                out.println("\n" + sign(result) + " " + script + " could not be run:\n"
-                        + String.join("\n", result.story())));
+        refused.forEach((refusal, programs) -> out.printf("%n%s %s could not be run:%n%s%n", refusal.sign,
+                String.join(", ", programs), String.join("\n", refusal.reason)));
         out.println("\n" + summary(results));
         return results;
     }

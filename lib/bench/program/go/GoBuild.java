@@ -27,7 +27,8 @@ public record GoBuild(Context context, Cache cache) {
             // Real time needs no library. The simulator calls buildDynamic, and reports the reason.
             GoCommand.Result result = go(command(source), source, List.of(), source.targets());
             if (!result.isSuccess()) {
-                throw new BuildException(result.errors().lines().limit(LONGEST_COMPLAINT)
+                throw new BuildException(result.errors().lines().filter(line -> !line.startsWith("go: downloading "))
+                        .limit(LONGEST_COMPLAINT)
                         .map(line -> PLACE.matcher(line).replaceFirst(place -> Matcher.quoteReplacement(
                                 context.shown(source.folder().resolve(place.group()).normalize()).toString())))
                         .collect(Collectors.joining("\n")));
