@@ -14,9 +14,6 @@ public final class ExecDiagnostics {
     /** How to come from a file that no system starts to one that it does, by the ending of its name. */
     private static final Map<String, String> INSTEAD = paragraph(1);
 
-    private static final List<String> TYPESCRIPT_MANIFESTS =
-            List.of("package.json", "deno.json", "deno.jsonc", "deno.lock");
-
     /** Such as {@code broadcast.java.txt}: some editors, and Windows, add an ending that they do not show. */
     private static final Pattern HIDDEN_ENDING = Pattern.compile("(.+\\.(?:java|py|js|rb|go|sh))\\.txt");
 
@@ -134,17 +131,9 @@ public final class ExecDiagnostics {
     }
 
     private static Optional<String> interpreter(Path file) {
-        return ending(file).equals(".ts") && isInDenoProject(file) ? Optional.of("deno run --allow-all")
-                : Optional.ofNullable(INTERPRETERS.get(ending(file)));
+        return Optional.ofNullable(ending(file).equals(".ts") ? TypeScriptRuntime.commandFor(file)
+                : INTERPRETERS.get(ending(file)));
     }
-
-    /** The nearest manifest decides. A project for both Node.js and Deno runs on Node.js. */
-    private static boolean isInDenoProject(Path file) {
-        return Stream.iterate(file.getParent(), Objects::nonNull, Path::getParent)
-                .flatMap(folder -> TYPESCRIPT_MANIFESTS.stream().filter(name -> Files.exists(folder.resolve(name))))
-                .findFirst().filter(name -> name.startsWith("deno")).isPresent();
-    }
-
     /** The interpreter in the first line, if it is here. */
     private static Optional<List<String>> namedInFirstLine(String begin, Context context) {
         return FIRST_LINE.matcher(begin).results().map(line -> List.of(line.group(1).strip().split("\\s+")))

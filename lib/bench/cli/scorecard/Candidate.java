@@ -106,6 +106,20 @@ record Candidate(Found program, String workload, List<Challenge> levels, Evidenc
         return levels;
     }
 
+    /** Empty for a binary, a start script or a manifest, which may stand for a source in any language. */
+    Optional<String> language() {
+        String extension = program.source().getFileName().toString().replaceFirst("^[^.]*$|.*\\.", "");
+        return Optional.ofNullable(switch (program.isGo() ? "go" : extension) {
+            case "go" -> "Go";
+            case "rs" -> "Rust";
+            case "py" -> "Python";
+            case "rb" -> "Ruby";
+            case "java", "jar" -> "Java";
+            case "js", "mjs", "cjs", "ts" -> "JavaScript";
+            default -> null;
+        });
+    }
+
     boolean competesWith(Candidate other) {
         return !Collections.disjoint(levels, other.levels);
     }

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.cli.course.Catalogue.Challenge;
 import bench.program.ExecDiagnostics;
+import bench.program.discover.NodeRecognizer;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.ProgramFinder.Sign;
 
@@ -30,16 +31,37 @@ record LevelAssigner(Context context, StartChecker starts, List<String> notes) {
         List<Candidate> left = new ArrayList<>(all);
         for (Candidate candidate : replaceable) {
             List<Candidate> rivals = all.stream().filter(candidate::competesWith).toList();
-            if (rivals.stream().anyMatch(this::works)) {
+            if (rivals.stream().map(Candidate::program).anyMatch(this::works)) {
                 left.remove(candidate);
-                left.removeIf(each -> rivals.contains(each) && !best.contains(each.program()) && !works(each));
+                left.removeIf(each -> rivals.contains(each) && !best.contains(each.program())
+                        && !works(each.program()));
                 notes.add(context.shown(candidate.program().file()) + " was not tested: it "
                         + starts.known(candidate.program()).error().orElse(WHY_A_MODULE_IS_SKIPPED));
             }
         }
-        return Candidate.assign(left);
+        Map<Found, List<Challenge>> levels = Candidate.assign(left);
+        for (String language : left.stream().flatMap(each -> each.language().stream()).distinct().toList()) {
+            levels.putAll(assignWithin(language, left, levels));
+        }
+        return levels;
     }
 
+    /**
+     * A node in another language is a solution of its own, not an old attempt. Returns those in this language that
+     * work, and get more levels without their rivals in other languages.
+     */
+    private Map<Found, List<Challenge>> assignWithin(String language, List<Candidate> all,
+                                                     Map<Found, List<Challenge>> soFar) throws InterruptedException {
+        List<Candidate> own = all.stream().filter(each -> each.language().equals(Optional.of(language))).toList();
+        Map<Found, List<Challenge>> levels = Candidate.assign(
+                all.stream().filter(each -> own.contains(each) || each.language().isEmpty()).toList());
+        levels.keySet().retainAll(own.stream().map(Candidate::program).toList());
+        levels.entrySet().removeIf(each -> each.getValue().equals(soFar.get(each.getKey()))
+                || !NodeRecognizer.isLikelyNode(each.getKey()));
+        checkStarts(levels.keySet().stream());
+        levels.keySet().removeIf(program -> !works(program));
+        return levels;
+    }
     private boolean isReplaceable(Found program) {
         StartChecker.Result start = starts.known(program);
         boolean isStartScript = START_SCRIPT.matcher(program.file().getFileName().toString()).matches()
@@ -47,8 +69,8 @@ record LevelAssigner(Context context, StartChecker starts, List<String> notes) {
         return start.isLibrary() || isStartScript && !start.answers() && start.error().isPresent();
     }
 
-    private boolean works(Candidate candidate) {
-        return isBuiltByBench(candidate.program()) || starts.known(candidate.program()).answers();
+    private boolean works(Found program) {
+        return isBuiltByBench(program) || starts.known(program).answers();
     }
 
     /** Such a program is not started here, because its test says more about it. */

@@ -7,9 +7,9 @@ import bench.cli.course.Catalogue;
 /** Reads levels from the names of programs and folders: {@code ch3a}, {@code kafka_b}, {@code txn-single-node}. */
 final class LevelNames {
 
-    /** A challenge's number with the letters of its parts: {@code 3a}, {@code 03-c}, {@code 6bc}. */
+    /** A challenge's number with the letters of its parts: {@code 3a}, {@code 03-c}, {@code 6bc}, {@code 3b2}. */
     private static final Pattern NUMBERED = Pattern.compile(
-            "(?<![0-9])0?([356])(?:-([a-e])|((?=[a-e])a?b?c?d?e?))(?![a-z0-9])");
+            "(?<![0-9])0?([356])(?:-([a-e])|((?=[a-e])a?b?c?d?e?))(?=[0-9]?\\b|\\1[a-e]\\b)");
 
     /** Only the letters, as the last word of a name. */
     private static final Pattern LETTERS = Pattern.compile("(?:^|-)((?=[a-e])a?b?c?d?e?)$");

@@ -10,6 +10,7 @@ import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.ExecDiagnostics;
 import bench.program.Program;
+import bench.program.discover.NodeRecognizer;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.PythonPath;
 import bench.program.java.Build;
@@ -143,6 +144,8 @@ final class StartChecker {
             return builds.javaScriptOf(program.file()).map(script -> List.of("node", script.toString()));
         } else if (file.endsWith(".jar")) {
             return Optional.of(List.of(Build.Jdk.current().java().toString(), "-jar", file));
+        } else if (NodeRecognizer.isGradleLauncher(program.file())) {
+            return Optional.of(List.of("JAVA_HOME=" + System.getProperty("java.home"), file));
         } else if (Files.exists(Path.of(file + ".dll"))) {
             return Optional.of(List.of("dotnet", file + ".dll"));
         }

@@ -70,7 +70,6 @@ public record Submission(String shown, Path file, List<String> words, List<Chall
     }
 
     private static String shown(Path top, Found program) {
-        String path = top.relativize(program.file()).toString();
-        return program.name().equals(program.file().getFileName().toString()) ? path : path + " " + program.name();
+        return program.shownAt(top.relativize(program.file()));
     }
 }

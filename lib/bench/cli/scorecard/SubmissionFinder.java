@@ -68,6 +68,7 @@ public final class SubmissionFinder {
         Map<Found, List<Challenge>> levels = new LevelAssigner(context, starts, notes).assign(candidates);
         // A node that lost all its levels to programs with clearer names is a second solution for them.
         levels.putAll(Candidate.assign(probed.stream().filter(each -> !levels.containsKey(each.program())).toList()));
+        notePassedOver(candidates, levels.keySet());
         levels.keySet().forEach(program -> StaleBinary.warning(program.file(), context).ifPresent(notes::add));
         if (levels.keySet().stream().allMatch(program -> program.sign() == Sign.UNBUILT)) {
             programs.stream().filter(program -> !levels.containsKey(program) && NodeRecognizer.isUnbuiltMain(program))
@@ -101,6 +102,21 @@ public final class SubmissionFinder {
         return other.source().equals(source.file()) && !other.file().equals(source.file());
     }
 
+    /** Names the nodes that got no level, except for the builds, start scripts and modules of those that did. */
+    private void notePassedOver(List<Candidate> candidates, Set<Found> tested) throws InterruptedException {
+        Map<String, List<Found>> byReason = new LinkedHashMap<>();
+        for (Candidate candidate : candidates) {
+            Found program = candidate.program();
+            if (!tested.contains(program) && candidate.language().isPresent() && NodeRecognizer.isLikelyNode(program)
+                    && tested.stream().noneMatch(other -> isStartedBy(program, other))
+                    && (program.sign() == Sign.CERTAIN || starts.check(program).answers())) {
+                byReason.computeIfAbsent(candidate.levels().isEmpty() ? "no challenge of fly.io has its workload."
+                        : "other programs take its levels.", _ -> new ArrayList<>()).add(program);
+            }
+        }
+        byReason.forEach((reason, same) -> note("was not tested: " + reason, same));
+    }
+
     private void noteOtherCommands(Set<Found> programs) {
         Map<String, List<Found>> byReason = new LinkedHashMap<>();
         for (Found program : programs) {
@@ -114,7 +130,7 @@ public final class SubmissionFinder {
 
     /** One note for all programs to which it applies. */
     private void note(String predicate, List<Found> programs) {
-        List<String> files = programs.stream().map(each -> context.shown(each.file()).toString()).toList();
+        List<String> files = programs.stream().map(each -> each.shownAt(context.shown(each.file()))).toList();
         notes.add(files.getFirst() + " " + predicate + (files.size() == 1 ? "" : (predicate.endsWith(".") ? "" : ".")
                 + " The same holds for " + String.join(", ", files.subList(1, files.size())) + "."));
     }
@@ -189,11 +205,11 @@ public final class SubmissionFinder {
     /** Whether a file such as {@code handlers/echo.py} is only a part of a program that serves the same workload. */
     private boolean isModule(Candidate candidate, List<Candidate> probed) throws InterruptedException {
         Found program = candidate.program();
-        if (probed.stream().noneMatch(each -> each.workload().equals(candidate.workload()))) {
-            return false;
-        } else if (program.isGo()) {
-            return !Files.isDirectory(program.file()) && !GoSource.hasMain(program.file());
-        } else if (program.sign() == Sign.CERTAIN) {
+        boolean isServed = probed.stream().anyMatch(each -> each.workload().equals(candidate.workload()));
+        if (program.isGo()) {
+            return !Files.isDirectory(program.file()) && !GoSource.hasMain(program.file())
+                    && (isServed || servesOnlyOtherWorkloads(candidate));
+        } else if (!isServed || program.sign() == Sign.CERTAIN) {
             return false;
         }
         if (program.sign() == Sign.SOURCE) {
@@ -206,10 +222,24 @@ public final class SubmissionFinder {
         return true;
     }
 
+    /** A package often keeps the files of earlier challenges, which its main function no longer calls. */
+    private boolean servesOnlyOtherWorkloads(Candidate candidate) throws InterruptedException {
+        Set<String> workloads = probe(candidate.program()).workloads;
+        boolean isUnused = !workloads.isEmpty() && !workloads.contains(candidate.workload());
+        if (isUnused) {
+            note("was not tested: the program of its package does not answer requests of %s."
+                    .formatted(candidate.workload()), List.of(candidate.program()));
+        }
+        return isUnused;
+    }
+
     /** Why a program cannot be started at all. Finding that out here saves a test for each of its levels. */
     private Optional<String> refusal(Found program) throws InterruptedException {
         Optional<String> buildError = builds.errorOf(program);
         StartChecker.Result start = buildError.isPresent() ? starts.check(program) : starts.known(program);
+        if (start.isLibrary() && program.sign() == Sign.SOURCE && !NodeRecognizer.isLikelyNode(program)) {
+            return Optional.of("It ends without reading a message, so it may be a library.");
+        }
         return start.answers() ? Optional.empty() // an earlier build may still work
                 : buildError.or(() -> whyNoCommand(program)).or(() -> start.error().map("It "::concat));
     }

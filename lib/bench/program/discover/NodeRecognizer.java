@@ -21,7 +21,8 @@ public final class NodeRecognizer {
     private static final Pattern TOOL = Pattern.compile("(?i)(.*[^a-z])?(tests?|spec|bench|check|setup)([^a-z].*)?");
 
     /** An entry point may leave the protocol to the modules around it. */
-    private static final Pattern ENTRY_POINT = Pattern.compile("(?i)(_*main_*|index|app|server|node)\\.\\w+");
+    private static final Pattern ENTRY_POINT = Pattern.compile(
+            "(?i)(maelstrom[-_])?(_*main_*|index|app|server|node)(\\.\\w+)?");
 
     private static final Pattern MAIN = Pattern.compile("\\b[Mm]ain\\s*\\(");
 
@@ -54,7 +55,7 @@ public final class NodeRecognizer {
             } else if (file.toString().endsWith(".jar")) {
                 return jarMentionsProtocol(file);
             }
-            return GRADLE_LAUNCHER.matcher(file.toString()).matches() || isLikelyNodeScript(program);
+            return isGradleLauncher(file) || isLikelyNodeScript(program);
         } catch (IOException e) {
             return false; // nothing is known about a file that cannot be read
         }
@@ -68,6 +69,11 @@ public final class NodeRecognizer {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /** Whether this is the start script that {@code gradle installDist} writes. */
+    public static boolean isGradleLauncher(Path file) {
+        return GRADLE_LAUNCHER.matcher(file.toString()).matches();
     }
 
     static boolean mentionsProtocol(String source) {
@@ -87,7 +93,8 @@ public final class NodeRecognizer {
             return false;
         }
         boolean isEntryPoint = ENTRY_POINT.matcher(program.name()).matches() || file.endsWith("pyproject.toml");
-        return isEntryPoint ? sourcesMentionProtocol(file.getParent())
+        Path project = file.getParent().endsWith("bin") ? file.getParent().getParent() : file.getParent();
+        return isEntryPoint ? mentionsProtocol(text) || sourcesMentionProtocol(project)
                 : !file.endsWith("package.json") && mentionsProtocol(text);
     }
 

@@ -40,6 +40,11 @@ public final class ProgramFinder {
             return new Found(name, file, command, sign, source);
         }
 
+        /** The path of its file, followed by its name if that file is a manifest of several programs. */
+        public String shownAt(Path path) {
+            return name.equals(file.getFileName().toString()) ? path.toString() : path + " " + name;
+        }
+
         public boolean isGo() {
             return Files.isDirectory(file) || name.endsWith(".go");
         }
@@ -57,9 +62,6 @@ public final class ProgramFinder {
     private static final Set<String> LEFT_OUT = Set.of("store", "lib", "node_modules", "vendor", "venv", "env", "deps",
             "site-packages", "__pycache__", "__MACOSX", "incremental", "CMakeFiles", "obj", "test", "tests", "spec",
             "doc", "docs", "examples", "benches", "scripts", "tools");
-
-    /** A copy of upstream Maelstrom has demo nodes, and one of these files: its jar is often not committed. */
-    private static final List<String> UPSTREAM_FILES = List.of("lib/maelstrom.jar", "demo/ruby/echo.rb");
 
     /** Swift builds into this one. */
     private static final String HIDDEN_OUTPUT = ".build";
@@ -135,15 +137,23 @@ public final class ProgramFinder {
     private static boolean isLeftOut(Path folder) {
         String name = folder.getFileName().toString();
         return name.startsWith(".") && !name.equals(HIDDEN_OUTPUT) || LEFT_OUT.contains(name)
-                || UPSTREAM_FILES.stream().map(folder::resolve).anyMatch(Files::exists)
+                || isUpstreamMaelstrom(folder)
                 || name.equals("build") && folder.getParent().endsWith("debug") // Cargo's own
                 || name.equals("build") && folder.getParent().endsWith("release");
+    }
+
+    /** A copy has demo nodes, but often no jar. Gradle, too, writes such a jar, for a module named maelstrom. */
+    private static boolean isUpstreamMaelstrom(Path folder) {
+        return Files.exists(folder.resolve("demo/ruby/echo.rb"))
+                || Files.exists(folder.resolve("lib/maelstrom.jar")) && Files.exists(folder.resolve("maelstrom"));
     }
 
     /** The program that a file is, or belongs to; empty if it is none. */
     private static Optional<Found> of(Path file, boolean isOnTop, Context context) throws IOException {
         String name = file.getFileName().toString();
-        if (name.endsWith(".go") || Files.isDirectory(file)) {
+        if (name.endsWith(".go") && Files.isRegularFile(file) && !GoSource.isInPackage(file)) {
+            return Optional.empty();
+        } else if (name.endsWith(".go") || Files.isDirectory(file)) {
             boolean isOne = GoSource.of(file, List.of()).isPresent() && (isOnTop || GoSource.hasMain(file))
                     && GoSource.filesIn(file).stream().filter(GoSource::hasMain).count() < 2; // else each file is one
             Path program = isOnTop ? file : GoSource.alone(file);

@@ -13,6 +13,8 @@ public final class GoSource {
             "-tags", "-toolexec", "-exec");
 
     private static final Pattern MAIN = Pattern.compile("(?m)^func\\s+main\\s*\\(");
+    /** Go leaves out tests, and files whose names begin with a dot or an underscore. */
+    private static final Pattern PACKAGE_FILE = Pattern.compile("[^._].*(?<!_test)\\.go");
     private static final int LONGEST_FILE = 1 << 20;
 
     private GoSource() {
@@ -64,14 +66,17 @@ public final class GoSource {
         return filesIn(folder).stream().filter(GoSource::hasMain).toList();
     }
 
-    /** The files in Go of a folder, without tests. */
+    /** The Go files of a folder's package. */
     public static List<Path> filesIn(Path folder) {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith(".go") && !file.toString().endsWith("_test.go")
-                    && Files.isRegularFile(file)).sorted().toList();
+            return files.filter(GoSource::isInPackage).sorted().toList();
         } catch (IOException e) {
             return List.of();
         }
+    }
+
+    public static boolean isInPackage(Path file) {
+        return PACKAGE_FILE.matcher(file.getFileName().toString()).matches() && Files.isRegularFile(file);
     }
 
     public static boolean hasMain(Path file) {

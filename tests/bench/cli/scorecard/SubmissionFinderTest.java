@@ -55,7 +55,7 @@ class SubmissionFinderTest {
     /** Fake tools belong into {@code .bin}. */
     private String find() throws Exception {
         Shell shell = Shell.in(folder).with("PATH", folder.resolve(".bin") + ":" + System.getenv("PATH"))
-                .with("MAELSTROM_USER_JAVA_HOME", "/users/jdk");
+                .with("JAVA_HOME", "/users/jdk").with("MAELSTROM_USER_JAVA_HOME", "/users/jdk");
         Context context = Contexts.of(shell, OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), 1,
                 Context.NodeLimits.DEFAULT);
         Builder builder = new Builder(context, Contexts.cache(cache), Path.of("jbang"));
@@ -79,12 +79,13 @@ class SubmissionFinderTest {
             txn_read_uncommitted.py txn_single.py     | txn_read_uncommitted.py: 6b, txn_single.py: 6a
             3e-multi-node-broadcast.py                | 3e-multi-node-broadcast.py: 3e
             kafka.py performant_kafka.py              | kafka.py: 5a 5b, performant_kafka.py: 5c
+            ch3b2-broadcast.py broadcast_3d3e.py      | broadcast_3d3e.py: 3d 3e, ch3b2-broadcast.py: 3b
             5-bad-kafka.py                            | 5-bad-kafka.py: 5a 5b 5c
             counter/cas/main.py counter/crdt/main.py  | counter/cas/main.py: 4, counter/crdt/main.py: 4
             """)
     void aNameWithALevelGetsOnlyThatLevel(String files, String levels) throws Exception {
         for (String name : files.split(" ")) {
-            write(name, "");
+            write(name, NODE.formatted(""));
         }
         assertEquals(levels, find());
     }
@@ -124,6 +125,62 @@ class SubmissionFinderTest {
         assertEquals("src/main.ts: 1", find());
         write("src/package.json", "{}");
         assertEquals("", find());
+    }
+
+    @Test
+    void typeScriptInABunProjectRunsOnBun() throws Exception {
+        write("package.json", "{}");
+        write("bun.lockb", "");
+        write("main.ts", NODE.formatted("echo_ok"));
+        Shell.program(folder.resolve(".bin/bun"), "[ $1 = run ] && exec python3 \"$2\"");
+        assertEquals("main.ts: 1", find());
+    }
+
+    @Test
+    void eachLanguageHasItsOwnSolutionsAndOtherNodesAreNamed() throws Exception {
+        Shell.program(folder.resolve(".bin/ruby"), "exec python3 \"$1\"");
+        for (String name : List.of("kafka.py", "kafka_5c.py", "old/kafka.py", "ruby/src/kafka.rb", "g_set.py")) {
+            write(name, NODE.formatted("send_ok"));
+        }
+        assertEquals("kafka.py: 5a 5b, kafka_5c.py: 5c, ruby/src/kafka.rb: 5a 5b 5c", find());
+        assertEquals(List.of("g_set.py was not tested: no challenge of fly.io has its workload.",
+                "old/kafka.py was not tested: other programs take its levels."), notes);
+    }
+
+    @Test
+    void anEntryPointInBinMayLeaveTheProtocolToLib() throws Exception {
+        write("lib/loop.py", NODE.formatted("add_ok"));
+        write("bin/server", "#!/usr/bin/env python3\nexec(open('lib/loop.py').read())");
+        assertEquals("bin/server: 4", find());
+    }
+
+    @Test
+    void goFilesThatThePackageDoesNotUseGetNoLevel() throws Exception {
+        Shell.assumeThereIs("go");
+        write("main.go", """
+                package main
+                import ("bufio"; "fmt"; "os")
+                func main() {
+                    input := bufio.NewScanner(os.Stdin)
+                    for i, kind := range []string{"init_ok", "generate_ok"} {
+                        input.Scan()
+                        fmt.Printf(`{"dest":"c1","body":{"type":%q,"in_reply_to":%d}}`+"\\n", kind, i+1)
+                    }
+                }""");
+        write("echo.go", "package main\nfunc serveEcho() {}");
+        write("_kafka.go", "package main\nfunc main() {}");
+        assertEquals("main.go: 2", find());
+        assertEquals(List.of("echo.go was not tested: the program of its package does not answer requests of echo."),
+                notes);
+    }
+
+    @Test
+    void aGradleLauncherIsFoundBesideAModuleNamedMaelstromAndGetsANewerJava() throws Exception {
+        write(".bin/node", NODE.formatted("add_ok"));
+        write("build/install/app/lib/maelstrom.jar", "");
+        Shell.program(folder.resolve("build/install/app/bin/app"),
+                "[ \"$JAVA_HOME\" = '%s' ] && exec python3 .bin/node".formatted(System.getProperty("java.home")));
+        assertEquals("build/install/app/bin/app: 4", find());
     }
 
     @Test
@@ -183,6 +240,7 @@ class SubmissionFinderTest {
     @Test
     void aLibraryNamedAfterAWorkloadGetsNoLevel() throws Exception {
         write("kafka.py", "LOGS = {}");
+        assertEquals("kafka.py: 5a 5b 5c refused", find());
         write("kafka_single_node.py", NODE.formatted("send_ok"));
         assertEquals("kafka_single_node.py: 5a", find());
     }
