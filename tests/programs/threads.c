@@ -3,6 +3,8 @@
 #define _GNU_SOURCE
 #include "checks.h"
 #include <errno.h>
+#include <signal.h>
+#include <sys/mman.h>
 #include <threads.h>
 
 static mtx_t lock;
@@ -160,6 +162,15 @@ static void *measure(void *unused) {
     return unused;
 }
 
+// How a thread of Ruby ends: it frees its signal stack, and does not tell the kernel.
+static void *freeSignalStack(void *unused) {
+    stack_t stack = {.ss_size = 1 << 16};
+    stack.ss_sp = mmap(0, stack.ss_size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    CHECK("sigaltstack", !sigaltstack(&stack, 0));
+    munmap(stack.ss_sp, stack.ss_size);
+    return unused;
+}
+
 int main(void) {
     waitAsInC11();
     waitForLocks();
@@ -167,6 +178,8 @@ int main(void) {
     waitForLent();
     cancelThreads();
     pthread_t thread;
+    pthread_create(&thread, 0, freeSignalStack, 0);
+    pthread_join(thread, 0);
     pthread_create(&thread, 0, measure, 0);
     pthread_join(thread, 0);
     answerAll(0);

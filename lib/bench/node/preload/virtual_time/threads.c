@@ -11,6 +11,8 @@ static int threadCount;
 
 /* Ends a thread after its destructors, which may wait and wake others: libc calls them in several rounds. */
 static void end(void *thread) {
+    /* Ruby has freed the thread's signal stack by now. The filter would still use it, for libc's last calls. */
+    raw(SYS_sigaltstack, (long) &(stack_t) {.ss_flags = SS_DISABLE}, 0, 0, 0, 0, 0);
     if (!isSimulated()) return;
     if (++me->rounds < PTHREAD_DESTRUCTOR_ITERATIONS) {
         pthread_setspecific(ending, thread);
