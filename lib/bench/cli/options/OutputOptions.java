@@ -56,6 +56,11 @@ public final class OutputOptions {
         }
     }
 
+    /** Whether another command, such as a scorecard, has started this test. */
+    public boolean isNested() {
+        return storeTo != null;
+    }
+
     public Request.Prints prints() {
         return new Request.Prints(logStderr, logNetSend, logNetRecv, letNodesEnd, false);
     }

@@ -40,7 +40,7 @@ final class SwarmPhase {
     private final OptionalInt wanted;
     private final Optional<FailureMemory> memory;
     private final boolean isSeedGiven;
-    private final boolean isSeedFixed;
+    private final boolean isThorough;
     private Request request;
     private int cores;
     private int played;
@@ -55,10 +55,10 @@ final class SwarmPhase {
     /**
      * @param wanted      how many randomized runs; empty for as many as the plan has
      * @param isSeedGiven whether somebody wants to repeat a search, which then comes before a remembered failure
-     * @param isSeedFixed whether the verdict must be the same everywhere, as in a class: then it waits for a race build
+     * @param isThorough  whether to wait for a first race build, so that the verdict does not depend on the cache
      */
     SwarmPhase(FailureDisplay display, OptionalInt wanted, Optional<FailureMemory> memory, boolean isSeedGiven,
-               boolean isSeedFixed) {
+               boolean isThorough) {
         this.context = display.context();
         this.engine = display.engine();
         this.display = display;
@@ -66,7 +66,7 @@ final class SwarmPhase {
         this.wanted = wanted;
         this.memory = memory;
         this.isSeedGiven = isSeedGiven;
-        this.isSeedFixed = isSeedFixed;
+        this.isThorough = isThorough;
         this.request = display.request();
         this.cores = context.processors();
     }
@@ -180,7 +180,7 @@ final class SwarmPhase {
         if (official.isPresent() && official.get().ending() != Status.VALID) {
             return official.get();
         }
-        Optional<RaceCheck> raceCheck = failsEarly ? Optional.empty() : RaceCheck.begin(engine, request, isSeedFixed);
+        Optional<RaceCheck> raceCheck = failsEarly ? Optional.empty() : RaceCheck.begin(engine, request, isThorough);
         SwarmResult others = play(rest, count);
         Optional<Engine.Result> verdict = others.showsBug() ? fail(others, official)
                 : raceCheck.isPresent() ? checkRaces(raceCheck.get(), others, official)

@@ -382,7 +382,7 @@ public class TestCommand extends Subcommand {
         return new SwarmPhase(new FailureDisplay(context(), cli.engines.sim(), request, bin, args),
                 hunt.otherRuns(context()),
                 hunt.grade ? Optional.empty() : Optional.of(FailureMemory.of(context(), request, bin, level)),
-                hunt.searchSeed != null, hunt.searchSeed(context()).isPresent());
+                hunt.searchSeed != null, hunt.searchSeed(context()).isPresent() || output.isNested());
     }
 
     /** Whether a failure in the search fails the test, also where upstream Maelstrom is installed. */

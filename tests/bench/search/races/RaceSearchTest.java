@@ -149,12 +149,9 @@ class RaceSearchTest {
         assertContains(MaelstromCommand.run(without, "version").out(), "! Data races in Go", "Install gcc or clang");
     }
 
-    /** The stand-in for go claims that the library is not compiled, and its build waits until the test ends it. */
-    @Test
-    void theFirstBuildRunsOnceInTheBackgroundAndItsFailureIsReported() throws Exception {
+    /** The stand-in for go claims that the library is not compiled. Its build waits while a file exists, and fails. */
+    private Shell withoutLibrary(Path hold, Path builds) throws IOException {
         Path tools = Files.createDirectory(folder.resolve("tools"));
-        Path hold = Files.createFile(folder.resolve("hold"));
-        Path builds = folder.resolve("builds");
         Shell.program(tools.resolve("go"), """
                 case "$*" in
                   *.Stale*) printf '%%s\\n' a b c d e f g h; exit ;;
@@ -162,9 +159,24 @@ class RaceSearchTest {
                 esac
                 exec '%s' "$@"
                 """.formatted(builds, hold, realGo()));
-        Shell atHome = shell.with("PATH", tools + File.pathSeparator + System.getenv("PATH")).with("CI", "")
+        return shell.with("PATH", tools + File.pathSeparator + System.getenv("PATH")).with("CI", "")
                 .with("XDG_CACHE_HOME", folder.resolve("cache"))
                 .with("GOCACHE", shell.run("", "go", "env", "GOCACHE").out().strip());
+    }
+
+    @Test
+    void aScorecardWaitsForTheFirstBuild() throws IOException {
+        Files.copy(NODE, folder.resolve("3a.go"));
+        Shell atHome = withoutLibrary(folder.resolve("hold"), folder.resolve("builds"));
+        assertContains(MaelstromCommand.run(atHome, "scorecard", ".", "--engine", "sim").err(),
+                NOT_CHECKED + "the race build failed: no libc");
+    }
+
+    @Test
+    void theFirstBuildRunsOnceInTheBackgroundAndItsFailureIsReported() throws Exception {
+        Path hold = Files.createFile(folder.resolve("hold"));
+        Path builds = folder.resolve("builds");
+        Shell atHome = withoutLibrary(hold, builds);
         try {
             for (int i = 0; i < 2; i++) {
                 assertContains(test(atHome, 0, "none"), NOT_CHECKED + "Go's library is still being compiled");
