@@ -14,8 +14,8 @@ public final class ShellWords {
     private static final String QUOTED = "'([^']*)'|\"([^\"\\\\]*(?:\\\\.[^\"\\\\]*)*)\"";
     private static final Pattern WORD = Pattern.compile("(?s)(?:\\\\.|" + QUOTED + "|[^\\s'\"\\\\]+|\\S)+");
 
-    /** A part of a word: in quotes, behind a backslash, the home folder, or any other character. */
-    private static final Pattern PART = Pattern.compile("(?s)" + QUOTED + "|\\\\(.)|(^~(?=/|$))|.");
+    /** A part of a word: in quotes, behind a backslash, the home folder, plain text, or any other character. */
+    private static final Pattern PART = Pattern.compile("(?s)" + QUOTED + "|\\\\(.)|(^~(?=/|$))|[\\w./-]+|.");
     private static final Pattern REFUSED = Pattern.compile("[|&;<>()$`*?\\[]");
     private static final Pattern REFUSED_IN_QUOTES = Pattern.compile("[$`]");
 
