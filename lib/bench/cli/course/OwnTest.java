@@ -24,6 +24,8 @@ public record OwnTest(String source, List<String> options) {
     /** A level in a name, such as {@code 3a}, {@code 3bc} or {@code challenge-4}. Other numbers may mean anything. */
     private static final Pattern LEVEL = Pattern.compile("(?i)(?:.*[^a-z0-9])?(?:(?:challenge|chapter|level|part"
             + "|exercise|task|ch|ex)[^a-z0-9]*0*([1-6][a-e]?)|0*([1-6][a-e])b?c?d?e?)(?:[^a-z0-9].*)?|0*([1-6])");
+    /** Fly.io's titles have parts, too, so the 2 in {@code 3e-efficiency-part-2} is no level. */
+    private static final Pattern PART_OF_LEVEL = Pattern.compile("(?i)([356][a-e]?)[^a-z0-9].*part[^a-z0-9]*[12]$");
 
     /** The options that the first of these files brings: the program, and the files among its arguments. */
     public static Optional<OwnTest> of(Path home, List<Path> files) throws IOException {
@@ -109,7 +111,8 @@ public record OwnTest(String source, List<String> options) {
     }
 
     private static Optional<String> ofLevelInName(Path file) {
-        Matcher level = LEVEL.matcher(file.getFileName().toString().replaceFirst("\\.\\w+$", ""));
+        String name = file.getFileName().toString().replaceFirst("\\.\\w+$", "");
+        Matcher level = LEVEL.matcher(PART_OF_LEVEL.matcher(name).replaceFirst("$1"));
         Optional<String> number = !level.matches() ? Optional.empty() : IntStream.rangeClosed(1, level.groupCount())
                 .mapToObj(level::group).filter(Objects::nonNull).findFirst();
         return number.flatMap(found -> Catalogue.challenges().stream()

@@ -69,6 +69,10 @@ final class ProjectBuilds {
         return Optional.of(build.project.resolve(BuildTool.TSC_OUTPUT).resolve(name)).filter(Files::exists);
     }
 
+    boolean hasFailure() {
+        return !failures.isEmpty();
+    }
+
     /** The error of the build that this program needs, if that build has failed. */
     Optional<String> errorOf(Found program) {
         return failures.stream().filter(each -> program.file().startsWith(each.project) && each.affects.test(program))

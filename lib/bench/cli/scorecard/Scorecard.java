@@ -149,6 +149,7 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
         SubmissionFinder finder = new SubmissionFinder(builder, top);
         List<Submission> found = finder.find();
         finder.notes().forEach(note -> builder.context().err().println("Note: " + Printable.lines(note)));
+        require(!found.isEmpty() || !finder.hasFailedBuild(), "Found no program in " + top + " that builds");
         require(!found.isEmpty(), "Found no program in " + top + " for any level. Put the level or its workload "
                 + "into the name of a program (my_broadcast.java) or of its folder (3a/main.py), or add a line such "
                 + "as: // test: -w broadcast");

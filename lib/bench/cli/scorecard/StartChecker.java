@@ -22,6 +22,8 @@ import bench.report.explain.log.SourceLocation;
  */
 final class StartChecker {
     private static final Pattern ERROR = Pattern.compile("(?i)\\w*(error|exception)\\b:? .*|npm err.*|panic: .*");
+    /** Ruby prints the place first, and the class of the exception last. */
+    private static final Pattern RUBY_ERROR = Pattern.compile("(?m)^.*:\\d+:in [`'].*?': (.* \\([A-Z][\\w:]*\\))$");
 
     /** Rust prints the reason on the line below this one. */
     private static final Pattern RUST_PANIC = Pattern.compile("thread .* panicked at .*:\n");
@@ -61,7 +63,8 @@ final class StartChecker {
             String place = SourceLocation.in(text)
                     .map(found -> " (%s:%d)".formatted(found.file(), found.line())).orElse("");
             Stream<String> lines = RUST_PANIC.matcher(text).replaceAll("panic: ").lines();
-            return Stream.concat(lines.filter(ERROR.asMatchPredicate()), log.reversed().stream())
+            return Stream.of(RUBY_ERROR.matcher(text).results().map(error -> error.group(1)),
+                            lines.filter(ERROR.asMatchPredicate()), log.reversed().stream()).flatMap(each -> each)
                     .filter(line -> !line.isBlank()).findFirst().map(line -> Phrases.plain(line) + place);
         }
     }

@@ -4,7 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.cli.course.Catalogue.Challenge;
 import bench.cli.scorecard.Candidate.Evidence;
-import bench.node.LaunchSpec;
+import bench.cli.scorecard.WorkloadDetector.Probed;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.Program;
@@ -12,6 +12,7 @@ import bench.program.StaleBinary;
 import bench.program.discover.NodeRecognizer;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.ProgramFinder.Sign;
+import bench.program.discover.ProgramFinder;
 import bench.program.go.GoBuildInfo;
 import bench.program.go.GoSource;
 
@@ -26,16 +27,14 @@ public final class SubmissionFinder {
     private final List<String> notes = new ArrayList<>();
     private final ProjectBuilds builds;
     private final StartChecker starts;
-
-    /** @param problem why the program serves no workload, if the user should know */
-    private record Probed(Found program, Set<String> workloads, Optional<String> problem) {
-    }
+    private final WorkloadDetector detector;
 
     public SubmissionFinder(Builder builder, Path folder) throws IOException {
         this.context = builder.context();
         this.top = context.absoluteFolder().resolve(folder).toRealPath();
         this.builds = new ProjectBuilds(context, top, notes::add);
         this.starts = new StartChecker(builder.in(top), builds);
+        this.detector = new WorkloadDetector(context, starts);
     }
 
     /** What the user should know about programs that were not built, are not tested, or are out of date. */
@@ -43,8 +42,12 @@ public final class SubmissionFinder {
         return notes;
     }
 
+    boolean hasFailedBuild() {
+        return builds.hasFailure();
+    }
+
     public List<Submission> find() throws IOException, InterruptedException {
-        List<Found> programs = builds.programs();
+        List<Found> programs = withoutUpstreamDemos(builds.programs());
         Map<Found, Candidate> named = new LinkedHashMap<>();
         List<Found> unclear = new ArrayList<>();
         for (Found program : programs) {
@@ -86,6 +89,18 @@ public final class SubmissionFinder {
         return Submission.of(top, working, program -> Optional.ofNullable(refusals.get(program)));
     }
 
+    /** Some people write their nodes inside a copy of upstream Maelstrom, beside its demos. */
+    private List<Found> withoutUpstreamDemos(List<Found> programs) {
+        Path demos = top.resolve("demo");
+        List<Found> own = programs.stream().filter(each -> !each.file().startsWith(demos)).toList();
+        if (own.equals(programs) || !ProgramFinder.isUpstreamMaelstrom(top)
+                || own.stream().filter(each -> !each.name().endsWith(".clj")).noneMatch(NodeRecognizer::isLikelyNode)) {
+            return programs; // Maelstrom's own source is in Clojure, and mentions the protocol
+        }
+        notes.add(context.shown(demos) + " was not tested: it has the demos of upstream Maelstrom.");
+        return own;
+    }
+
     /** Where a program's name and its folder disagree, the folder counts if the program serves that workload. */
     private void renameCopies(Map<Found, Candidate> named) throws IOException, InterruptedException {
         Map<Found, Candidate> copies = new LinkedHashMap<>();
@@ -93,8 +108,9 @@ public final class SubmissionFinder {
             each.asCopy(context.home(), top).filter(copy -> NodeRecognizer.isLikelyNode(copy.program()))
                     .ifPresent(copy -> copies.put(copy.program(), copy));
         }
-        probeEach(copies.keySet()).stream().filter(each -> each.workloads.contains(copies.get(each.program).workload()))
-                .forEach(each -> named.put(each.program, copies.get(each.program)));
+        detector.probeEach(copies.keySet()).stream()
+                .filter(each -> each.workloads().contains(copies.get(each.program()).workload()))
+                .forEach(each -> named.put(each.program(), copies.get(each.program())));
     }
 
     /** Whether a manifest starts a function in this source file, which then need not run by itself. */
@@ -107,14 +123,15 @@ public final class SubmissionFinder {
         Map<String, List<Found>> byReason = new LinkedHashMap<>();
         for (Candidate candidate : candidates) {
             Found program = candidate.program();
-            if (!tested.contains(program) && candidate.language().isPresent() && NodeRecognizer.isLikelyNode(program)
+            if (!tested.contains(program) && NodeRecognizer.isLikelyNode(program)
+                    && (candidate.language().isPresent() || candidate.evidence() == Evidence.PROBE)
                     && tested.stream().noneMatch(other -> isStartedBy(program, other))
                     && (program.sign() == Sign.CERTAIN || starts.check(program).answers())) {
                 byReason.computeIfAbsent(candidate.levels().isEmpty() ? "no challenge of fly.io has its workload."
                         : "other programs take its levels.", _ -> new ArrayList<>()).add(program);
             }
         }
-        byReason.forEach((reason, same) -> note("was not tested: " + reason, same));
+        byReason.forEach((reason, same) -> note("was not tested: " + reason, same.stream().distinct().toList()));
     }
 
     private void noteOtherCommands(Set<Found> programs) {
@@ -151,55 +168,15 @@ public final class SubmissionFinder {
     private List<Candidate> probeAll(List<Found> programs, Map<Found, Candidate> named) throws InterruptedException {
         List<Candidate> candidates = new ArrayList<>();
         Map<String, List<Found>> untested = new LinkedHashMap<>();
-        for (Probed probed : probeEach(programs)) {
-            Candidate byName = named.get(probed.program);
-            probed.workloads.stream().filter(workload -> byName == null || !byName.workload().equals(workload))
-                    .forEach(workload -> candidates.add(Candidate.probed(top, probed.program, workload)));
-            probed.problem.filter(_ -> byName == null).ifPresent(problem -> untested.computeIfAbsent(problem,
-                    _ -> new ArrayList<>()).add(probed.program));
+        for (Probed probed : detector.probeEach(programs)) {
+            Candidate byName = named.get(probed.program());
+            probed.workloads().stream().filter(workload -> byName == null || !byName.workload().equals(workload))
+                    .forEach(workload -> candidates.add(Candidate.probed(top, probed.program(), workload)));
+            probed.problem().filter(_ -> byName == null).ifPresent(problem -> untested.computeIfAbsent(problem,
+                    _ -> new ArrayList<>()).add(probed.program()));
         }
         untested.forEach((problem, same) -> note("was not tested: " + problem, same));
         return candidates;
-    }
-
-    private List<Probed> probeEach(Collection<Found> programs) throws InterruptedException {
-        return WorkloadProbe.inParallel(context, "asking programs which workloads they serve",
-                programs.stream().<Callable<Probed>>map(each -> () -> probe(each)).toList());
-    }
-
-    private Probed probe(Found program) throws InterruptedException {
-        String problem;
-        try {
-            LaunchSpec launch = starts.probe(program).launch();
-            Path code = program.isGo() ? Path.of(launch.words().getFirst()) : program.file();
-            if (program.isGo() && !NodeRecognizer.binaryMentionsProtocol(Files.newInputStream(code))) {
-                return new Probed(program, Set.of(), Optional.empty()); // a tool in the same module
-            }
-            StartChecker.Result start = starts.check(program);
-            Set<String> workloads = workloads(start, code);
-            if (!workloads.isEmpty()) {
-                return new Probed(program, workloads, Optional.empty());
-            }
-            problem = start.answers() ? "it answers init, but no request of any level. It may need an argument."
-                    : "it " + start.error().orElse("does not answer init. It may be a library, or need an argument.");
-        } catch (BuildException | IOException e) {
-            problem = reason(e);
-        }
-        return new Probed(program, Set.of(), Optional.of(problem));
-    }
-
-    /**
-     * A program that waits for messages and answers none may need peers, or have a bug. If it has code for just one
-     * workload, the tests of that workload will tell.
-     */
-    private Set<String> workloads(StartChecker.Result start, Path code) throws IOException, InterruptedException {
-        Set<String> answered = start.answers() ? starts.probe(start.working().orElseThrow()).workloads() : Set.of();
-        boolean exitsAtOnce = !start.answers() && start.exit().isPresent();
-        if (!answered.isEmpty() || exitsAtOnce || !Files.isRegularFile(code)) {
-            return answered;
-        }
-        Set<String> mentioned = WorkloadProbe.mentionedIn(code);
-        return mentioned.size() == 1 ? mentioned : Set.of();
     }
 
     /** Whether a file such as {@code handlers/echo.py} is only a part of a program that serves the same workload. */
@@ -224,7 +201,7 @@ public final class SubmissionFinder {
 
     /** A package often keeps the files of earlier challenges, which its main function no longer calls. */
     private boolean servesOnlyOtherWorkloads(Candidate candidate) throws InterruptedException {
-        Set<String> workloads = probe(candidate.program()).workloads;
+        Set<String> workloads = detector.probe(candidate.program()).workloads();
         boolean isUnused = !workloads.isEmpty() && !workloads.contains(candidate.workload());
         if (isUnused) {
             note("was not tested: the program of its package does not answer requests of %s."
@@ -249,12 +226,7 @@ public final class SubmissionFinder {
             Program.parse(StartChecker.prepare(program), context);
             return Optional.empty();
         } catch (BuildException e) {
-            return Optional.of(reason(e));
+            return Optional.of(detector.reason(e));
         }
-    }
-
-    /** Without the option, which the user has not typed, and without the line in which Go names the package. */
-    private String reason(Exception e) {
-        return context.shown(e.getMessage().replaceFirst("^(--bin: |# \\S+\n)", ""));
     }
 }

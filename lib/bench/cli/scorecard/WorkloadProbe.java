@@ -30,6 +30,10 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
             "kafka", List.of("{\"type\":\"send\",\"key\":\"1\",\"msg\":1}"),
             "txn-rw-register", List.of("{\"type\":\"txn\",\"txn\":[[\"w\",1,1]]}"));
 
+    /** Maelstrom's tutorial has transactions on lists, and fly.io's challenge has them on registers. */
+    private static final String APPEND_AND_READ = "{\"type\":\"txn\",\"txn\":[[\"append\",1,7],[\"r\",1,null]]}";
+    private static final String WRITE_AND_READ = "{\"type\":\"txn\",\"txn\":[[\"w\",1,7],[\"r\",1,null]]}";
+
     /**
      * Some nodes ignore unknown requests, so silence has to end. These are Maelstrom's timeouts. They count
      * only while the node is idle, so that a busy machine finds the same.
@@ -104,6 +108,15 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
         }
     }
 
+    /** Whether the program's transactions work on lists, and not on registers. */
+    boolean servesOnlyLists() throws IOException, InterruptedException {
+        return valueRead(APPEND_AND_READ).isArray() && !valueRead(WRITE_AND_READ).isNumber();
+    }
+
+    private JsonNode valueRead(String transaction) throws IOException, InterruptedException {
+        return lastReply(List.of(transaction)).orElse(JSON.missingNode()).at("/txn/1/2");
+    }
+
     /** The workloads whose replies, such as {@code broadcast_ok}, occur as text in a script or a binary. */
     static Set<String> mentionedIn(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
@@ -115,20 +128,25 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     }
 
     private boolean answers(List<String> requests) throws IOException, InterruptedException {
+        return lastReply(requests).isPresent();
+    }
+
+    /** Empty unless a new process acknowledges {@code init} and all these requests. */
+    private Optional<JsonNode> lastReply(List<String> requests) throws IOException, InterruptedException {
         try (TemporaryFolder disk = TemporaryFolder.create("probe-")) {
-            return answers(requests,
+            return lastReply(requests,
                     Children.start(launch.builder(disk.path()).redirectError(ProcessBuilder.Redirect.DISCARD)));
         }
     }
 
-    private boolean answers(List<String> requests, Process node) throws InterruptedException {
+    private Optional<JsonNode> lastReply(List<String> requests, Process node) throws InterruptedException {
         try {
             Conversation conversation = new Conversation(node, context.patience());
-            boolean isAnswered = conversation.isAcknowledged(INIT, INIT_TIMEOUT);
+            Optional<JsonNode> reply = conversation.acknowledgement(INIT, INIT_TIMEOUT);
             for (String request : requests) {
-                isAnswered = isAnswered && conversation.isAcknowledged(request, REPLY_TIMEOUT);
+                reply = reply.isEmpty() ? reply : conversation.acknowledgement(request, REPLY_TIMEOUT);
             }
-            return isAnswered;
+            return reply;
         } finally {
             Children.kill(node);
         }
@@ -149,9 +167,10 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
             this.patience = patience;
         }
 
-        boolean isAcknowledged(String request, Duration timeout) throws InterruptedException {
+        Optional<JsonNode> acknowledgement(String request, Duration timeout) throws InterruptedException {
             ObjectNode body = ((ObjectNode) JSON.readTree(request)).put("msg_id", ++lastId);
-            return await(() -> replyType(body), timeout).equals(Optional.of(body.get("type").asString() + "_ok"));
+            return await(() -> call(body), timeout)
+                    .filter(reply -> reply.path("type").asString("").equals(body.get("type").asString() + "_ok"));
         }
 
         /** Waits for something from the node. Empty if the node is idle for too long, or has closed its stdin. */
@@ -170,8 +189,8 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
             return result.state() == Future.State.SUCCESS ? Optional.of(result.resultNow()) : Optional.empty();
         }
 
-        /** Empty if the node exits without a reply. */
-        private String replyType(ObjectNode request) throws IOException {
+        /** Returns the body of the reply, which is missing if the node exits without one. */
+        private JsonNode call(ObjectNode request) throws IOException {
             send("c1", request);
             for (String line; (line = node.inputReader().readLine()) != null; ) {
                 JsonNode message = parse(line);
@@ -179,10 +198,10 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
                 if (destination.endsWith("-kv")) {
                     send(destination, serve(message).set("in_reply_to", message.at("/body").get("msg_id")));
                 } else if (destination.equals("c1") && message.at("/body/in_reply_to").asInt(0) == lastId) {
-                    return message.at("/body/type").asString("");
+                    return message.path("body");
                 }
             }
-            return "";
+            return JSON.missingNode();
         }
 
         /** The test reports a line that is not JSON; here it does not matter. */

@@ -143,7 +143,7 @@ public final class ProgramFinder {
     }
 
     /** A copy has demo nodes, but often no jar. Gradle, too, writes such a jar, for a module named maelstrom. */
-    private static boolean isUpstreamMaelstrom(Path folder) {
+    public static boolean isUpstreamMaelstrom(Path folder) {
         return Files.exists(folder.resolve("demo/ruby/echo.rb"))
                 || Files.exists(folder.resolve("lib/maelstrom.jar")) && Files.exists(folder.resolve("maelstrom"));
     }

@@ -97,18 +97,24 @@ public enum BuildTool {
 
     /**
      * Builds the project of a manifest. Returns the first error; empty if there is none. A Maven project that is too
-     * new for the user's JDK gets the bench's.
+     * new for the user's JDK gets the bench's, and a Gradle project without start scripts makes its jars.
      */
     public Optional<String> build(Path manifest, Context context) throws IOException, InterruptedException {
         String jdk = context.environment().get(USER_JAVA_HOME);
-        Optional<String> error = runCommands(manifest, jdk == null ? context : context.with("JAVA_HOME", jdk));
-        return this == MAVEN && error.filter(OLD_JDK.asPredicate()).isPresent()
-                ? runCommands(manifest, context.with("JAVA_HOME", System.getProperty("java.home"))) : error;
+        Context own = jdk == null ? context : context.with("JAVA_HOME", jdk);
+        Optional<String> error = runCommands(commands, manifest, own);
+        if (this == MAVEN && error.filter(OLD_JDK.asPredicate()).isPresent()) {
+            return runCommands(commands, manifest, context.with("JAVA_HOME", System.getProperty("java.home")));
+        } else if (this == GRADLE && error.orElse("").contains("Task 'installDist' not found")) {
+            return runCommands(List.of("gradle --quiet --no-daemon assemble"), manifest, own);
+        }
+        return error;
     }
 
-    private Optional<String> runCommands(Path manifest, Context context) throws IOException, InterruptedException {
+    private Optional<String> runCommands(List<String> lines, Path manifest, Context context)
+            throws IOException, InterruptedException {
         Path folder = manifest.getParent();
-        for (String command : commands) {
+        for (String command : lines) {
             List<String> words = new ArrayList<>(List.of(command.split(" ")));
             String name = words.getFirst();
             if (this == DOTNET) {

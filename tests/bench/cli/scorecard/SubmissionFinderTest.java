@@ -80,6 +80,7 @@ class SubmissionFinderTest {
             3e-multi-node-broadcast.py                | 3e-multi-node-broadcast.py: 3e
             kafka.py performant_kafka.py              | kafka.py: 5a 5b, performant_kafka.py: 5c
             ch3b2-broadcast.py broadcast_3d3e.py      | broadcast_3d3e.py: 3d 3e, ch3b2-broadcast.py: 3b
+            3e_efficiency_part_2/main.py              | 3e_efficiency_part_2/main.py: 3e
             5-bad-kafka.py                            | 5-bad-kafka.py: 5a 5b 5c
             counter/cas/main.py counter/crdt/main.py  | counter/cas/main.py: 4, counter/crdt/main.py: 4
             """)
@@ -181,6 +182,45 @@ class SubmissionFinderTest {
         Shell.program(folder.resolve("build/install/app/bin/app"),
                 "[ \"$JAVA_HOME\" = '%s' ] && exec python3 .bin/node".formatted(System.getProperty("java.home")));
         assertEquals("build/install/app/bin/app: 4", find());
+    }
+
+    @Test
+    void gradleMakesJarsIfItCannotMakeStartScripts() throws Exception {
+        write("build.gradle", "");
+        write("src/Node.java", "package app;\nclass Node { void main() {} }");
+        write("gradlew", "echo $3 >>tasks.txt; echo \"Task '$3' not found in root project\"; [ $3 = assemble ]");
+        find();
+        assertEquals(List.of("installDist", "assemble"), Files.readAllLines(folder.resolve("tasks.txt")));
+    }
+
+    @Test
+    void transactionsOnListsAreNoSolutionForRegisters() throws Exception {
+        String node = NODE.formatted("txn_ok").replace("in_reply_to=", "txn=[[], ['r', 1, [7]]], in_reply_to=");
+        write("datomic.py", node);
+        write("store.py", node.replace("[7]", "[7] if 'append' in line else 7"));
+        assertEquals("store.py: 6a 6b 6c", find());
+        assertEquals(List.of("datomic.py was not tested: no challenge of fly.io has its workload."), notes);
+    }
+
+    @Test
+    void upstreamsDemosMakeWayForTheAuthorsNodes() throws Exception {
+        Shell.program(folder.resolve(".bin/ruby"), "exec python3 \"$1\"");
+        write("demo/ruby/echo.rb", NODE.formatted("echo_ok"));
+        assertEquals("demo/ruby/echo.rb: 1", find());
+        write("counter.py", NODE.formatted("add_ok"));
+        assertEquals("counter.py: 4", find());
+        assertEquals(List.of("demo was not tested: it has the demos of upstream Maelstrom."), notes);
+    }
+
+    @Test
+    void aRubyErrorAtTheStartIsShownWithItsMessage() throws Exception {
+        Shell.program(folder.resolve(".bin/ruby"), """
+                printf "main.rb:3:in 'require': cannot load oj (LoadError)\\n\\tfrom main.rb:3:in '<main>'\\n" >&2
+                exit 1""");
+        write("main.rb", "# answers init_ok");
+        find();
+        assertEquals(List.of("main.rb was not tested: it exits with status 1 as it starts: cannot load oj (LoadError) "
+                + "(main.rb:3)"), notes);
     }
 
     @Test
