@@ -14,7 +14,7 @@ public final class Recording implements Journal, AutoCloseable {
 
     /** An event takes about 100 bytes, so these take a twelfth of the heap, and at least 200 MB. */
     private static final int MAX_EVENTS = Math.clamp(Runtime.getRuntime().maxMemory() / 1_200, 2_000_000, 20_000_000);
-    /** A report reads all events three times, which takes half a minute for 400 MB in the file. */
+    /** A report reads all events three times, which is several times faster from memory than from the file. */
     private static final long MAX_CHARACTERS = Math.max(100_000_000, Runtime.getRuntime().maxMemory() / 10);
 
     /** A run has some megabytes. Nodes that send large messages as fast as they can write a gigabyte in seconds. */
@@ -125,7 +125,7 @@ public final class Recording implements Journal, AutoCloseable {
             spill();
         }
         if (failure == null) {
-            JournalFile.read(file, journal);
+            JournalFile.readOwn(file, journal);
         }
     }
 

@@ -17,6 +17,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class JournalFile {
 
+    /** The line of a sent message, up to its body, which is the last field. */
+    private static final Pattern SEND = Pattern.compile("(\\{\"t\":\\d+,\"event\":\"send\".*?),\"body\":");
+
     private JournalFile() {
     }
 
@@ -98,9 +101,23 @@ public final class JournalFile {
 
     /** Replays all events of a file, in order. A last line that a full disk has cut off does not count. */
     public static void read(Path file, Journal journal) {
+        read(file, PlainJsonReader::readEnvelope, journal);
+    }
+
+    /** Replays a complete file that this process has written. Its bodies are known to be JSON, and are not parsed. */
+    public static void readOwn(Path file, Journal journal) {
+        read(file, line -> {
+            Matcher send = SEND.matcher(line);
+            return !send.lookingAt() ? PlainJsonReader.readEnvelope(line) : PlainJsonReader.read(send.group(1) + "}")
+                    .map(fields -> new Envelope(fields, line.substring(send.end(), line.length() - 1)));
+        }, journal);
+    }
+
+    /** @param splitter separates the body of a line from its other fields; empty if the line must be parsed whole */
+    private static void read(Path file, Function<String, Optional<Envelope>> splitter, Journal journal) {
         try (var in = new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
-                Optional<Envelope> plain = PlainJsonReader.readEnvelope(line);
+                Optional<Envelope> plain = splitter.apply(line);
                 JsonNode json;
                 try {
                     json = plain.isPresent() ? plain.get().fields() : JsonMapper.shared().readTree(line);
