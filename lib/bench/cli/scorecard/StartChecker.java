@@ -1,6 +1,7 @@
 package bench.cli.scorecard;
 
 import module java.base;
+import bench.base.term.Printable;
 import bench.check.Phrases;
 import bench.cli.course.Catalogue;
 import bench.cli.course.OwnTest;
@@ -59,7 +60,7 @@ final class StartChecker {
         }
 
         private static Optional<String> mostTelling(List<String> log) {
-            String text = String.join("\n", log);
+            String text = Printable.colourless(String.join("\n", log));
             String place = SourceLocation.in(text)
                     .map(found -> " (%s:%d)".formatted(found.file(), found.line())).orElse("");
             Stream<String> lines = RUST_PANIC.matcher(text).replaceAll("panic: ").lines();

@@ -169,8 +169,7 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
 
         Optional<JsonNode> acknowledgement(String request, Duration timeout) throws InterruptedException {
             ObjectNode body = ((ObjectNode) JSON.readTree(request)).put("msg_id", ++lastId);
-            return await(() -> call(body), timeout)
-                    .filter(reply -> reply.path("type").asString("").equals(body.get("type").asString() + "_ok"));
+            return await(() -> call(body), timeout).filter(reply -> acknowledges(body, reply));
         }
 
         /** Waits for something from the node. Empty if the node is idle for too long, or has closed its stdin. */
@@ -197,11 +196,20 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
                 String destination = message.path("dest").asString("");
                 if (destination.endsWith("-kv")) {
                     send(destination, serve(message).set("in_reply_to", message.at("/body").get("msg_id")));
-                } else if (destination.equals("c1") && message.at("/body/in_reply_to").asInt(0) == lastId) {
+                } else if (destination.equals("c1") && isReplyTo(request, message.path("body"))) {
                     return message.path("body");
                 }
             }
             return JSON.missingNode();
+        }
+
+        /** A reply of the right type shows the workload. If its id is wrong, the test reports that. */
+        private boolean isReplyTo(ObjectNode request, JsonNode body) {
+            return body.path("in_reply_to").asInt(0) == lastId || acknowledges(request, body);
+        }
+
+        private static boolean acknowledges(ObjectNode request, JsonNode reply) {
+            return reply.path("type").asString("").equals(request.get("type").asString() + "_ok");
         }
 
         /** The test reports a line that is not JSON; here it does not matter. */

@@ -224,6 +224,19 @@ class SubmissionFinderTest {
     }
 
     @Test
+    void aReplyWithAWrongIdStillShowsItsWorkload() throws Exception {
+        write("main.py", NODE.formatted("echo_ok send_ok").replace("message[\"body\"][\"msg_id\"]", "1"));
+        assertEquals("main.py: 1 5a 5b 5c", find());
+    }
+
+    @Test
+    void anErrorInColourIsPreferredToItsBacktrace() throws Exception {
+        write("main.py", "import sys # init_ok\nsys.exit('\\033[31merror\\033[0m: no module\\n  0: <unknown>')");
+        find();
+        assertEquals(List.of("main.py was not tested: it exits with status 1 as it starts: error: no module"), notes);
+    }
+
+    @Test
     void libIsSearchedOnlyIfThereIsNoOtherProgram() throws Exception {
         write("lib/counter.py", NODE.formatted("add_ok"));
         assertEquals("lib/counter.py: 4", find());
