@@ -19,6 +19,8 @@ public final class Simulator {
     /** No event of a simulation takes so long, unless a node loops. */
     private static final Duration CARRIER_PATIENCE = Duration.ofMillis(500);
 
+    /** Several times the initial capacity of a queue in the scheduler of virtual threads. */
+    private static final int MOST_QUEUED_TASKS = 1_024;
     private static final String LOOPS = "without a break";
 
     /** The carriers that the JVM began with, plus the reserved ones; 0 until the first reservation. */
@@ -121,10 +123,22 @@ public final class Simulator {
     /** A node that loops never gives back the thread that carries virtual threads; the next run needs another one. */
     private static void replaceCarrier() {
         while (!hasFreeCarrier()) {
-            scheduler().setParallelism(scheduler().getParallelism() + 1);
+            addCarrier();
         }
     }
 
+    /**
+     * A higher parallelism starts no carrier by itself. The JDK starts one when a task enters an empty queue or fills
+     * one, and the queue in front of a looping node is not empty. So this fills it.
+     */
+    private static void addCarrier() {
+        VirtualThreadSchedulerMXBean scheduler = scheduler();
+        int before = scheduler.getPoolSize();
+        scheduler.setParallelism(scheduler.getParallelism() + 1);
+        for (int i = 0; i < MOST_QUEUED_TASKS && scheduler.getPoolSize() == before; i++) {
+            Thread.startVirtualThread(() -> { });
+        }
+    }
     /** Also for a thread that has been interrupted: the run after it needs one. */
     private static boolean hasFreeCarrier() {
         return CompletableFuture.supplyAsync(() -> true, Thread::startVirtualThread)
