@@ -134,6 +134,7 @@ public final class ExecDiagnostics {
         return Optional.ofNullable(ending(file).equals(".ts") ? TypeScriptRuntime.commandFor(file)
                 : INTERPRETERS.get(ending(file)));
     }
+
     /** The interpreter in the first line, if it is here. */
     private static Optional<List<String>> namedInFirstLine(String begin, Context context) {
         return FIRST_LINE.matcher(begin).results().map(line -> List.of(line.group(1).strip().split("\\s+")))

@@ -139,6 +139,7 @@ public final class Simulator {
             Thread.startVirtualThread(() -> { });
         }
     }
+
     /** Also for a thread that has been interrupted: the run after it needs one. */
     private static boolean hasFreeCarrier() {
         return CompletableFuture.supplyAsync(() -> true, Thread::startVirtualThread)

@@ -62,6 +62,7 @@ record LevelAssigner(Context context, StartChecker starts, List<String> notes) {
         levels.keySet().removeIf(program -> !works(program));
         return levels;
     }
+
     private boolean isReplaceable(Found program) {
         StartChecker.Result start = starts.known(program);
         boolean isStartScript = START_SCRIPT.matcher(program.file().getFileName().toString()).matches()

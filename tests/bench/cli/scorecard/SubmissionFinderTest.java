@@ -55,7 +55,7 @@ class SubmissionFinderTest {
     /** Fake tools belong into {@code .bin}. */
     private String find() throws Exception {
         Shell shell = Shell.in(folder).with("PATH", folder.resolve(".bin") + ":" + System.getenv("PATH"))
-                .with("JAVA_HOME", "/users/jdk").with("MAELSTROM_USER_JAVA_HOME", "/users/jdk");
+                .with("JAVA_HOME", "/other/jdk").with("MAELSTROM_USER_JAVA_HOME", "/users/jdk");
         Context context = Contexts.of(shell, OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), 1,
                 Context.NodeLimits.DEFAULT);
         Builder builder = new Builder(context, Contexts.cache(cache), Path.of("jbang"));
