@@ -73,7 +73,7 @@ public interface Engine {
 
         /** The verdict on a node that is wrong although this run does not show it. */
         public Result refuted(String why) {
-            return new Result(Status.INVALID, run, store, checked, gaveUp, why, official);
+            return new Result(Status.INVALID, run, store, checked, false, why, official);
         }
 
         /** Whether all is right, but a limit is exceeded. */

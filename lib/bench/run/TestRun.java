@@ -351,6 +351,7 @@ public final class TestRun {
     Outcome abandon(NodeFailure stuck) {
         noteCrash(stuck.node(), stuck.reason());
         broken = stuck;
+        stats = network.stats();
         return outcome();
     }
 

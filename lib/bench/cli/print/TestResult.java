@@ -38,6 +38,9 @@ public record TestResult(String test, String program, String engine, Status endi
     public static TestResult of(String test, String program, String engine, Status ending, String complaint,
                                 Duration time, Optional<Path> store, Optional<FinishedRun> run) {
         List<String> story = new ArrayList<>();
+        if (ending == Status.INVALID && run.filter(each -> each.ending() == Status.BROKEN).isPresent()) {
+            complaint.lines().forEach(story::add); // says why an unfinished run is invalid
+        }
         if (ending != Status.VALID) {
             run.stream().flatMap(each -> each.stories().stream()).forEach(each -> {
                 story.addAll(each.text());

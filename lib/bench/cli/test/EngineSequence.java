@@ -9,6 +9,8 @@ import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.Engines;
 import bench.engine.sim.SimulationProbe;
+import bench.run.result.Figures;
+import bench.run.result.RunResult;
 
 /**
  * The order of engines and runs in one test: its repetitions, the search, upstream Maelstrom after the search, and the
@@ -70,6 +72,9 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
         Outcome outcome = runOnce(request, engine, isLast);
         if (rules.isEngineFixed()) {
             return outcome;
+        } else if (outcome.result().gaveUp() && rules.isLevel()
+                && outcome.result().checked().filter(RunResult::hasExhaustedMessageLimit).isPresent()) {
+            return failByMessageLimit(outcome);
         } else if (outcome.result().gaveUp()) {
             out.println("\nThe simulator gave up. The test restarts in real time.\n");
             return Outcome.ofSingleRun(request, engine == engines.jepsen() ? engine
@@ -78,6 +83,18 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
             return runOnce(request, engines.quickest(request), isLast);
         }
         return outcome;
+    }
+
+    /** In real time, such a flood overloads the machine, and the result would be about the load. */
+    private Outcome failByMessageLimit(Outcome flooded) {
+        RunResult run = flooded.result().checked().orElseThrow();
+        double perOperation = run.outcome().stats().serverMessagesPerOp(Math.max(1, run.operations()));
+        String why = "The nodes flooded the network with %s server messages per operation; the limit is %s."
+                .formatted(Figures.digits(perOperation), Figures.digits(run.test().limits().maxMsgsPerOp()));
+        out.println("\n" + out.bad("✗ " + why));
+        out.println("The rest of the run cannot make up for that. To run it to its end, add --engine live.");
+        new SwarmPrinter(out).lastWord(Status.INVALID);
+        return flooded.decidedBy(flooded.engine(), flooded.result().refuted(why));
     }
 
     /** A scorecard shows this without the output before it. */

@@ -31,6 +31,7 @@ import bench.program.Program;
 import bench.program.ShellWords;
 import bench.program.StaleBinary;
 import bench.run.TestOptions;
+import bench.run.result.RunResult;
 import bench.scenario.Scenario;
 import bench.search.pool.Crew;
 import bench.search.pool.SeedWorker;
@@ -407,7 +408,7 @@ public class TestCommand extends Subcommand {
         } else if (result.onlyLimits()) {
             context().out().println(CounterexamplePrinter.LIMITS);
         } else if (result.ending() == Status.INVALID && chosen == cli.engines.sim()
-                && request.options().plan() == null) {
+                && request.options().plan() == null && result.checked().filter(RunResult::gaveUp).isEmpty()) {
             context().out().println("Find the step that caused it:  " + ShellWords.join(
                     typedForOneRun("--seed", "--watch", "--junit", "--json", "--test-count")
                             .startingWith("maelstrom", "why")

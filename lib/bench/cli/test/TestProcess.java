@@ -88,7 +88,7 @@ public final class TestProcess {
                 return TestResult.of(test, program, "", ending, ending == Status.VALID ? "" : complaint, time,
                         Optional.empty(), Optional.empty());
             }
-            String reason = ending == Status.VALID || complaint.isEmpty() ? run.get(1) : complaint;
+            String reason = ending == Status.VALID || !run.get(1).isEmpty() ? run.get(1) : complaint;
             Optional<StoredRun> official = stored(run.get(2));
             Optional<StoredRun> decisive = stored(run.get(3));
             relay(program, String.join("\n", run.subList(5, run.size())));

@@ -35,6 +35,16 @@ public record RunResult(TestOptions test, TestRun.Outcome outcome, Map<String, V
         return outcome.broken() != null && outcome.broken().isSimulators();
     }
 
+    /**
+     * Whether the nodes have sent too many messages to meet the test's limit, even if they sent no more in the rest of
+     * an unfinished run. Pauses between operations are random, so this allows for twice the expected operations.
+     */
+    public boolean hasExhaustedMessageLimit() {
+        Double limit = test.limits().maxMsgsPerOp();
+        long expected = (long) (test.rate() * test.timeLimitSeconds()) + test.settings().concurrency();
+        return limit != null && outcome.stats().serverMessagesPerOp(2 * Math.max(expected, operations())) > limit;
+    }
+
     /** Whether the checkers found nothing wrong, but no operation depends on another. */
     public boolean hasNothingToJudge() {
         return reason().anomalies().equals(List.of(Violation.NOTHING_TO_JUDGE));

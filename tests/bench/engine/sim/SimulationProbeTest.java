@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Programs in any language live in virtual time: runs are quick, can be repeated exactly, and made small. */
 @Order(1)
@@ -412,6 +413,29 @@ class SimulationProbeTest {
         assertTrue(result.out().contains("got more than 3000 messages from other nodes within a second"), result::out);
         assertTrue(result.out().contains("The test restarts in real time."), result::out);
         assertFalse(result.out().contains("maelstrom why"), "only the simulator can: " + result.out());
+    }
+
+    @Test
+    void aFloodThatHasUsedUpTheMessagesOfALevelFailsItWithoutRealTime() throws IOException {
+        Files.writeString(folder.resolve("flood.py"), """
+                import json, sys
+                def line(dest, **body): return json.dumps({"src": me, "dest": dest, "body": body}) + "\\n"
+                for text in sys.stdin:
+                    message = json.loads(text)
+                    me, body = message["dest"], message["body"]
+                    if "msg_id" in body:
+                        more = {"messages": []} if body["type"] == "read" else {}
+                        out = line(message["src"], type=body["type"] + "_ok", in_reply_to=body["msg_id"], **more)
+                        if body["type"] == "topology":
+                            out += line("n1" if me == "n0" else "n0", type="ping") * 3500
+                        print(out, end="", flush=True)
+                """);
+        Shell.Result result = MaelstromCommand.run(Shell.in(folder), "challenge", "3e", "--bin", "python3 flood.py",
+                "--once", "--json", "result.json");
+        assertEquals(1, result.status(), result::out);
+        String reason = JsonMapper.shared().readTree(folder.resolve("result.json")).at("/story/0").asString();
+        assertTrue(reason.matches("The nodes flooded the network with .* the limit is 20\\."), reason);
+        assertFalse(result.out().contains("restarts in real time"), result::out);
     }
 
     /** As Java's Random and many programs in Go and C++ do. All nodes start at once, and some of them again. */
