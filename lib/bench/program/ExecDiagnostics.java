@@ -77,7 +77,7 @@ public final class ExecDiagnostics {
         if (INSTEAD.containsKey(ending) && !startsItself) {
             return Optional.of(" " + INSTEAD.get(ending).formatted(word));
         }
-        Optional<String> interpreter = interpreter(file);
+        Optional<String> interpreter = interpreter(file, context);
         Optional<String> command = interpreter.map(words -> "--bin '" + words + " " + word + "'");
         if (!Files.isExecutable(file)) {
             String reason = isMountedWithNoexec(file)
@@ -122,16 +122,16 @@ public final class ExecDiagnostics {
         } else if (ending.equals(".jar")) {
             return Optional.of(List.of("java", "-jar")).filter(_ -> hasMainClass(file));
         }
-        return namedInFirstLine(begin, context).or(() -> usualInterpreter(file));
+        return namedInFirstLine(begin, context).or(() -> usualInterpreter(file, context));
     }
 
     /** The command that runs files with this one's extension, in a project like its own. */
-    public static Optional<List<String>> usualInterpreter(Path file) {
-        return interpreter(file).map(command -> List.of(command.split(" ")));
+    public static Optional<List<String>> usualInterpreter(Path file, Context context) {
+        return interpreter(file, context).map(command -> List.of(command.split(" ")));
     }
 
-    private static Optional<String> interpreter(Path file) {
-        return Optional.ofNullable(ending(file).equals(".ts") ? TypeScriptRuntime.commandFor(file)
+    private static Optional<String> interpreter(Path file, Context context) {
+        return Optional.ofNullable(ending(file).equals(".ts") ? TypeScriptRuntime.commandFor(file, context)
                 : INTERPRETERS.get(ending(file)));
     }
 

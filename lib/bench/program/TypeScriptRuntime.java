@@ -1,8 +1,9 @@
 package bench.program;
 
 import module java.base;
+import bench.base.Context;
 
-/** The runtimes for TypeScript, and the files that mark a project for each. In one folder, the first one wins. */
+/** The runtimes for TypeScript, and the files that mark a project for each. Earlier ones are preferred. */
 enum TypeScriptRuntime {
 
     BUN("bun run", "bun.lock", "bun.lockb", "bunfig.toml"),
@@ -17,11 +18,19 @@ enum TypeScriptRuntime {
         this.manifests = List.of(manifests);
     }
 
-    /** The command that runs a source file. The nearest manifest decides, and the default is Node.js. */
-    static String commandFor(Path source) {
+    /**
+     * The command that runs a source file. The nearest folder with a manifest decides, and the default is Node.js. If
+     * that folder suits several runtimes, one that is installed comes first.
+     */
+    static String commandFor(Path source, Context context) {
         return Stream.iterate(source.getParent(), Objects::nonNull, Path::getParent)
-                .flatMap(folder -> Stream.of(values()).filter(runtime -> runtime.isUsedIn(folder)))
+                .flatMap(folder -> Stream.of(values()).filter(runtime -> runtime.isUsedIn(folder))
+                        .sorted(Comparator.comparing(runtime -> runtime.isMissing(context))))
                 .findFirst().orElse(NODE).command;
+    }
+
+    private boolean isMissing(Context context) {
+        return context.onPath(command.split(" ")[0]).isEmpty();
     }
 
     private boolean isUsedIn(Path folder) {

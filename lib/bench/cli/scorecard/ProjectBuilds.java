@@ -33,15 +33,7 @@ final class ProjectBuilds {
 
     /** Builds all projects, and returns the programs that are in the folder afterwards. */
     List<Found> programs() throws IOException, InterruptedException {
-        List<Path> files = ProgramFinder.projectFiles(top);
-        List<Found> programs = new ArrayList<>(ProgramFinder.in(top, true, context));
-        buildWithTools(files, programs);
-        if (!builds.isEmpty()) {
-            programs = new ArrayList<>(ProgramFinder.in(top, true, context));
-            programs.removeIf(each -> each.sign() == Sign.UNBUILT && hasBuilt(each)
-                    && !NodeRecognizer.isUnbuiltMain(each)); // only a part of a program
-        }
-        buildWithCargo(files.stream().filter(file -> file.endsWith("Cargo.toml")).toList(), programs);
+        List<Found> programs = programsIn(top);
         return programs.isEmpty() ? programsInLib() : programs;
     }
 
@@ -50,6 +42,31 @@ final class ProjectBuilds {
         Path lib = top.resolve("lib");
         return Files.isDirectory(lib) && Files.notExists(lib.resolve("Maelstrom.java"))
                 ? ProgramFinder.in(lib, false, context) : List.of();
+    }
+
+    /** Builds and returns the examples. A library for writing nodes has its solutions among them. */
+    List<Found> examples() throws IOException, InterruptedException {
+        Path folder = top.resolve("examples");
+        List<Found> programs = Files.isDirectory(folder) ? programsIn(folder) : new ArrayList<>();
+        if (!hasFailure()) {
+            List<Path> besideExamples = ProgramFinder.projectFiles(top).stream()
+                    .filter(file -> Files.isDirectory(file.resolveSibling("examples"))).toList();
+            buildWithCargo(besideExamples, programs, "--examples");
+        }
+        return programs;
+    }
+
+    private List<Found> programsIn(Path folder) throws IOException, InterruptedException {
+        List<Path> files = ProgramFinder.projectFiles(folder);
+        List<Found> programs = new ArrayList<>(ProgramFinder.below(top, folder, context));
+        buildWithTools(files, programs);
+        if (!builds.isEmpty()) {
+            programs = new ArrayList<>(ProgramFinder.below(top, folder, context));
+            programs.removeIf(each -> each.sign() == Sign.UNBUILT && hasBuilt(each)
+                    && !NodeRecognizer.isUnbuiltMain(each)); // only a part of a program
+        }
+        buildWithCargo(files, programs);
+        return programs;
     }
 
     /** What the project's own compiler makes of a TypeScript file. It runs once, when the first file needs it. */
@@ -99,16 +116,17 @@ final class ProjectBuilds {
     }
 
     /** Cargo names its executables, which replace their sources and earlier builds. */
-    private void buildWithCargo(List<Path> manifests, List<Found> programs) throws IOException, InterruptedException {
+    private void buildWithCargo(List<Path> files, List<Found> programs, String... targets)
+            throws IOException, InterruptedException {
         Predicate<Found> isRust = program -> program.name().endsWith(".rs");
         Set<Path> included = new HashSet<>();
         List<Path> failed = new ArrayList<>();
-        for (Path manifest : manifests) {
+        for (Path manifest : files.stream().filter(file -> file.endsWith("Cargo.toml")).toList()) {
             if (included.contains(manifest) || failed.stream().anyMatch(manifest::startsWith)) {
                 continue;
             }
             Path project = manifest.getParent();
-            CargoBuild build = CargoBuild.of(manifest, context);
+            CargoBuild build = CargoBuild.of(manifest, List.of(targets), context);
             included.addAll(build.manifests());
             if (build.error().isPresent()) {
                 failed.add(project);

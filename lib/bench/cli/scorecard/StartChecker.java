@@ -158,7 +158,7 @@ final class StartChecker {
             return module;
         }
         List<String> variables = program.words().stream().takeWhile(Program.ASSIGNMENT.asMatchPredicate()).toList();
-        return ExecDiagnostics.usualInterpreter(program.file())
+        return ExecDiagnostics.usualInterpreter(program.file(), builder.context())
                 .filter(interpreter -> builder.context().onPath(interpreter.getFirst()).isPresent())
                 .map(interpreter -> Stream.of(variables, interpreter, List.of(file)).flatMap(List::stream).toList())
                 .filter(command -> !command.equals(program.words()));

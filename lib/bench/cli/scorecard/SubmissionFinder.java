@@ -28,6 +28,7 @@ public final class SubmissionFinder {
     private final ProjectBuilds builds;
     private final StartChecker starts;
     private final WorkloadDetector detector;
+    private final Map<Path, List<String>> servedByGoPackage = new HashMap<>();
 
     public SubmissionFinder(Builder builder, Path folder) throws IOException {
         this.context = builder.context();
@@ -47,7 +48,11 @@ public final class SubmissionFinder {
     }
 
     public List<Submission> find() throws IOException, InterruptedException {
-        List<Found> programs = withoutUpstreamDemos(builds.programs());
+        List<Submission> found = findAmong(withoutUpstreamDemos(builds.programs()));
+        return found.isEmpty() ? findAmong(builds.examples()) : found;
+    }
+
+    private List<Submission> findAmong(List<Found> programs) throws IOException, InterruptedException {
         Map<Found, Candidate> named = new LinkedHashMap<>();
         List<Found> unclear = new ArrayList<>();
         for (Found program : programs) {
@@ -108,7 +113,7 @@ public final class SubmissionFinder {
             each.asCopy(context.home(), top).filter(copy -> NodeRecognizer.isLikelyNode(copy.program()))
                     .ifPresent(copy -> copies.put(copy.program(), copy));
         }
-        detector.probeEach(copies.keySet()).stream()
+        detector.probeEach(copies.keySet()).stream().filter(each -> copies.containsKey(each.program()))
                 .filter(each -> each.workloads().contains(copies.get(each.program()).workload()))
                 .forEach(each -> named.put(each.program(), copies.get(each.program())));
     }
@@ -201,7 +206,12 @@ public final class SubmissionFinder {
 
     /** A package often keeps the files of earlier challenges, which its main function no longer calls. */
     private boolean servesOnlyOtherWorkloads(Candidate candidate) throws InterruptedException {
-        Set<String> workloads = detector.probe(candidate.program()).workloads();
+        Path folder = candidate.program().file().getParent();
+        if (!servedByGoPackage.containsKey(folder)) {
+            servedByGoPackage.put(folder, detector.probeEach(List.of(candidate.program())).stream()
+                    .flatMap(each -> each.workloads().stream()).toList());
+        }
+        List<String> workloads = servedByGoPackage.get(folder);
         boolean isUnused = !workloads.isEmpty() && !workloads.contains(candidate.workload());
         if (isUnused) {
             note("was not tested: the program of its package does not answer requests of %s."

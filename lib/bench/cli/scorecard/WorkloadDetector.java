@@ -12,51 +12,72 @@ record WorkloadDetector(Context context, StartChecker starts) {
 
     /** @param problem why the program serves no workload, if the user should know */
     record Probed(Found program, Set<String> workloads, Optional<String> problem) {
+
+        static Probed serving(Found program, Set<String> workloads) {
+            return new Probed(program, workloads, Optional.empty());
+        }
+
+        static Probed untested(Found program, String problem) {
+            return new Probed(program, Set.of(), Optional.of(problem));
+        }
     }
 
+    /** A program that chooses its workload by an argument gets a result for each such argument. */
     List<Probed> probeEach(Collection<Found> programs) throws InterruptedException {
         return WorkloadProbe.inParallel(context, "asking programs which workloads they serve",
-                programs.stream().<Callable<Probed>>map(each -> () -> probe(each)).toList());
+                        programs.stream().<Callable<List<Probed>>>map(each -> () -> probe(each)).toList())
+                .stream().flatMap(List::stream).toList();
     }
 
-    Probed probe(Found program) throws InterruptedException {
-        String problem;
+    private List<Probed> probe(Found program) throws InterruptedException {
         try {
             LaunchSpec launch = starts.probe(program).launch();
             Path code = program.isGo() ? Path.of(launch.words().getFirst()) : program.file();
             if (program.isGo() && !NodeRecognizer.binaryMentionsProtocol(Files.newInputStream(code))) {
-                return new Probed(program, Set.of(), Optional.empty()); // a tool in the same module
+                return List.of(); // a tool in the same module
             }
             StartChecker.Result start = starts.check(program);
-            Set<String> workloads = new TreeSet<>(workloads(start, code));
-            if (start.answers() && workloads.contains("txn-rw-register")
-                    && starts.probe(start.working().orElseThrow()).servesOnlyLists()) {
-                workloads.remove("txn-rw-register");
-                workloads.add("txn-list-append");
+            Set<String> answered = start.answers() ? answeredBy(start.working().orElseThrow()) : Set.of();
+            if (!answered.isEmpty()) {
+                return List.of(Probed.serving(program, answered));
             }
-            if (!workloads.isEmpty()) {
-                return new Probed(program, workloads, Optional.empty());
-            }
-            problem = start.answers() ? "it answers init, but no request of any level. It may need an argument."
-                    : "it " + start.error().orElse("does not answer init. It may be a library, or need an argument.");
+            List<Probed> variants = byArgument(program, start);
+            return variants.isEmpty() ? List.of(byCode(program, start, code)) : variants;
         } catch (BuildException | IOException e) {
-            problem = reason(e);
+            return List.of(Probed.untested(program, reason(e)));
         }
-        return new Probed(program, Set.of(), Optional.of(problem));
+    }
+
+    private Set<String> answeredBy(Found program) throws IOException, InterruptedException {
+        WorkloadProbe probe = starts.probe(program);
+        Set<String> workloads = new TreeSet<>(probe.workloads());
+        if ((workloads.isEmpty() || workloads.contains("txn-rw-register")) && probe.servesOnlyLists()) {
+            workloads.remove("txn-rw-register");
+            workloads.add("txn-list-append");
+        }
+        return workloads;
+    }
+
+    private List<Probed> byArgument(Found program, StartChecker.Result start) throws IOException, InterruptedException {
+        Found started = start.working().orElse(program);
+        String usage = start.exit().map(exit -> String.join("\n", exit.log())).orElse("");
+        return new ArgumentProbe(context, started, starts.probe(started)).variants(usage).entrySet().stream()
+                .map(variant -> Probed.serving(variant.getKey(), Set.of(variant.getValue()))).toList();
     }
 
     /**
      * A program that waits for messages and answers none may need peers, or have a bug. If it has code for just one
      * workload, the tests of that workload will tell.
      */
-    private Set<String> workloads(StartChecker.Result start, Path code) throws IOException, InterruptedException {
-        Set<String> answered = start.answers() ? starts.probe(start.working().orElseThrow()).workloads() : Set.of();
+    private static Probed byCode(Found program, StartChecker.Result start, Path code) throws IOException {
         boolean exitsAtOnce = !start.answers() && start.exit().isPresent();
-        if (!answered.isEmpty() || exitsAtOnce || !Files.isRegularFile(code)) {
-            return answered;
+        Set<String> mentioned = exitsAtOnce || !Files.isRegularFile(code) ? Set.of() : WorkloadProbe.mentionedIn(code);
+        if (mentioned.size() == 1) {
+            return Probed.serving(program, mentioned);
         }
-        Set<String> mentioned = WorkloadProbe.mentionedIn(code);
-        return mentioned.size() == 1 ? mentioned : Set.of();
+        return Probed.untested(program, start.answers()
+                ? "it answers init, but no request of any level. It may need an argument."
+                : "it " + start.error().orElse("does not answer init. It may be a library, or need an argument."));
     }
 
     /** Why a program cannot be built or started, without the prefix {@code --bin} or the name of a Go package. */

@@ -30,6 +30,8 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
             "kafka", List.of("{\"type\":\"send\",\"key\":\"1\",\"msg\":1}"),
             "txn-rw-register", List.of("{\"type\":\"txn\",\"txn\":[[\"w\",1,1]]}"));
 
+    static final List<String> WORKLOADS = REQUESTS.keySet().stream().sorted().toList();
+
     /** Maelstrom's tutorial has transactions on lists, and fly.io's challenge has them on registers. */
     private static final String APPEND_AND_READ = "{\"type\":\"txn\",\"txn\":[[\"append\",1,7],[\"r\",1,null]]}";
     private static final String WRITE_AND_READ = "{\"type\":\"txn\",\"txn\":[[\"w\",1,7],[\"r\",1,null]]}";
@@ -87,6 +89,16 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
         }
     }
 
+    WorkloadProbe withArguments(List<String> arguments) {
+        return new WorkloadProbe(context, new LaunchSpec(
+                Stream.concat(launch.words().stream(), arguments.stream()).toList(), launch.folder(),
+                launch.environment()));
+    }
+
+    boolean serves(String workload) throws IOException, InterruptedException {
+        return answers(REQUESTS.get(workload));
+    }
+
     boolean answersInit() throws IOException, InterruptedException {
         return answers(List.of());
     }
@@ -95,7 +107,7 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     Set<String> workloads() throws IOException, InterruptedException {
         Map<String, Future<Boolean>> answers = new TreeMap<>();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            REQUESTS.forEach((workload, requests) -> answers.put(workload, threads.submit(() -> answers(requests))));
+            WORKLOADS.forEach(workload -> answers.put(workload, threads.submit(() -> serves(workload))));
             Set<String> served = new TreeSet<>();
             for (String workload : answers.keySet()) {
                 if (answers.get(workload).get()) {

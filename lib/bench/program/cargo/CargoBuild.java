@@ -26,16 +26,20 @@ public record CargoBuild(Map<Path, Path> programs, Set<Path> manifests, Optional
     /** In the short format, a compiler error begins with its place: {@code src/main.rs:3:5: error[E0425]: …}. */
     private static final Pattern ERROR = Pattern.compile("(\\S+: )?error\\b.*");
 
-    /** Builds the project of this {@code Cargo.toml} into its own target folder, as its author would. */
-    public static CargoBuild of(Path manifest, Context context) throws IOException, InterruptedException {
+    /**
+     * Builds the project of this {@code Cargo.toml} into its own target folder, as its author would.
+     *
+     * @param targets options such as {@code --examples}
+     */
+    public static CargoBuild of(Path manifest, List<String> targets, Context context)
+            throws IOException, InterruptedException {
         if (context.onPath("cargo").isEmpty()) {
             return failed("there is no cargo on the PATH");
         }
         try (WaitNotice _ = WaitNotice.of(context.err(), "building with cargo")) {
             Context project = context.in(manifest.getParent());
-            CargoBuild build = run(project, List.of(KEEP_GOING));
-            return build.error.filter(error -> error.contains(KEEP_GOING)).isPresent() ? run(project, List.of())
-                    : build;
+            CargoBuild build = run(project, Stream.concat(targets.stream(), Stream.of(KEEP_GOING)).toList());
+            return build.error.filter(error -> error.contains(KEEP_GOING)).isPresent() ? run(project, targets) : build;
         }
     }
 

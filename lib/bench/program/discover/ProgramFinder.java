@@ -40,13 +40,19 @@ public final class ProgramFinder {
             return new Found(name, file, command, sign, source);
         }
 
-        /** The path of its file, followed by its name if that file is a manifest of several programs. */
+        /** One of several programs in the same file. It is named after the last of the arguments that choose it. */
+        public Found withArguments(List<String> arguments) {
+            return new Found(arguments.getLast(), file, Stream.concat(words.stream(), arguments.stream()).toList(),
+                    sign, source);
+        }
+
+        /** The path of its file, followed by its name if that file stands for several programs. */
         public String shownAt(Path path) {
             return name.equals(file.getFileName().toString()) ? path.toString() : path + " " + name;
         }
 
         public boolean isGo() {
-            return Files.isDirectory(file) || name.endsWith(".go");
+            return Files.isDirectory(file) || file.toString().endsWith(".go");
         }
     }
 
@@ -92,18 +98,27 @@ public final class ProgramFinder {
 
     /** The programs in this folder, and below it if asked for. */
     public static List<Found> in(Path top, boolean isDeep, Context context) throws IOException {
+        return in(top, top, isDeep, context);
+    }
+
+    private static List<Found> in(Path top, Path folder, boolean isDeep, Context context) throws IOException {
         Map<Path, Found> found = new TreeMap<>();
-        for (Path file : Program.allIn(top)) {
+        for (Path file : Program.allIn(folder)) {
             of(file, true, context).ifPresent(program -> found.put(program.file(), program));
         }
         List<Found> named = new ArrayList<>();
-        for (Path file : files(top, isDeep)) {
-            of(file, file.getParent().equals(top), context).ifPresent(program -> found.putIfAbsent(program.file(),
+        for (Path file : files(folder, isDeep)) {
+            of(file, file.getParent().equals(folder), context).ifPresent(program -> found.putIfAbsent(program.file(),
                     program));
             named.addAll(ManifestEntryPoints.of(file));
         }
         return Stream.concat(found.values().stream().map(program -> PythonPath.addIfNeeded(program, top, context)),
                 named.stream()).toList();
+    }
+
+    /** The programs in and below one folder of a repository, even if that folder is usually left out. */
+    public static List<Found> below(Path top, Path folder, Context context) throws IOException {
+        return in(top, folder, true, context);
     }
 
     /** The files in and below this folder that may belong to a project. Those of a folder come before deeper ones. */

@@ -8,6 +8,7 @@ import bench.base.Context;
 import bench.cli.course.Catalogue.Challenge;
 import bench.cli.scorecard.SubmissionFinder;
 import bench.program.Builder;
+import bench.program.ExecDiagnostics;
 import bench.program.StaleBinary;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -135,6 +136,48 @@ class SubmissionFinderTest {
         write("main.ts", NODE.formatted("echo_ok"));
         Shell.program(folder.resolve(".bin/bun"), "[ $1 = run ] && exec python3 \"$2\"");
         assertEquals("main.ts: 1", find());
+    }
+
+    @Test
+    void aBunProjectRunsOnNodeIfOnlyThatIsInstalled() throws Exception {
+        write("package.json", "{}");
+        write("bun.lockb", "");
+        Path npx = Shell.program(folder.resolve(".bin/npx"), "");
+        assertEquals(Optional.of(List.of("npx", "tsx")), ExecDiagnostics.usualInterpreter(write("main.ts", ""),
+                Contexts.in(folder).with("PATH", npx.getParent().toString())));
+    }
+
+    @Test
+    void aProgramIsTestedWithEachArgumentThatChoosesAWorkload() throws Exception {
+        write("main.py", """
+                import sys
+                reply = {"unique": "generate_ok", "kafka": "send_ok", "5c": "send_ok", "txn": "todo"}[sys.argv[1]]
+                """ + NODE.replace("\"init_ok %s\".split()", "['init_ok', reply]"));
+        assertEquals("main.py 5c: 5c, main.py kafka: 5a 5b, main.py unique: 2", find());
+        assertEquals(List.of(), notes);
+    }
+
+    @Test
+    void theUsageMessageTellsTheOptionAndItsValuesAndNoOtherOptionIsTried() throws Exception {
+        write("lib/options.py", """
+                import argparse
+                parser = argparse.ArgumentParser()
+                parser.add_argument("--output", type=argparse.FileType("w"))
+                parser.add_argument("--workload", required=True, choices=["my_counter", "clean"])
+                if parser.parse_args().workload == "clean": open("clean", "w")
+                """);
+        write("main.py", "import lib.options\n" + NODE.formatted("add_ok"));
+        assertEquals("main.py my_counter: 4", find());
+        assertFalse(Stream.of("my_counter", "clean").map(folder::resolve).anyMatch(Files::exists));
+    }
+
+    @Test
+    void theExamplesOfALibraryAreItsSolutions() throws Exception {
+        write("loop.py", "def run():\n" + NODE.formatted("add_ok").indent(4));
+        write("examples/counter/main.py", "import loop\nloop.run()");
+        assertEquals("examples/counter/main.py: 4", find());
+        write("echo.py", NODE.formatted("echo_ok"));
+        assertEquals("echo.py: 1", find());
     }
 
     @Test
@@ -445,6 +488,10 @@ class SubmissionFinderTest {
         // That of rustup is on the PATH, but fails, where the home folder has no toolchain.
         assumeTrue(Shell.in(folder).run("", "sh", "-c", "cargo --version").status() == 0, "there is no working cargo");
         write("Cargo.toml", "[package]\nname = \"nodes\"\nversion = \"0.1.0\"\nedition = \"2021\"\n");
+        write("src/lib.rs", "");
+        write("examples/sample.rs", RUST_NODE);
+        assertEquals("target/debug/examples/sample: 2", find());
+
         Path source = write("src/bin/ids.rs", RUST_NODE);
         assertEquals("target/debug/ids: 2", find());
         assertEquals(List.of(), notes);
