@@ -56,7 +56,10 @@ public record RaceBuild(Context context, Cache cache) {
             if (!waitsForLibrary) {
                 throw compileInBackground(toolchain, fillsCache);
             }
-            run(toolchain, fillsCache); // without the cache's lock, which would keep other commands waiting
+            // Go commands that overlap each compile the library. The cache's lock would also hold up other builds.
+            synchronized (RaceBuild.class) {
+                run(toolchain, fillsCache);
+            }
         }
         cache.exclusively(() -> run(toolchain, join(List.of("build", "-o", file.toString()), arguments)));
         return new Binary(file, RaceToolchain.library(toolchain));
