@@ -65,6 +65,17 @@ record GoToolchain(GoCommand go, String version, String system, String flags, Pa
         return toolchain;
     }
 
+    /** The flags that compile the library as the build of a program does, so that Go's cache serves that build. */
+    List<String> libraryFlags() {
+        return Stream.concat(compilerFlags().stream(), Stream.of("-tags", TAG, "-overlay", overlay.toString()))
+                .toList();
+    }
+
+    /** The library compiles a tenth faster without DWARF. This flag would replace the user's in {@code GOFLAGS}. */
+    List<String> compilerFlags() {
+        return flags.contains("-gcflags") ? List.of() : List.of("-gcflags=std=-dwarf=false");
+    }
+
     private static Path link(Path link, Path target) throws IOException {
         return Files.isSymbolicLink(link) ? link : Files.createSymbolicLink(link, target);
     }

@@ -120,8 +120,8 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
 
     private static void compileLibrary(GoToolchain toolchain, List<String> packages) throws IOException {
         // Without -buildmode=exe, with which Go ignores all packages but main.
-        List<String> command = new ArrayList<>(
-                List.of("build", "-tags", GoToolchain.TAG, "-overlay", toolchain.overlay().toString()));
+        List<String> command = new ArrayList<>(List.of("build"));
+        command.addAll(toolchain.libraryFlags());
         command.addAll(packages);
         GoCommand.Result result = toolchain.go().run(command);
         if (result.isSuccess()) {
@@ -168,6 +168,7 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
             overlay = join(other, overlay, joined);
         }
         List<String> flags = new ArrayList<>(List.of(WITHOUT_GIT));
+        flags.addAll(toolchain.compilerFlags());
         if (!toolchain.flags().contains("-ldflags")) {
             flags.add("-ldflags=-w"); // links faster, and stacks need no DWARF. The program's own flags follow
         }

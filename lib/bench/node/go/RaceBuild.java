@@ -93,7 +93,7 @@ public record RaceBuild(Context context, Cache cache) {
     }
 
     private static List<String> libraryArguments(GoToolchain toolchain, List<String> packages) {
-        return join(List.of("-race", "-tags", GoToolchain.TAG, "-overlay", toolchain.overlay().toString()), packages);
+        return join(join(List.of("-race"), toolchain.libraryFlags()), packages);
     }
 
     /** Asks Go each time, because it removes unused entries from its cache after some days. */
