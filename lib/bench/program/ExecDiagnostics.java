@@ -3,6 +3,7 @@ package bench.program;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.Resource;
+import bench.base.term.Printable;
 import java.util.jar.Attributes;
 
 /** Finds why the system cannot start a file as a program, and says what to type instead. */
@@ -106,14 +107,15 @@ public final class ExecDiagnostics {
     }
 
     /**
-     * What stands in front of a file to start it: nothing, or an interpreter if the file lacks its run bit, or has the
-     * line ends of Windows. Empty if it is no program.
+     * What stands in front of a file to start it: nothing, or an interpreter if the file lacks its run bit, has the
+     * line ends of Windows, or names another version of it. Empty if it is no program.
      */
     public static Optional<List<String>> starter(Path file, Context context) {
         String begin = begin(file);
         String ending = ending(file);
         boolean isNative = !system(begin).isEmpty() && !ending.equals(DOTNET_LIBRARY);
-        if (isNative || Files.isExecutable(file) && mistake(file, context).isEmpty()) {
+        if (isNative || Files.isExecutable(file) && mistake(file, context).isEmpty()
+                && !namesMissingVersion(file, context)) {
             return foreign(file, context).isPresent() ? Optional.empty() : Optional.of(List.of());
         }
         if (ending.equals(DOTNET_LIBRARY)) { // others are parts of a program
@@ -123,6 +125,17 @@ public final class ExecDiagnostics {
             return Optional.of(List.of("java", "-jar")).filter(_ -> hasMainClass(file));
         }
         return namedInFirstLine(begin, context).or(() -> usualInterpreter(file, context));
+    }
+
+    /** Whether the first line names {@code python} or {@code python3.9} on a machine with only {@code python3}. */
+    private static boolean namesMissingVersion(Path file, Context context) {
+        Optional<String> usual = interpreter(file, context).map(ExecDiagnostics::withoutVersion);
+        return missingOnPath(file, context).isPresent() && FOUND_BY_ENV.matcher(begin(file)).results()
+                .anyMatch(line -> usual.equals(Optional.of(withoutVersion(line.group(1)))));
+    }
+
+    private static String withoutVersion(String command) {
+        return command.replaceFirst("[\\d.]+$", "");
     }
 
     /** The command that runs files with this one's extension, in a project like its own. */
@@ -185,15 +198,18 @@ public final class ExecDiagnostics {
     }
 
     /** Says that a program that failed was built for another system. Some systems can start it all the same. */
-    static Optional<String> foreign(Path file, Context context) {
+    public static Optional<String> foreign(Path file, Context context) {
         String begin = begin(file);
         String here = System.getProperty("os.name").replace("Mac OS X", "macOS");
         String processor = System.getProperty("os.arch").replace("x86_64", "amd64");
         String system = system(begin);
         String built = !system.equals("Linux") || begin.length() <= PROCESSOR ? processor
                 : PROCESSORS.getOrDefault(begin.charAt(PROCESSOR), processor);
-        if (system.isEmpty() || system.equals(here) && built.equals(processor)) {
+        if (system.isEmpty()) {
             return Optional.empty();
+        } else if (system.equals(here) && built.equals(processor)) {
+            return ElfFile.missingLinker(file).map(linker -> ("%s was built on another Linux, and needs its dynamic "
+                    + "linker %s: build it here.").formatted(context.shown(file), Printable.text(linker)));
         }
         return Optional.of("%s is a program for %s%s. This machine has %s on %s: build it here.".formatted(
                 context.shown(file), system, built.equals(processor) ? "" : " on " + built, here, processor));

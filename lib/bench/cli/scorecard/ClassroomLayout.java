@@ -62,8 +62,15 @@ record ClassroomLayout(Context context) {
     private static List<Path> foldersIn(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(Files::isDirectory).filter(file ->
-                    !file.getFileName().toString().matches("\\..*|__MACOSX|store|lib")).sorted().toList();
+                    !file.getFileName().toString().matches("\\..*|__MACOSX|store|lib"))
+                    .filter(file -> !isInstalledMaelstrom(file)).sorted().toList();
         }
+    }
+
+    /** A student may work inside a copy of upstream Maelstrom, but that folder then has the student's name. */
+    private static boolean isInstalledMaelstrom(Path folder) {
+        return folder.getFileName().toString().matches("(?i)maelstrom[-_v\\d.]*(main)?")
+                && ProgramFinder.isUpstreamMaelstrom(folder);
     }
 
     /** Also those that cannot be read, because a table says why. */

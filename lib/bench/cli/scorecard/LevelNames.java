@@ -23,8 +23,8 @@ final class LevelNames {
             new Title("effici?en.*(1|-i)$", "3d", "5c"),
             new Title("(?<!in)effici?en|performant", "3d", "3e", "5c"),
             new Title("fault-?toleran", "3c"),
-            new Title("multi(-?node|\\b)", "3b", "5b", "6b", "6c"),
-            new Title("single(-?node|\\b)", "3a", "5a", "6a"));
+            new Title("multi(-?node|broadcast|kafka|txn|\\b)", "3b", "5b", "6b", "6c"),
+            new Title("single(-?node|broadcast|kafka|txn|\\b)", "3a", "5a", "6a"));
 
     private record Title(Pattern words, List<String> levels) {
 

@@ -44,9 +44,9 @@ final class ProjectBuilds {
                 ? ProgramFinder.in(lib, false, context) : List.of();
     }
 
-    /** Builds and returns the examples. A library for writing nodes has its solutions among them. */
+    /** Builds and returns the examples or demos. A library, or a copy of Maelstrom, has its solutions among them. */
     List<Found> examples() throws IOException, InterruptedException {
-        Path folder = top.resolve("examples");
+        Path folder = ProgramFinder.upstreamDemos(top).orElse(top.resolve("examples"));
         List<Found> programs = Files.isDirectory(folder) ? programsIn(folder) : new ArrayList<>();
         if (!hasFailure()) {
             List<Path> besideExamples = ProgramFinder.projectFiles(top).stream()

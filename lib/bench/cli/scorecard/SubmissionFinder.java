@@ -7,6 +7,7 @@ import bench.cli.scorecard.Candidate.Evidence;
 import bench.cli.scorecard.WorkloadDetector.Probed;
 import bench.program.BuildException;
 import bench.program.Builder;
+import bench.program.ExecDiagnostics;
 import bench.program.Program;
 import bench.program.StaleBinary;
 import bench.program.discover.NodeRecognizer;
@@ -48,8 +49,13 @@ public final class SubmissionFinder {
     }
 
     public List<Submission> find() throws IOException, InterruptedException {
-        List<Submission> found = findAmong(withoutUpstreamDemos(builds.programs()));
-        return found.isEmpty() ? findAmong(builds.examples()) : found;
+        List<Submission> found = findAmong(builds.programs());
+        if (!found.isEmpty() || builds.hasFailure()) {
+            ProgramFinder.upstreamDemos(top).ifPresent(demos ->
+                    notes.add(context.shown(demos) + " was not tested: it has the demos of upstream Maelstrom."));
+            return found;
+        }
+        return findAmong(builds.examples());
     }
 
     private List<Submission> findAmong(List<Found> programs) throws IOException, InterruptedException {
@@ -92,18 +98,6 @@ public final class SubmissionFinder {
         }
         noteOtherCommands(levels.keySet());
         return Submission.of(top, working, program -> Optional.ofNullable(refusals.get(program)));
-    }
-
-    /** Some people write their nodes inside a copy of upstream Maelstrom, beside its demos. */
-    private List<Found> withoutUpstreamDemos(List<Found> programs) {
-        Path demos = top.resolve("demo");
-        List<Found> own = programs.stream().filter(each -> !each.file().startsWith(demos)).toList();
-        if (own.equals(programs) || !ProgramFinder.isUpstreamMaelstrom(top)
-                || own.stream().filter(each -> !each.name().endsWith(".clj")).noneMatch(NodeRecognizer::isLikelyNode)) {
-            return programs; // Maelstrom's own source is in Clojure, and mentions the protocol
-        }
-        notes.add(context.shown(demos) + " was not tested: it has the demos of upstream Maelstrom.");
-        return own;
     }
 
     /** Where a program's name and its folder disagree, the folder counts if the program serves that workload. */
@@ -222,12 +216,13 @@ public final class SubmissionFinder {
 
     /** Why a program cannot be started at all. Finding that out here saves a test for each of its levels. */
     private Optional<String> refusal(Found program) throws InterruptedException {
-        Optional<String> buildError = builds.errorOf(program);
+        Optional<String> buildError = builds.errorOf(program)
+                .or(() -> ExecDiagnostics.foreign(program.file(), context));
         StartChecker.Result start = buildError.isPresent() ? starts.check(program) : starts.known(program);
         if (start.isLibrary() && program.sign() == Sign.SOURCE && !NodeRecognizer.isLikelyNode(program)) {
             return Optional.of("It ends without reading a message, so it may be a library.");
         }
-        return start.answers() ? Optional.empty() // an earlier build may still work
+        return start.answers() ? Optional.empty() // an earlier or a foreign build may still work
                 : buildError.or(() -> whyNoCommand(program)).or(() -> start.error().map("It "::concat));
     }
 

@@ -44,7 +44,8 @@ record WorkloadDetector(Context context, StartChecker starts) {
             List<Probed> variants = byArgument(program, start);
             return variants.isEmpty() ? List.of(byCode(program, start, code)) : variants;
         } catch (BuildException | IOException e) {
-            return List.of(Probed.untested(program, reason(e)));
+            return List.of(Probed.untested(program,
+                    reason(e).replaceFirst("^" + Pattern.quote(context.shown(program.file()) + " "), "it ")));
         }
     }
 

@@ -21,7 +21,7 @@ import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.NotSimulatableException;
 import bench.program.Program;
-import bench.program.StaticLinkDetector;
+import bench.program.ElfFile;
 import bench.program.discover.WatchedFiles;
 import bench.program.go.GoBuildInfo;
 import bench.run.Plan;
@@ -335,7 +335,7 @@ public final class SimulationProbe {
             if (program.filter(GoBuildInfo::looksForRaces).isPresent()) {
                 throw new NotSimulatableException(
                         "looks for data races, and virtual time has none: there, one thread runs at a time");
-            } else if (!StaticLinkDetector.is(file)) {
+            } else if (!ElfFile.isStatic(file)) {
                 return launch;
             } else if (program.filter(GoBuildInfo::isCurrent).isEmpty()) {
                 throw new NotSimulatableException(
@@ -343,7 +343,7 @@ public final class SimulationProbe {
                         + (program.isEmpty() ? ": link it dynamically" : ""));
             }
             Path built = builder.dynamicallyLinked(program.get().program());
-            if (StaticLinkDetector.is(built)) {
+            if (ElfFile.isStatic(built)) {
                 throw new NotSimulatableException(
                         "is linked statically even with cgo, and virtual time needs a program that loads "
                         + "libraries: check its -ldflags");

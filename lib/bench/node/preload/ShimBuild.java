@@ -8,7 +8,7 @@ import bench.base.os.Children;
 import bench.program.Cache;
 import bench.program.ExecDiagnostics;
 import bench.program.NotSimulatableException;
-import bench.program.StaticLinkDetector;
+import bench.program.ElfFile;
 
 /**
  * The library that lets programs live in a simulator's time. It is written in C, and compiled once for each compiler. A
@@ -137,7 +137,7 @@ public record ShimBuild(Context context, Cache cache) {
      */
     private Library tested(Path library, String origin) throws IOException {
         for (Path program : SYSTEM_PROGRAMS) {
-            if (Files.exists(program) && !StaticLinkDetector.is(program)) {
+            if (Files.exists(program) && !ElfFile.isStatic(program)) {
                 String said = selfTest(library, program);
                 if (!said.matches("(?s).*(fixed|random) addresses")) {
                     throw new NotSimulatableException(

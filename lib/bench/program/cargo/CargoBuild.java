@@ -44,8 +44,8 @@ public record CargoBuild(Map<Path, Path> programs, Set<Path> manifests, Optional
     }
 
     private static CargoBuild run(Context project, List<String> options) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of("cargo", "build", "--workspace", "--color", "never",
-                "--message-format", "json-render-diagnostics,json-diagnostic-short"));
+        List<String> command = new ArrayList<>(List.of(project.onPath("cargo").orElseThrow().toString(), "build",
+                "--workspace", "--color", "never", "--message-format", "json-render-diagnostics,json-diagnostic-short"));
         command.addAll(options);
         try (TemporaryFolder work = TemporaryFolder.create("cargo-")) {
             Path messages = work.path().resolve("messages");
@@ -56,9 +56,14 @@ public record CargoBuild(Map<Path, Path> programs, Set<Path> manifests, Optional
                 return failed("cargo build did not finish within " + TIMEOUT.toMinutes() + " minutes");
             }
             return parse(Files.readAllLines(messages), status.getAsInt() == 0 ? Optional.empty()
-                    : Optional.of(Files.readAllLines(errors).stream().filter(ERROR.asMatchPredicate()).findFirst()
-                            .orElse("cargo build exited with status " + status.getAsInt())));
+                    : Optional.of(firstError(errors).orElse("cargo build exited with status " + status.getAsInt())));
         }
+    }
+
+    /** Cargo may name a missing crate only on the line below the error. */
+    private static Optional<String> firstError(Path log) throws IOException {
+        return Files.readString(log).replace("\nsearched package name:", ":").lines()
+                .filter(ERROR.asMatchPredicate()).findFirst();
     }
 
     private static CargoBuild parse(List<String> messages, Optional<String> error) {

@@ -152,9 +152,15 @@ public final class ProgramFinder {
     private static boolean isLeftOut(Path folder) {
         String name = folder.getFileName().toString();
         return name.startsWith(".") && !name.equals(HIDDEN_OUTPUT) || LEFT_OUT.contains(name)
-                || isUpstreamMaelstrom(folder)
+                || isUpstreamMaelstrom(folder) || upstreamDemos(folder.getParent()).equals(Optional.of(folder))
+                || Files.exists(folder.resolve("workload/echo.clj")) // upstream's own source
                 || name.equals("build") && folder.getParent().endsWith("debug") // Cargo's own
                 || name.equals("build") && folder.getParent().endsWith("release");
+    }
+
+    /** Some people write their nodes inside a copy of upstream Maelstrom, beside its demos. */
+    public static Optional<Path> upstreamDemos(Path top) {
+        return Optional.of(top.resolve("demo")).filter(demos -> Files.isDirectory(demos) && isUpstreamMaelstrom(top));
     }
 
     /** A copy has demo nodes, but often no jar. Gradle, too, writes such a jar, for a module named maelstrom. */

@@ -28,9 +28,10 @@ public enum BuildTool {
     /** Enough for a first build with its downloads. A build that hangs must not block a class. */
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    /** The lines that tell most, in this order: a compiler's error with its place, a tool's summary, any error. */
+    /** The lines that tell most, in this order: a compiler's error, a linker's, a tool's summary, any error. */
     private static final List<Pattern> ERRORS = List.of(
             Pattern.compile(".*\\.\\w+:[\\d:]+ (fatal )?error: .*|(\\[ERROR]|e:) \\S+\\.\\w+:.*"),
+            Pattern.compile(".*(undefined reference to|multiple definition of|cannot find -l).*"),
             Pattern.compile("\\* What went wrong: .*|CMake Error.*"),
             Pattern.compile("(?i).*\\b(error|err!|not found)\\W.*[a-z]{3}.*[^:]"));
     /** Gradle and CMake print the reason on the line below this one. */

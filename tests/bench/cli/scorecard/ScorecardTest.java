@@ -44,6 +44,8 @@ class ScorecardTest {
     @Test
     void aCloneWithItsProgramsInOneFolderIsNoClass(@TempDir Path folder) throws IOException {
         copySolution("echo.java", folder.resolve("mine/echo.java"));
+        Shell.program(folder.resolve("maelstrom/demo/ruby/echo.rb"), "exit 1"); // an unpacked upstream Maelstrom
+        Shell.program(folder.resolve("maelstrom/echo.sh"), "exit 1");
         Files.createDirectory(folder.resolve(".git"));
         assertEquals("mine/echo.java", rows(folder).getFirst().path("program").asString());
     }

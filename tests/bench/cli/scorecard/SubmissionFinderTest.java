@@ -11,6 +11,8 @@ import bench.program.Builder;
 import bench.program.ExecDiagnostics;
 import bench.program.StaleBinary;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,6 +84,7 @@ class SubmissionFinderTest {
             kafka.py performant_kafka.py              | kafka.py: 5a 5b, performant_kafka.py: 5c
             ch3b2-broadcast.py broadcast_3d3e.py      | broadcast_3d3e.py: 3d 3e, ch3b2-broadcast.py: 3b
             3e_efficiency_part_2/main.py              | 3e_efficiency_part_2/main.py: 3e
+            singletxn.py multitxn.py                  | multitxn.py: 6b 6c, singletxn.py: 6a
             5-bad-kafka.py                            | 5-bad-kafka.py: 5a 5b 5c
             counter/cas/main.py counter/crdt/main.py  | counter/cas/main.py: 4, counter/crdt/main.py: 4
             """)
@@ -253,6 +256,40 @@ class SubmissionFinderTest {
         write("counter.py", NODE.formatted("add_ok"));
         assertEquals("counter.py: 4", find());
         assertEquals(List.of("demo was not tested: it has the demos of upstream Maelstrom."), notes);
+    }
+
+    @Test
+    void upstreamsDemosDoNotStandInForAProjectThatFailsToLink() throws Exception {
+        write("demo/ruby/echo.rb", NODE.formatted("echo_ok"));
+        write("src/maelstrom/workload/echo.clj", "; echo_ok");
+        write("node.c", "int main(void) { return serve(); }");
+        write("CMakeLists.txt", "");
+        Shell.program(folder.resolve(".bin/cmake"),
+                "echo 'node.c: undefined reference to serve'; echo 'collect2: error: ld returned 1'; exit 1");
+        assertEquals("", find());
+        assertEquals("CMakeLists.txt could not be built: node.c: undefined reference to serve", notes.getFirst());
+    }
+
+    @Test
+    void aScriptForAMissingVersionOfPythonRunsOnTheUsualOne() throws Exception {
+        write("echo.py", "#!/usr/bin/env python3.0\n" + NODE.formatted("echo_ok")).toFile().setExecutable(true);
+        for (String name : List.of("first.py", "second.py")) {
+            write(name, "#!/usr/bin/env mojo0\n" + NODE.formatted("add_ok")).toFile().setExecutable(true);
+        }
+        assertEquals("echo.py: 1", find());
+        assertEquals(List.of("first.py was not tested: it needs mojo0, which is not on the PATH. The same holds for "
+                + "second.py."), notes);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aBinaryFromAnotherLinuxMakesWayForAProgramThatRuns() throws Exception {
+        Shell.assumeThereIs("cc");
+        assertEquals(0, Shell.in(folder).run("int main(void) { return 0; }", "cc", "-x", "c", "-", "-o", "echo",
+                "-Wl,--dynamic-linker=/nix/none/ld.so").status());
+        assertEquals("echo: 1 refused", find());
+        write("src/echo.py", NODE.formatted("echo_ok"));
+        assertEquals("src/echo.py: 1", find());
     }
 
     @Test
@@ -481,6 +518,15 @@ class SubmissionFinderTest {
         find();
         assertEquals(List.of("install"), Files.readAllLines(folder.resolve("calls.txt")));
         assertEquals(List.of(), notes);
+    }
+
+    @Test
+    void aMissingCrateIsNamed() throws Exception {
+        write("Cargo.toml", "");
+        Shell.program(folder.resolve(".bin/cargo"),
+                "printf 'error: no matching package found\\nsearched package name: ulid\\n' >&2; exit 101");
+        find();
+        assertEquals(List.of("Cargo.toml could not be built: error: no matching package found: ulid"), notes);
     }
 
     @Test
