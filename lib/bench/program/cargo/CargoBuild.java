@@ -56,7 +56,7 @@ public record CargoBuild(Map<Path, Path> programs, Set<Path> manifests, Optional
                 return failed("cargo build did not finish within " + TIMEOUT.toMinutes() + " minutes");
             }
             return parse(Files.readAllLines(messages), status.getAsInt() == 0 ? Optional.empty()
-                    : Optional.of(firstError(errors).orElse("cargo build exited with status " + status.getAsInt())));
+                    : firstError(errors).or(() -> Optional.of("cargo exited with status " + status.getAsInt())));
         }
     }
 
