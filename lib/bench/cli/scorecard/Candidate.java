@@ -35,6 +35,9 @@ record Candidate(Found program, String workload, List<Challenge> levels, Evidenc
         boolean hasFileName = program.name().equals(file.getFileName().toString());
         Optional<String> own = hasFileName ? OwnTest.workload(home, file)
                 : OwnTest.workloadInName(home, Path.of(program.name()));
+        if (isPartOfChallenge(home, top, file)) {
+            own = OwnTest.workloadInName(home, file.getParent());
+        }
         if (own.isPresent()) {
             return Optional.of(of(top, program, own.get(), Evidence.WORKLOAD_IN_NAME, file));
         }
@@ -59,11 +62,18 @@ record Candidate(Found program, String workload, List<Challenge> levels, Evidenc
     private static Optional<Candidate> byFolder(Path home, Path top, Found program) throws IOException {
         for (Path folder : folders(top, program)) {
             Optional<String> workload = OwnTest.workloadInName(home, folder);
-            if (workload.isPresent()) {
+            if (workload.isPresent() && !isPartOfChallenge(home, top, folder)) {
                 return Optional.of(of(top, program, workload.get(), Evidence.WORKLOAD_IN_NAME, folder));
             }
         }
         return Optional.empty();
+    }
+
+    /** The name {@code part5} means Kafka, except in a folder such as {@code broadcast}. */
+    private static boolean isPartOfChallenge(Path home, Path top, Path path) throws IOException {
+        return LevelNames.PART.matcher(String.valueOf(path.getFileName())).matches()
+                && path.getNameCount() > top.getNameCount() + 1
+                && OwnTest.workloadInName(home, path.getParent()).isPresent();
     }
 
     /** A program that has answered the requests of this workload. */

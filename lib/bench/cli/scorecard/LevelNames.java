@@ -14,6 +14,9 @@ final class LevelNames {
     /** Only the letters, as the last word of a name. */
     private static final Pattern LETTERS = Pattern.compile("(?:^|-)((?=[a-e])a?b?c?d?e?)$");
 
+    /** A name that has only a number. Inside the folder of a workload, it counts the parts of that challenge. */
+    static final Pattern PART = Pattern.compile("(?i)part[-_ ]?0?([1-5])(\\.\\w+)?");
+
     /** Words from fly.io's titles. The first match counts, so {@code multi-node-efficient} is the later level. */
     private static final List<Title> TITLES = List.of(
             new Title("read-?uncommit", "6b"),
@@ -22,7 +25,7 @@ final class LevelNames {
             new Title("effici?en.*(2|-ii)$", "3e", "5c"),
             new Title("effici?en.*(1|-i)$", "3d", "5c"),
             new Title("(?<!in)effici?en|performant", "3d", "3e", "5c"),
-            new Title("fault-?toleran", "3c"),
+            new Title("toleran|partition", "3c"),
             new Title("multi(-?node|broadcast|kafka|txn|\\b)", "3b", "5b", "6b", "6c"),
             new Title("single(-?node|broadcast|kafka|txn|\\b)", "3a", "5a", "6a"));
 
@@ -42,7 +45,7 @@ final class LevelNames {
 
     /**
      * The levels of a workload that these names single out; empty if they do not. A number in any of the names counts
-     * before letters, and letters count before a title.
+     * before letters, letters count before a title, and a title counts before {@code broadcast/part2}.
      *
      * @param names the program's name, and then those of the folders around it
      */
@@ -55,7 +58,18 @@ final class LevelNames {
         Stream<List<Challenge>> titled = plain.stream().flatMap(name -> TITLES.stream()
                 .filter(title -> title.words.matcher(name).find())
                 .map(title -> levels.stream().filter(level -> title.levels.contains(level.level())).toList()));
-        return Stream.concat(spelled, titled).filter(found -> !found.isEmpty()).findFirst().orElse(List.of());
+        return Stream.concat(spelled, titled).filter(found -> !found.isEmpty()).findFirst()
+                .orElseGet(() -> byPart(plain, levels));
+    }
+
+    private static List<Challenge> byPart(List<String> names, List<Challenge> levels) {
+        for (int i = 0; i + 1 < names.size(); i++) {
+            Matcher part = PART.matcher(names.get(i));
+            if (part.matches() && names.get(i + 1).matches(".*(broadcast|kafka|txn).*")) {
+                return levels.stream().skip(Integer.parseInt(part.group(1)) - 1).limit(1).toList();
+            }
+        }
+        return List.of();
     }
 
     /** In lower case, without its ending, and with a hyphen between words. */

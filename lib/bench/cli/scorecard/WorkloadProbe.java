@@ -6,6 +6,7 @@ import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
 import bench.base.os.CpuActivityProbe;
 import bench.base.term.WaitNotice;
+import bench.net.Service;
 import bench.node.LaunchSpec;
 import bench.report.explain.log.LastWords;
 import bench.search.pool.SimulationPool;
@@ -164,7 +165,7 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
         }
     }
 
-    /** The client of one node. It also stands in for the key-value services, which a node may need for its reply. */
+    /** The client of one node. It also stands in for Maelstrom's services, which a node may need for its reply. */
     private static final class Conversation {
 
         private final Process node;
@@ -172,6 +173,7 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
         private final CpuActivityProbe cpu = new CpuActivityProbe();
         private final Map<List<JsonNode>, JsonNode> stored = new HashMap<>();
         private int lastId;
+        private int nextTimestamp;
 
         /** @param patience how much processor time the node may use */
         Conversation(Process node, Duration patience) {
@@ -206,7 +208,7 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
             for (String line; (line = node.inputReader().readLine()) != null; ) {
                 JsonNode message = parse(line);
                 String destination = message.path("dest").asString("");
-                if (destination.endsWith("-kv")) {
+                if (Service.NAMES.contains(destination)) {
                     send(destination, serve(message).set("in_reply_to", message.at("/body").get("msg_id")));
                 } else if (destination.equals("c1") && isReplyTo(request, message.path("body"))) {
                     return message.path("body");
@@ -239,7 +241,9 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
             List<JsonNode> key = List.of(message.path("dest"), body.path("key"));
             String type = body.path("type").asString("");
             ObjectNode reply = JSON.createObjectNode().put("type", type + "_ok");
-            if (!type.equals("read")) {
+            if (type.equals("ts")) {
+                return reply.put("ts", nextTimestamp++);
+            } else if (!type.equals("read")) {
                 stored.put(key, body.path(type.equals("cas") ? "to" : "value"));
                 return reply;
             }

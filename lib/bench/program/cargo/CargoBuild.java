@@ -45,7 +45,8 @@ public record CargoBuild(Map<Path, Path> programs, Set<Path> manifests, Optional
 
     private static CargoBuild run(Context project, List<String> options) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(project.onPath("cargo").orElseThrow().toString(), "build",
-                "--workspace", "--color", "never", "--message-format", "json-render-diagnostics,json-diagnostic-short"));
+                "--workspace", "--color", "never",
+                "--message-format", "json-render-diagnostics,json-diagnostic-short"));
         command.addAll(options);
         try (TemporaryFolder work = TemporaryFolder.create("cargo-")) {
             Path messages = work.path().resolve("messages");

@@ -35,7 +35,7 @@ public enum BuildTool {
             Pattern.compile("\\* What went wrong: .*|CMake Error.*"),
             Pattern.compile("(?i).*\\b(error|err!|not found)\\W.*[a-z]{3}.*[^:]"));
     /** Gradle and CMake print the reason on the line below this one. */
-    private static final Pattern HEADING = Pattern.compile("(What went wrong:|CMake Error.*:)\n *");
+    private static final Pattern HEADING = Pattern.compile("(What went wrong:|CMake Error.*:|requested file:)\n\\s*");
     private static final Pattern OLD_JDK = Pattern.compile("invalid (source|target) release|release version \\d+ not");
 
     /** The first target of a Makefile may also install packages or start Maelstrom. It may have only these commands. */

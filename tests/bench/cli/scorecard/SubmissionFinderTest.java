@@ -31,6 +31,9 @@ class SubmissionFinderTest {
                 if kind == "add":
                     send("seq-kv", type="read", key="sum", msg_id=7)
                     assert json.loads(next(sys.stdin))["body"]["code"] == 20
+                if kind == "send":
+                    send("lin-tso", type="ts", msg_id=8)
+                    assert json.loads(next(sys.stdin))["body"]["ts"] == 0
                 send(message["src"], type=kind + "_ok", in_reply_to=message["body"]["msg_id"])
             """;
 
@@ -85,6 +88,9 @@ class SubmissionFinderTest {
             ch3b2-broadcast.py broadcast_3d3e.py      | broadcast_3d3e.py: 3d 3e, ch3b2-broadcast.py: 3b
             3e_efficiency_part_2/main.py              | 3e_efficiency_part_2/main.py: 3e
             singletxn.py multitxn.py                  | multitxn.py: 6b 6c, singletxn.py: 6a
+            multi-broadcast-partition-tolerance.py    | multi-broadcast-partition-tolerance.py: 3c
+            broadcast/part5/main.py kafka/part2.py    | broadcast/part5/main.py: 3e, kafka/part2.py: 5b
+            part5/main.py part3/broadcast.py          | part3/broadcast.py: 3a 3b 3c 3d 3e, part5/main.py: 5a 5b 5c
             5-bad-kafka.py                            | 5-bad-kafka.py: 5a 5b 5c
             counter/cas/main.py counter/crdt/main.py  | counter/cas/main.py: 4, counter/crdt/main.py: 4
             """)
