@@ -106,14 +106,21 @@ record Candidate(Found program, String workload, List<Challenge> levels, Evidenc
     static Map<Found, List<Challenge>> assign(List<Candidate> candidates) {
         Map<Found, List<Challenge>> levels = new LinkedHashMap<>();
         for (Challenge level : Catalogue.challenges()) {
-            List<Candidate> rivals = candidates.stream().filter(each -> each.levels.contains(level)).sorted(PREFERENCE)
-                    .toList();
+            List<Candidate> rivals = candidates.stream().filter(each -> each.levels.contains(level))
+                    .filter(each -> !each.isSuperseded(level, levels.getOrDefault(each.program, List.of())))
+                    .sorted(PREFERENCE).toList();
             Map<Object, Candidate> best = new LinkedHashMap<>();
             rivals.stream().takeWhile(each -> PREFERENCE.compare(each, rivals.getFirst()) == 0)
                     .forEach(each -> best.merge(each.identity(), each, Candidate::better));
             best.values().forEach(each -> levels.computeIfAbsent(each.program, _ -> new ArrayList<>()).add(level));
         }
         return levels;
+    }
+
+    /** A program named {@code broadcast} that got 3a, but lost 3b to {@code multi-broadcast}, is for one node only. */
+    private boolean isSuperseded(Challenge level, List<Challenge> won) {
+        return evidence == Evidence.WORKLOAD_IN_NAME && levels.indexOf(level) > 1
+                && won.equals(List.of(levels.getFirst()));
     }
 
     /** Empty for a binary, a start script or a manifest, which may stand for a source in any language. */

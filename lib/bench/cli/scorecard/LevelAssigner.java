@@ -15,11 +15,12 @@ import bench.program.discover.ProgramFinder.Sign;
  */
 record LevelAssigner(Context context, StartChecker starts, List<String> notes) {
     static final String WHY_A_MODULE_IS_SKIPPED = "does not answer init, and another program serves its workload.";
+    private static final Pattern MISSING_CLASS = Pattern.compile("NoClassDefFound|Unable to initialize main class");
     private static final Pattern START_SCRIPT = Pattern.compile("[^.]*|.*\\.(ba)?sh");
 
     /**
-     * Gives each level to its best candidates. A library, or a start script that exits at once, makes way if another
-     * candidate works. A program that crashes does not: the other one may be an old attempt.
+     * Gives each level to its best candidates. A library, a jar without its dependencies, or a start script that exits
+     * at once makes way if another candidate works. A program that crashes does not: the other may be an old attempt.
      */
     Map<Found, List<Challenge>> assign(List<Candidate> all) throws InterruptedException {
         Set<Found> best = Candidate.assign(all).keySet();
@@ -67,7 +68,8 @@ record LevelAssigner(Context context, StartChecker starts, List<String> notes) {
         StartChecker.Result start = starts.known(program);
         boolean isStartScript = START_SCRIPT.matcher(program.file().getFileName().toString()).matches()
                 && !ExecDiagnostics.isNative(program.file());
-        return start.isLibrary() || isStartScript && !start.answers() && start.error().isPresent();
+        return start.isLibrary() || !start.answers()
+                && start.error().filter(error -> isStartScript || MISSING_CLASS.matcher(error).find()).isPresent();
     }
 
     private boolean works(Found program) {

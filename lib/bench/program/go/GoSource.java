@@ -15,6 +15,9 @@ public final class GoSource {
     private static final Pattern MAIN = Pattern.compile("(?m)^func\\s+main\\s*\\(");
     /** Go leaves out tests, and files whose names begin with a dot or an underscore. */
     private static final Pattern PACKAGE_FILE = Pattern.compile("[^._].*(?<!_test)\\.go");
+    /** Go 1.21 to 1.24 added these packages. An older module of such a name now builds only as a list of files. */
+    private static final Pattern SHADOWED_MODULE = Pattern.compile(
+            "(?m)^module\\s+(cmp|iter|maps|slices|structs|unique|weak)\\s*$");
     private static final int LONGEST_FILE = 1 << 20;
 
     private GoSource() {
@@ -52,7 +55,8 @@ public final class GoSource {
         }
         // A folder may have several small programs, one a file.
         boolean isAlone = !isFolder && mains.size() > 1;
-        List<String> targets = isAlone ? List.of(file.getFileName().toString()) : isInModule(folder) ? List.of(".")
+        List<String> targets = isAlone ? List.of(file.getFileName().toString())
+                : isInModule(folder) && !contains(folder.resolve("go.mod"), SHADOWED_MODULE) ? List.of(".")
                 : filesIn(folder).stream().map(each -> each.getFileName().toString()).toList();
         return Optional.of(new Program.GoPackage(file, args, folder, targets, List.of()));
     }
@@ -80,8 +84,12 @@ public final class GoSource {
     }
 
     public static boolean hasMain(Path file) {
+        return contains(file, MAIN);
+    }
+
+    private static boolean contains(Path file, Pattern pattern) {
         try {
-            return MAIN.matcher(LenientText.head(file, LONGEST_FILE)).find();
+            return pattern.matcher(LenientText.head(file, LONGEST_FILE)).find();
         } catch (IOException e) {
             return false;
         }

@@ -17,6 +17,7 @@ public enum BuildTool {
     DOTNET(".*\\.(slnx?|[cf]sproj)", null, "dotnet build -v:quiet -nodeReuse:false -p:UseSharedCompilation=false"),
     CMAKE("CMakeLists\\.txt", null, "cmake -S . -B build", "cmake --build build"),
     MAKE("(GNUm|[Mm])akefile", null, "make"),
+    GO_MODULE("go\\.mod", null, "go mod download all"),
     NPM("package\\.json", null, "npm install --no-save --ignore-scripts --no-audit --no-fund"),
     TYPESCRIPT("tsconfig\\.json", null, "npx --no -- tsc --noEmit false --rootDir . --outDir " + BuildTool.TSC_OUTPUT);
 
@@ -37,6 +38,10 @@ public enum BuildTool {
     /** Gradle and CMake print the reason on the line below this one. */
     private static final Pattern HEADING = Pattern.compile("(What went wrong:|CMake Error.*:|requested file:)\n\\s*");
     private static final Pattern OLD_JDK = Pattern.compile("invalid (source|target) release|release version \\d+ not");
+
+    /** Only the first one makes a jar that includes its dependencies. */
+    private static final List<String> GRADLE_JAR_TASKS = List.of("shadowJar", "assemble");
+    private static final Pattern UNKNOWN_TASK = Pattern.compile("Task '\\w+' not found");
 
     /** The first target of a Makefile may also install packages or start Maelstrom. It may have only these commands. */
     private static final Pattern COMPILING = Pattern.compile(
@@ -69,15 +74,25 @@ public enum BuildTool {
 
     /** @param mains the project's source files with a main function that must be compiled */
     public boolean isNeededBy(Path manifest, List<Found> mains) throws IOException {
-        return this != NPM ? mains.stream().anyMatch(this::compiles)
-                : HAS_DEPENDENCIES.matcher(LenientText.head(manifest, MANIFEST_BYTES)).find()
-                        && Stream.iterate(manifest.getParent(), Objects::nonNull, Path::getParent)
-                                .noneMatch(folder -> Files.exists(folder.resolve("node_modules")));
+        return switch (this) {
+            case NPM -> HAS_DEPENDENCIES.matcher(LenientText.head(manifest, MANIFEST_BYTES)).find()
+                    && !isBesideOrAbove(manifest, "node_modules");
+            // Many people do not commit go.sum, and Go builds nothing without it.
+            case GO_MODULE -> LenientText.head(manifest, MANIFEST_BYTES).contains("\nrequire")
+                    && Stream.of("go.sum", "vendor").map(manifest::resolveSibling).noneMatch(Files::exists)
+                    && !isBesideOrAbove(manifest, "go.work");
+            default -> mains.stream().anyMatch(this::compiles);
+        };
+    }
+
+    private static boolean isBesideOrAbove(Path manifest, String name) {
+        return Stream.iterate(manifest.getParent(), Objects::nonNull, Path::getParent)
+                .anyMatch(folder -> Files.exists(folder.resolve(name)));
     }
 
     /** Whether a project of this tool is part of one that the other tool has built around it. CMake uses Make. */
     public boolean isCoveredBy(BuildTool other) {
-        return this == other || this == MAKE && other == CMAKE;
+        return this == other && this != GO_MODULE || this == MAKE && other == CMAKE;
     }
 
     /** Whether a program may need the build: a source, or a script that starts what is built from it. */
@@ -91,6 +106,7 @@ public enum BuildTool {
             case MAVEN, GRADLE -> ".*\\.(java|kt|scala)";
             case DOTNET -> ".*\\.[cf]s";
             case CMAKE, MAKE -> ".*\\.(c|cc|cpp|cxx)";
+            case GO_MODULE -> ".*\\.go";
             case NPM -> ".*\\.[cm]?[jt]s";
             case TYPESCRIPT -> ".*\\.ts";
         });
@@ -106,8 +122,11 @@ public enum BuildTool {
         Optional<String> error = runCommands(commands, manifest, own);
         if (this == MAVEN && error.filter(OLD_JDK.asPredicate()).isPresent()) {
             return runCommands(commands, manifest, context.with("JAVA_HOME", System.getProperty("java.home")));
-        } else if (this == GRADLE && error.orElse("").contains("Task 'installDist' not found")) {
-            return runCommands(List.of("gradle --quiet --no-daemon assemble"), manifest, own);
+        }
+        for (String task : GRADLE_JAR_TASKS) {
+            if (this == GRADLE && error.filter(UNKNOWN_TASK.asPredicate()).isPresent()) {
+                error = runCommands(List.of("gradle --quiet --no-daemon " + task), manifest, own);
+            }
         }
         return error;
     }

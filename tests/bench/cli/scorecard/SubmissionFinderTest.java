@@ -91,6 +91,8 @@ class SubmissionFinderTest {
             multi-broadcast-partition-tolerance.py    | multi-broadcast-partition-tolerance.py: 3c
             broadcast/part5/main.py kafka/part2.py    | broadcast/part5/main.py: 3e, kafka/part2.py: 5b
             part5/main.py part3/broadcast.py          | part3/broadcast.py: 3a 3b 3c 3d 3e, part5/main.py: 5a 5b 5c
+            broadcast.py broadcast_b.py               | broadcast.py: 3a, broadcast_b.py: 3b
+            broadcast-efficiency-two.py               | broadcast-efficiency-two.py: 3e
             5-bad-kafka.py                            | 5-bad-kafka.py: 5a 5b 5c
             counter/cas/main.py counter/crdt/main.py  | counter/cas/main.py: 4, counter/crdt/main.py: 4
             """)
@@ -221,6 +223,7 @@ class SubmissionFinderTest {
                     }
                 }""");
         write("echo.go", "package main\nfunc serveEcho() {}");
+        write("go.mod", "module unique\n"); // also a package of Go 1.23
         write("_kafka.go", "package main\nfunc main() {}");
         assertEquals("main.go: 2", find());
         assertEquals(List.of("echo.go was not tested: the program of its package does not answer requests of echo."),
@@ -242,7 +245,7 @@ class SubmissionFinderTest {
         write("src/Node.java", "package app;\nclass Node { void main() {} }");
         write("gradlew", "echo $3 >>tasks.txt; echo \"Task '$3' not found in root project\"; [ $3 = assemble ]");
         find();
-        assertEquals(List.of("installDist", "assemble"), Files.readAllLines(folder.resolve("tasks.txt")));
+        assertEquals(List.of("installDist", "shadowJar", "assemble"), Files.readAllLines(folder.resolve("tasks.txt")));
     }
 
     @Test
@@ -524,6 +527,34 @@ class SubmissionFinderTest {
         find();
         assertEquals(List.of("install"), Files.readAllLines(folder.resolve("calls.txt")));
         assertEquals(List.of(), notes);
+    }
+
+    @Test
+    void eachGoModuleWithoutChecksumsGetsThemOnce() throws Exception {
+        Shell.program(folder.resolve(".bin/go"), "echo \"$*\" >>go.sum");
+        write("go.mod", "module a\nrequire example.com/b v1.0.0\n");
+        write("inner/go.mod", "module c\nrequire example.com/b v1.0.0\n");
+        write("plain/go.mod", "module d\n");
+        find();
+        find();
+        for (String name : List.of("go.sum", "inner/go.sum")) {
+            assertEquals(List.of("mod download all"), Files.readAllLines(folder.resolve(name)));
+        }
+        assertFalse(Files.exists(folder.resolve("plain/go.sum")));
+    }
+
+    @Test
+    void aJarWithoutItsDependenciesMakesWayForOneWithThem() throws Exception {
+        write(".bin/node", NODE.formatted("echo_ok"));
+        Shell.program(folder.resolve(".bin/java"), """
+                case $2 in *-all.jar) exec python3 .bin/node; esac
+                echo 'Exception in thread "main" java.lang.NoClassDefFoundError: kotlin/Unit' >&2
+                echo '\tat app.Main.main(Main.java:3)' >&2; exit 1""");
+        Manifest manifest = new Manifest(new ByteArrayInputStream("Manifest-Version: 1\nMain-Class: A\n".getBytes()));
+        for (String name : List.of("echo.jar", "echo-all.jar")) {
+            new JarOutputStream(Files.newOutputStream(folder.resolve(name)), manifest).close();
+        }
+        assertEquals("echo-all.jar: 1", find());
     }
 
     @Test
