@@ -25,7 +25,7 @@ final class LevelNames {
             new Title("effici?en.*(2|-ii|-two)$", "3e", "5c"),
             new Title("effici?en.*(1|-i|-one)$", "3d", "5c"),
             new Title("(?<!in)effici?en|performant", "3d", "3e", "5c"),
-            new Title("toleran|partition", "3c"),
+            new Title("toleran|partition|\\bft\\b", "3c"),
             new Title("multi(-?node|broadcast|kafka|txn|\\b)", "3b", "5b", "6b", "6c"),
             new Title("single(-?node|broadcast|kafka|txn|\\b)", "3a", "5a", "6a"));
 

@@ -210,6 +210,8 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
                 String destination = message.path("dest").asString("");
                 if (Service.NAMES.contains(destination)) {
                     send(destination, serve(message).set("in_reply_to", message.at("/body").get("msg_id")));
+                } else if (destination.equals("n0") && message.path("body") instanceof ObjectNode body) {
+                    send("n0", body); // it may be its own leader
                 } else if (destination.equals("c1") && isReplyTo(request, message.path("body"))) {
                     return message.path("body");
                 }

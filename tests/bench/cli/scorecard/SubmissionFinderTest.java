@@ -34,6 +34,8 @@ class SubmissionFinderTest {
                 if kind == "send":
                     send("lin-tso", type="ts", msg_id=8)
                     assert json.loads(next(sys.stdin))["body"]["ts"] == 0
+                    send("n0", type="forward")
+                    assert json.loads(next(sys.stdin))["src"] == "n0"
                 send(message["src"], type=kind + "_ok", in_reply_to=message["body"]["msg_id"])
             """;
 
@@ -93,6 +95,7 @@ class SubmissionFinderTest {
             part5/main.py part3/broadcast.py          | part3/broadcast.py: 3a 3b 3c 3d 3e, part5/main.py: 5a 5b 5c
             broadcast.py broadcast_b.py               | broadcast.py: 3a, broadcast_b.py: 3b
             broadcast-efficiency-two.py               | broadcast-efficiency-two.py: 3e
+            multi-broadcast-ft.py                     | multi-broadcast-ft.py: 3c
             5-bad-kafka.py                            | 5-bad-kafka.py: 5a 5b 5c
             counter/cas/main.py counter/crdt/main.py  | counter/cas/main.py: 4, counter/crdt/main.py: 4
             """)
