@@ -438,6 +438,19 @@ class SimulationProbeTest {
         assertFalse(result.out().contains("restarts in real time"), result::out);
     }
 
+    /** A JVM warns on stdout if another one has locked its file there. */
+    @Test
+    void aJvmUsesNoFileInTheFolderOfPerformanceCounters() throws IOException {
+        Files.writeString(folder.resolve("Maps.java"), """
+                void main() throws IOException {
+                    System.err.println("shared: " + Files.readString(Path.of("/proc/self/maps")).contains("hsperf"));
+                }""");
+        Shell.Result result = MaelstromCommand.run(Shell.in(folder), "test", "-w", "echo", "--node-count", "1",
+                "--engine", "sim", "--once", "--bin", "'%s/bin/java' Maps.java".formatted(
+                        System.getProperty("java.home")));
+        assertTrue(result.out().contains("shared: false"), () -> result.out() + result.err());
+    }
+
     /** As Java's Random and many programs in Go and C++ do. All nodes start at once, and some of them again. */
     @Test
     void randomNumbersFromTheClockDifferOnEachNodeAndAfterEachStart() throws IOException {

@@ -44,7 +44,14 @@ static long openPipe(int folder, const char *path, int flags, int mode) {
     return fd;
 }
 
+/*
+ * All JVMs of a user lock files in this folder, by process id. If two meet at one file, a warning goes to stdout, which
+ * fails the node. Without the folder, a JVM keeps its performance counters in memory.
+ */
+static int isSharedByJvms(const char *path) { return path && !strncmp(path, "/tmp/hsperfdata_", 16); }
+
 static int openFile(int folder, const char *path, int flags, int mode) {
+    if (isSimulated() && isSharedByJvms(path)) return result(-EACCES);
     struct stat file;
     char room[PROC_PATH];
     path = realPath(path, room);
