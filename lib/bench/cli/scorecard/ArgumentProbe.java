@@ -2,6 +2,7 @@ package bench.cli.scorecard;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.io.LenientText;
 import bench.cli.course.OwnTest;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.go.GoSource;
@@ -54,16 +55,10 @@ record ArgumentProbe(Context context, Found program, WorkloadProbe probe) {
         Path main = program.source();
         StringBuilder text = new StringBuilder();
         for (Path file : Files.isDirectory(main) ? GoSource.filesIn(main) : List.of(main)) {
-            String head = new String(head(file), StandardCharsets.UTF_8);
+            String head = LenientText.head(file, SOURCE_BYTES);
             text.append(head.contains("\0") ? "" : head).append('\n'); // a binary has too many strings to try
         }
         return text.toString();
-    }
-
-    private static byte[] head(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return in.readNBytes(SOURCE_BYTES);
-        }
     }
 
     /** The workload that each of these words names, and Maelstrom's own names. */
