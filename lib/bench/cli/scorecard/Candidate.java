@@ -35,7 +35,7 @@ record Candidate(Found program, String workload, List<Challenge> levels, Evidenc
         boolean hasFileName = program.name().equals(file.getFileName().toString());
         Optional<String> own = hasFileName ? OwnTest.workload(home, file)
                 : OwnTest.workloadInName(home, Path.of(program.name()));
-        if (isPartOfChallenge(home, top, file)) {
+        if (isPartOfChallenge(home, top, file) && own.equals(OwnTest.workloadInName(home, file))) {
             own = OwnTest.workloadInName(home, file.getParent());
         }
         if (own.isPresent()) {

@@ -561,6 +561,12 @@ class SubmissionFinderTest {
     }
 
     @Test
+    void aTestLineCountsBeforeTheFolderOfAPart() throws Exception {
+        write("broadcast/part2.py", "# test: -w g-counter\n" + NODE.formatted("add_ok"));
+        assertEquals("broadcast/part2.py: 4", find());
+    }
+
+    @Test
     void aMissingCrateIsNamed() throws Exception {
         write("Cargo.toml", "");
         Shell.program(folder.resolve(".bin/cargo"),
