@@ -73,8 +73,17 @@ public final class Stories {
         this.run = new Run(history, events);
     }
 
-    /** A story for each violation, in the order of the verdicts. That there is nothing to judge is told only alone. */
+    /** A violation with its explanation. */
+    public record Explained(Violation violation, Story story) {
+    }
+
+    /** The explanations of {@link #explain} alone. */
     public List<Story> tell(Map<String, Verdict> verdicts) {
+        return explain(verdicts).stream().map(Explained::story).toList();
+    }
+
+    /** A story for each violation, in the order of the verdicts. That there is nothing to judge is told only alone. */
+    public List<Explained> explain(Map<String, Verdict> verdicts) {
         List<Violation> violations = verdicts.values().stream()
                 .flatMap(verdict -> verdict.violations().stream().sorted(CAUSES_FIRST)).toList();
         Set<String> found = violations.stream().map(Violation::anomaly).collect(Collectors.toSet());
@@ -87,9 +96,9 @@ public final class Stories {
         Violation slowest = explained.reversed().stream().filter(Stories::isLatencyLimit).findFirst().orElse(null);
         return explained.stream().map(violation -> {
             Story story = tell(violation, violation == explained.getFirst());
-            return violation == slowest && run.isKnown && verdicts.containsKey("workload")
+            return new Explained(violation, violation == slowest && run.isKnown && verdicts.containsKey("workload")
                     ? SlowValueExplainer.explain(story, verdicts.get("workload"), run)
-                    : UnsupportedOpNote.in(story, violation, verdicts, run.history);
+                    : UnsupportedOpNote.in(story, violation, verdicts, run.history));
         }).toList();
     }
 
