@@ -52,10 +52,13 @@ func locks() {
 	var abandoned, twice, contended sync.Mutex
 	var shared, written sync.RWMutex
 	full := make(chan int)
+	read := func() { shared.RLock(); shared.RUnlock() }
 	steps := []func(){
+		read,
 		func() { abandoned.Lock() },    // abandons
 		func() { abandoned.Lock() },    // finds abandoned
 		func() { shared.RLock() },      // leaves reading
+		read,
 		func() { shared.Lock() },       // finds reader
 		func() { written.Lock() },      // leaves writing
 		func() { written.RLock() },     // finds writer

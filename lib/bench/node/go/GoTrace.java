@@ -31,8 +31,10 @@ final class GoTrace {
         TAKE,
         /** It tries to take the lock at the address in the key. */
         LOCK,
-        /** It tries to take that lock for reading. */
+        /** It takes that lock for reading, and the lock was free. */
         READ_LOCK,
+        /** It tries to take that lock for reading, while a writer or other readers have it. */
+        BUSY_READ_LOCK,
         /** It has waited for that lock, and tries again. */
         WAKE,
         /** It is alive at the end, and the text is Go's reason why it waits. */
@@ -42,7 +44,7 @@ final class GoTrace {
     }
 
     /** A call of {@code Lock} or {@code RLock}. It has succeeded, unless the goroutine still waits in it. */
-    private record Attempt(long number, long goroutine, long lock, boolean isReader, List<Frame> stack) {
+    private record Attempt(long number, long goroutine, long lock, Kind kind, List<Frame> stack) {
     }
 
     private record Goroutine(ThreadState.Kind state, List<Frame> stack) {
@@ -102,7 +104,7 @@ final class GoTrace {
             case START -> starters.put(key, stack);
             case PUT -> queued.put(key, stack);
             case TAKE -> senders.put(goroutine, queued.getOrDefault(key, List.of()));
-            case LOCK, READ_LOCK -> note(new Attempt(attemptCount++, goroutine, key, kind == Kind.READ_LOCK, stack));
+            case LOCK, READ_LOCK, BUSY_READ_LOCK -> note(new Attempt(attemptCount++, goroutine, key, kind, stack));
             case WAKE -> note(lastAttempts.get(goroutine));
             case STATE -> alive.put(goroutine, new Goroutine(state(new String(text, StandardCharsets.UTF_8)), stack));
             case END -> listener.threadsAtEnd(threads());
@@ -134,9 +136,15 @@ final class GoTrace {
                 Optional.ofNullable(blocked.get(each.getKey())).flatMap(this::holder))).toList();
     }
 
-    /** The last goroutine to get a lock has it. If that was a reader, any earlier reader may be the one that does. */
+    /**
+     * The last goroutine to get a lock has it. Releases are not reported, so of several readers this names the one that
+     * found the lock free: it has been locked ever since. Readers that waited for a writer get it all at once.
+     */
     private Optional<LockHolder> holder(Attempt blocked) {
-        return attempts.get(blocked.lock).reversed().stream().findFirst().filter(last -> !last.isReader)
+        List<Attempt> latestFirst = List.copyOf(attempts.get(blocked.lock).reversed());
+        long joined = latestFirst.stream().takeWhile(attempt -> attempt.kind == Kind.BUSY_READ_LOCK).count();
+        return latestFirst.stream().skip(joined).findFirst().filter(first -> first.kind == Kind.READ_LOCK)
+                .or(() -> latestFirst.stream().findFirst().filter(_ -> joined <= 1))
                 .map(last -> new LockHolder(last.stack, last.goroutine == blocked.goroutine
                         ? LockHolder.Status.SAME_THREAD
                         : alive.containsKey(last.goroutine) ? LockHolder.Status.ALIVE : LockHolder.Status.ENDED));

@@ -32,6 +32,9 @@ const (
 
 	// Of about this many addresses it is known that the simulator has their lines.
 	virtualPlaces = 4096
+
+	// The offset of readerCount in a sync.RWMutex, after a Mutex and two semaphores. It is 0 while the lock is free.
+	virtualReaderCount = 16
 )
 
 // The byte before the first answer, and before every answer if events are reported.
@@ -50,6 +53,7 @@ const (
 	virtualEventTake
 	virtualEventLock
 	virtualEventReadLock
+	virtualEventBusyReadLock
 	virtualEventWake
 	virtualEventState
 	virtualEventEnd
@@ -253,6 +257,10 @@ func virtualTraceLock(kind int32, gp *g) {
 		isReader := name == "sync.(*RWMutex).RLock"
 		if isReader && kind == virtualEventLock {
 			kind = virtualEventReadLock
+			if lock := *(*unsafe.Pointer)(unsafe.Pointer(u.frame.argp)); lock != nil &&
+				*(*int32)(add(lock, virtualReaderCount)) != 0 {
+				kind = virtualEventBusyReadLock
+			}
 		}
 		if isReader || name == "sync.(*Mutex).Lock" || name == "sync.(*RWMutex).Lock" {
 			virtualTraceReport(kind, gp, *(*uintptr)(unsafe.Pointer(u.frame.argp)), "")

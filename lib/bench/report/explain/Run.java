@@ -2,6 +2,7 @@ package bench.report.explain;
 
 import module java.base;
 import bench.base.text.Nouns;
+import bench.base.text.Times;
 import bench.check.DurabilityChecker;
 import bench.check.Violation.Clients;
 import bench.check.Violation;
@@ -9,8 +10,10 @@ import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
 import bench.history.Op;
+import bench.history.OpError;
 import bench.net.Message;
 import bench.net.Service;
+import bench.report.explain.log.DroppedReplies;
 import bench.report.explain.log.LoggedMistakes;
 import bench.report.explain.trace.Carriers;
 import bench.report.explain.trace.LastSends;
@@ -35,6 +38,7 @@ public final class Run {
     final Map<String, Deafness> deafness = new LinkedHashMap<>();
     public final VersionTrace copies = new VersionTrace(this);
     public final LoggedMistakes log = new LoggedMistakes();
+    private final DroppedReplies droppedReplies = new DroppedReplies();
     public final LastSends lastSends = new LastSends();
     /** The body of the topology request; empty if there was none. */
     private String topologyRequest = "";
@@ -97,7 +101,10 @@ public final class Run {
                 }
             }
             case Event.Fault fault -> faults.note(nanos, fault);
-            case Event.Log _ -> log.record(nanos, event);
+            case Event.Log(_, String line) -> {
+                log.record(nanos, event);
+                droppedReplies.note(nanos, line);
+            }
             default -> { }
         }
     }
@@ -193,17 +200,45 @@ public final class Run {
         return sent;
     }
 
-    /** When a node sent its last reply, if it had served clients, and they then asked in vain for several things. */
-    OptionalLong lastReply(String node) {
+    /**
+     * When the node of an unanswered operation sent its last reply, if it has hung since: it had served clients, and
+     * they then asked in vain for several things.
+     */
+    OptionalLong hungSince(Op end) {
+        String node = nodeOf(end);
         long nanos = lastReplies.getOrDefault(node, Long.MAX_VALUE);
+        if (!timedOut(end) || end.time() < nanos) {
+            return OptionalLong.empty();
+        }
         List<Op> ofNode = history.clientOps().filter(op -> node.equals(nodeOf(op))).toList();
         boolean isStuck = ofNode.stream().anyMatch(Op::isOk) && ofNode.stream()
-                .filter(op -> op.isInvoke() && op.time() > nanos).map(Op::f).distinct().count() > 1;
+                .filter(op -> timedOut(op) && op.time() > nanos).map(Op::f).distinct().count() > 1;
         return isStuck ? OptionalLong.of(nanos) : OptionalLong.empty();
     }
 
+    private static boolean timedOut(Op op) {
+        return op.error() instanceof OpError.Timeout;
+    }
+
+    /** How old the request of an operation was when the helper dropped it; empty if it did not. */
+    Optional<Duration> droppedReply(Op end) {
+        return Optional.ofNullable(lastOfProcess.get(end.process()))
+                .flatMap(last -> droppedReplies.age(last.client(), history.invocationOf(end).time(), end.time()));
+    }
+
     public Clients clients() {
-        return op -> nodeOf(op) == null ? Clients.BY_PROCESS.of(op) : nodeOf(op) + "'s client";
+        return new Clients() {
+            @Override
+            public String of(Op op) {
+                return nodeOf(op) == null ? Clients.BY_PROCESS.of(op) : nodeOf(op) + "'s client";
+            }
+
+            /** A node does not notice when a request times out, so such a request has the time of its start. */
+            @Override
+            public String at(Op op) {
+                return of(op) + " at " + Times.seconds((timedOut(op) ? history.invocationOf(op) : op).time());
+            }
+        };
     }
 
     /** A sentence if no node ever sent another one a message; it names the services that they share. */

@@ -18,7 +18,9 @@ import bench.report.explain.broadcast.LostValue;
 import bench.report.explain.broadcast.SlowValueExplainer;
 import bench.report.explain.counter.WrongTotal;
 import bench.report.explain.kafka.SlowPollExplainer;
+import bench.report.explain.kafka.UnseenExplainer;
 import bench.report.explain.log.CrashExplainer;
+import bench.report.explain.log.LogExcerpt;
 import bench.report.explain.register.CasExplainer;
 import bench.report.explain.register.FailedWriteExplainer;
 import bench.report.explain.trace.Carriers;
@@ -37,20 +39,15 @@ public final class Stories {
     private static final Set<String> TELL_THEMSELVES = Set.of("lost", "duplicate-id");
 
     /** Anomalies whose first value stands in no message. That of all others is a key, an id or an element. */
-    private static final Set<String> WITHOUT_SUBJECT = Set.of("wrong-total", "never-succeeded", Judge.LIMITS);
-
-    /** Anomalies that a node can have without any word from others. */
-    private static final Set<String> OF_ONE_NODE =
-            Set.of("never-succeeded", "no-answers", "echo-mismatch", "unavailable");
+    private static final Set<String> WITHOUT_SUBJECT = Set.of("wrong-total", Judge.LIMITS);
 
     /** Anomalies of nodes that took the same changes in different orders. */
     private static final Set<String> OF_AN_ORDER = Set.of("inconsistent-offsets", "duplicate", "diverged-replicas",
             "not-linearizable", "incompatible-order");
 
     /** Anomalies that have other causes than a node which began with old values. */
-    private static final Set<String> WITHOUT_OLD_VALUES = Set.of("left-over", "forgotten-key", "never-succeeded",
-            "no-answers", "unavailable", "echo-mismatch", "duplicate-id", "lost", Judge.LIMITS,
-            Violation.NOTHING_TO_JUDGE);
+    private static final Set<String> WITHOUT_OLD_VALUES = Set.of("left-over", "forgotten-key", "echo-mismatch",
+            "duplicate-id", "lost", Judge.LIMITS, Violation.NOTHING_TO_JUDGE);
 
     private static final Set<Integer> REFUSALS = Set.of(10, 12);
 
@@ -82,7 +79,10 @@ public final class Stories {
         return explain(verdicts).stream().map(Explained::story).toList();
     }
 
-    /** A story for each violation, in the order of the verdicts. That there is nothing to judge is told only alone. */
+    /**
+     * An explanation for each violation: first those of a node that hangs, then the others in the order of the
+     * verdicts. That there is nothing to judge is told only alone.
+     */
     public List<Explained> explain(Map<String, Verdict> verdicts) {
         List<Violation> violations = verdicts.values().stream()
                 .flatMap(verdict -> verdict.violations().stream().sorted(CAUSES_FIRST)).toList();
@@ -92,7 +92,8 @@ public final class Stories {
         violations.stream().filter(TxnAnomalyExplainer::areIn).flatMap(Stories::versionsIn).forEach(run.copies::expect);
         List<Violation> explained = violations.stream().filter(violation -> !isToldBy(neverSucceeded, violation))
                 .filter(violation -> found.size() == 1 || !violation.anomaly().equals(Violation.NOTHING_TO_JUDGE))
-                .filter(violation -> Collections.disjoint(Anomaly.named(violation.anomaly()).causes(), found)).toList();
+                .filter(violation -> Collections.disjoint(Anomaly.named(violation.anomaly()).causes(), found))
+                .sorted(Comparator.comparing(violation -> !isHang(violation))).toList();
         Violation slowest = explained.reversed().stream().filter(Stories::isLatencyLimit).findFirst().orElse(null);
         return explained.stream().map(violation -> {
             Story story = tell(violation, violation == explained.getFirst());
@@ -100,6 +101,18 @@ public final class Stories {
                     ? SlowValueExplainer.explain(story, verdicts.get("workload"), run)
                     : UnsupportedOpNote.in(story, violation, verdicts, run.history));
         }).toList();
+    }
+
+    /** Whether the violation is that requests failed. Failed operations can also be part of a wrong order. */
+    private static boolean isOfFailedRequests(Violation violation) {
+        boolean isOfOrder = OF_AN_ORDER.contains(violation.anomaly())
+                || TxnAnomalyExplainer.areIn(violation) && Anomaly.named(violation.anomaly()).meaning() != null;
+        return !isOfOrder && !violation.operations().isEmpty()
+                && violation.operations().stream().allMatch(op -> op.error() != null);
+    }
+
+    private boolean isHang(Violation violation) {
+        return isOfFailedRequests(violation) && run.hungSince(violation.operations().getFirst()).isPresent();
     }
 
     private static boolean isLatencyLimit(Violation violation) {
@@ -169,33 +182,32 @@ public final class Stories {
         Story story = told(violation);
         List<String> last = new ArrayList<>(violation.others().lines());
         if (quotesLog && !violation.anomaly().equals(Judge.LIMITS) && mistakes().isEmpty()) {
-            List<String> errors = run.log.rest.errors();
-            last.addAll(errors.isEmpty() && story.clues().messages().isEmpty() ? logOfSmallRun() : errors);
-            if (!errors.isEmpty() && Hints.isOneOf(story, "untold", "not-passed-on", "not-told")) {
-                story = story.withHint(Hints.named("logged-error"));
-            }
+            List<LogExcerpt.Line> errors = run.log.rest.errors();
+            (errors.isEmpty() && story.clues().messages().isEmpty() ? logOfSmallRun() : errors)
+                    .forEach(line -> last.add(line.quote()));
+            story = story.withLoggedErrors(errors.stream().map(LogExcerpt.Line::text).toList());
         }
         return story.shortened(Story.MOST_LINES - last.size()).and(last);
     }
 
     /** What nodes logged once clients had begun, if the run is small. */
-    private List<String> logOfSmallRun() {
+    private List<LogExcerpt.Line> logOfSmallRun() {
         List<Op> begun = run.history.invocations().limit(FEW_OPERATIONS + 1).toList();
         return begun.isEmpty() || begun.size() > FEW_OPERATIONS ? List.of()
                 : run.log.rest.since(begun.getFirst().time());
     }
 
     private Story told(Violation violation) {
-        List<String> hint = isPlaceholder(violation) ? Hints.named("placeholder")
-                : Anomaly.named(violation.anomaly()).hint();
+        Hint hint = isPlaceholder(violation) ? Hint.named("placeholder")
+                : Hint.of(Anomaly.named(violation.anomaly()).hint());
         Story usual = new Story(violation.proof().lines(run.clients()), hint,
                 violation.operations().stream().map(Op::index).toList(),
                 new Story.Clues(subject(violation), List.of(), List.of()));
         if (run.leftOver().isPresent() && !isPlaceholder(run.leftOver().get())
-                && !WITHOUT_OLD_VALUES.contains(violation.anomaly())) {
+                && !isOfFailedRequests(violation) && !WITHOUT_OLD_VALUES.contains(violation.anomaly())) {
             Violation cause = run.leftOver().get();
             return usual.shortened(MOST_LINES_OF_AN_EFFECT).and(cause.proof().lines(run.clients()))
-                    .withHint(Anomaly.named(cause.anomaly()).hint());
+                    .withHint(Hint.of(Anomaly.named(cause.anomaly()).hint()));
         }
         Story story = run.isKnown ? withRun(usual, violation) : usual;
         boolean isExplained = !run.isKnown || !story.clues().messages().isEmpty();
@@ -204,8 +216,8 @@ public final class Stories {
 
     /** What all messages mention that matter, as a filter takes it; empty if there is nothing. */
     private static String subject(Violation violation) {
-        Object value = violation.values().isEmpty() || WITHOUT_SUBJECT.contains(violation.anomaly()) ? null
-                : violation.values().getFirst();
+        Object value = violation.values().isEmpty() || WITHOUT_SUBJECT.contains(violation.anomaly())
+                || isOfFailedRequests(violation) ? null : violation.values().getFirst();
         return value instanceof String text ? text : value instanceof Number ? Json.write(value) : "";
     }
 
@@ -218,13 +230,15 @@ public final class Stories {
     /** Adds which change overtook another one, if that explains the violation. */
     private Story withOrder(Story told, Violation violation) {
         return !OF_AN_ORDER.contains(violation.anomaly()) ? told : ReorderingExplainer.of(violation, run)
-                .map(cause -> told.and(cause.lines()).withHint(Hints.named(cause.hint()))
+                .map(cause -> told.and(cause.lines()).withHint(Hint.named(cause.hint()))
                         .withClues(new Story.Clues(told.clues().value(), cause.messages(), List.of()))).orElse(told);
     }
 
     /** Adds what the run tells beyond the words of the checker and of {@link Anomaly}, which are the usual ones. */
     private Story withRun(Story usual, Violation violation) {
-        Op first = violation.operations().isEmpty() ? null : violation.operations().getFirst();
+        if (isOfFailedRequests(violation)) {
+            return usual.withHint(Hints.ofFailure(violation.operations().getFirst(), run, workload));
+        }
         return switch (violation.anomaly()) {
             case "lost" -> new LostValue(violation, run).tell(usual);
             case "wrong-total" -> new WrongTotal(violation, run).tell(usual);
@@ -236,15 +250,13 @@ public final class Stories {
             case Judge.LIMITS -> usual.and(Traffic.behind(violation, run));
             case "duplicate-id" -> repeatedId(usual, violation)
                     .withHint(Hints.ofId(violation.values().getFirst())
-                            .or(() -> clockStepBefore(violation).map(_ -> Hints.named("clock-set-back")))
-                            .orElse(usual.hint()));
-            case "echo-mismatch" -> first.isOk() ? usual.and(strangeEcho(violation))
-                    : usual.withHint(Hints.ofFailure(first, run, workload));
-            case "never-succeeded", "no-answers", "unavailable" ->
-                    first == null ? usual : usual.withHint(Hints.ofFailure(first, run, workload));
+                            .or(() -> clockStepBefore(violation).map(_ -> Hint.named("clock-set-back")))
+                            .orElse(usual.advice()));
+            case "echo-mismatch" -> usual.and(strangeEcho(violation));
             case "unseen" -> SlowPollExplainer.in(run.history)
-                    .map(line -> usual.and(List.of(line)).withHint(Hints.named("slow-polls")))
-                    .orElseGet(() -> withLastPoll(usual, first).and(failedPoll(first)));
+                    .map(line -> usual.and(List.of(line)).withHint(Hint.named("slow-polls")))
+                    .orElseGet(() -> new UnseenExplainer(violation.operations().getFirst(), run)
+                            .tell(usual, poll -> Hints.ofFailure(poll, run, workload)));
             default -> TxnAnomalyExplainer.areIn(violation)
                     ? new TxnAnomalyExplainer(violation, run).tell(withHintOfRun(usual, violation))
                     : withHintOfRun(usual, violation);
@@ -252,7 +264,7 @@ public final class Stories {
     }
 
     private Story withHintOfRun(Story usual, Violation violation) {
-        return hintOfRun(violation).map(Hints::named).map(usual::withHint).orElse(usual);
+        return hintOfRun(violation).map(Hint::named).map(usual::withHint).orElse(usual);
     }
 
     /** The name of a hint that fits this run better than the usual one. */
@@ -279,21 +291,6 @@ public final class Stories {
     /** How many nodes handled the operations of this kind that prove a violation. */
     private long nodesOf(String f, Violation violation) {
         return violation.operations().stream().filter(op -> op.f().equals(f)).map(run::nodeOf).distinct().count();
-    }
-
-    /** A poll after this send that may have returned its message in vain. */
-    private List<String> failedPoll(Op send) {
-        return run.history.clientOps()
-                .filter(op -> op.f().equals("poll") && op.error() != null && op.time() > send.time())
-                .reduce((_, last) -> last).stream()
-                .map(last -> "Messages in a failed poll do not count. One such poll was that of "
-                        + run.clients().at(last) + Phrases.because(last) + ".").toList();
-    }
-
-    /** Also points to the last poll, which should have returned the message of a send. */
-    private Story withLastPoll(Story usual, Op send) {
-        return run.history.clientOps().filter(op -> op.f().equals("poll") && !op.isInvoke() && op.time() > send.time())
-                .reduce((_, last) -> last).map(poll -> usual.withOperations(List.of(send, poll))).orElse(usual);
     }
 
     /** Whether the node of a poll had acknowledged the skipped message before the poll began. */
@@ -370,7 +367,8 @@ public final class Stories {
         run.nodes().stream().flatMap(node -> run.faults.outages(node, from, to)).findFirst()
                 .ifPresent(outage -> lines.add("Meanwhile " + outage.describe() + "."));
         run.faults.clockStep(run.nodes(), from, to).ifPresent(step -> lines.add("Meanwhile " + step.describe() + "."));
-        if (!OF_ONE_NODE.contains(violation.anomaly()) || !run.sharesNothing()) {
+        boolean needsOthers = !isOfFailedRequests(violation) && !violation.anomaly().equals("echo-mismatch");
+        if (needsOthers || !run.sharesNothing()) {
             run.silence().ifPresent(lines::add);
         }
         return lines;

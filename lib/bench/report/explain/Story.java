@@ -10,7 +10,7 @@ import bench.history.format.Keyword;
  * The explanation of a violation for somebody whose run has just failed: what is wrong, how it happened (with the title
  * at most {@value #MOST_LINES} lines), what usually causes it, the operations that prove it, and what else shows it.
  */
-public record Story(List<String> text, List<String> hint, List<Integer> operations, Clues clues) {
+public record Story(List<String> text, Hint advice, List<Integer> operations, Clues clues) {
 
     static final int MOST_LINES = 8;
 
@@ -27,13 +27,19 @@ public record Story(List<String> text, List<String> hint, List<Integer> operatio
      * @param messages the numbers of those that decided it, such as a lost one
      * @param log      what a node logged before it ended
      * @param source   the lines of the program behind it
+     * @param errors   the logged errors that the explanation quotes. They lead to source lines, and are not stored
      */
-    public record Clues(String value, List<Long> messages, List<String> log, List<SourceExcerpt> source) {
+    public record Clues(String value, List<Long> messages, List<String> log, List<SourceExcerpt> source,
+                        List<String> errors) {
 
         static final Clues NONE = new Clues("", List.of(), List.of());
 
         public Clues(String value, List<Long> messages, List<String> log) {
             this(value, messages, log, List.of());
+        }
+
+        public Clues(String value, List<Long> messages, List<String> log, List<SourceExcerpt> source) {
+            this(value, messages, log, source, List.of());
         }
 
         private Map<Keyword, Object> toMap() {
@@ -52,6 +58,10 @@ public record Story(List<String> text, List<String> hint, List<Integer> operatio
 
     public Story(List<String> text, List<String> hint, List<Integer> operations) {
         this(text, hint, operations, Clues.NONE);
+    }
+
+    public Story(List<String> text, List<String> hint, List<Integer> operations, Clues clues) {
+        this(text, Hint.of(hint), operations, clues);
     }
 
     /** That of a run that could not be finished. */
@@ -89,10 +99,15 @@ public record Story(List<String> text, List<String> hint, List<Integer> operatio
 
     /** The story as plain values, which can be written as EDN or JSON. */
     public Map<Keyword, Object> toMap() {
-        Map<Keyword, Object> map = Keyword.map("title", title(), "lines", lines(), "hint", hint,
+        Map<Keyword, Object> map = Keyword.map("title", title(), "lines", lines(), "hint", hint(),
                 "operations", operations);
         map.putAll(clues.toMap());
         return map;
+    }
+
+    /** The lines of the advice. */
+    public List<String> hint() {
+        return advice.lines();
     }
 
     public String title() {
@@ -115,24 +130,28 @@ public record Story(List<String> text, List<String> hint, List<Integer> operatio
     }
 
     public Story withText(List<String> better) {
-        return new Story(better, hint, operations, clues);
+        return new Story(better, advice, operations, clues);
     }
 
     /** The same, but it points only to these operations. */
     public Story withOperations(List<Op> told) {
-        return new Story(text, hint, told.stream().map(Op::index).toList(), clues);
+        return new Story(text, advice, told.stream().map(Op::index).toList(), clues);
     }
 
-    public Story withHint(List<String> better) {
+    public Story withHint(Hint better) {
         return new Story(text, better, operations, clues);
     }
 
     public Story withClues(Clues found) {
-        return new Story(text, hint, operations, found);
+        return new Story(text, advice, operations, found);
     }
 
     public Story withSource(List<SourceExcerpt> source) {
-        return withClues(new Clues(clues.value, clues.messages, clues.log, source));
+        return withClues(new Clues(clues.value, clues.messages, clues.log, source, clues.errors));
+    }
+
+    Story withLoggedErrors(List<String> errors) {
+        return withClues(new Clues(clues.value, clues.messages, clues.log, clues.source, errors));
     }
 
     /** The same without the last lines, if there are more than these. */

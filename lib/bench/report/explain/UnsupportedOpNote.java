@@ -33,6 +33,6 @@ final class UnsupportedOpNote {
         boolean isLeftOut = violation.operations().getFirst().error() instanceof OpError.Reply(int code, _)
                 && code == NOT_SUPPORTED;
         return told.withText(text).withHint(isLeftOut
-                ? Hints.named("left-out-on-purpose", violation.values().getFirst()) : told.hint());
+                ? Hint.named("left-out-on-purpose", violation.values().getFirst()) : told.advice());
     }
 }

@@ -20,10 +20,9 @@ public final class Conduct {
     private final Map<String, Misconduct> kinds = new LinkedHashMap<>();
 
     public enum Offence {
-        SILENCE("did not reply to a request in time", "Does every path through its handler send a "
-                + "reply, soon enough, and unlock what it has locked?"),
+        SILENCE("did not reply to a request in time", "Each request needs a reply before its client gives up."),
         IMPOSTOR("sent a message in the name of somebody else", "The src of a message is the node that sends it: an "
-                + "answer swaps src and dest of its request. What is for people belongs on stderr."),
+                + "answer swaps src and dest of its request."),
         GLUED("printed more than one message on a line", "Maelstrom reads only the first of them."),
         STRAY("sent a reply that answers no request",
                 "in_reply_to must be the same number as the msg_id of the request."),

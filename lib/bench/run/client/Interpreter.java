@@ -218,21 +218,23 @@ public final class Interpreter {
 
         private void perform(ClientStep action) {
             switch (action) {
-                case ClientStep.Ask ask -> rpc.call(node, ask.request(), workload.timeoutMillis(),
-                        answer -> take(ask, answer));
+                case ClientStep.Ask ask -> {
+                    long askedNanos = loop.now();
+                    rpc.call(node, ask.request(), workload.timeoutMillis(), answer -> take(ask, askedNanos, answer));
+                }
                 case ClientStep.Done(Object value) -> complete(Op.Type.OK, value, null);
                 case ClientStep.Crash _ -> info(null);
             }
         }
 
-        private void take(ClientStep.Ask ask, RpcClient.Answer answer) {
+        private void take(ClientStep.Ask ask, long askedNanos, RpcClient.Answer answer) {
             switch (answer) {
                 case RpcClient.Reply reply -> {
                     ClientStep next;
                     try {
                         next = ask.take(reply.body());
                     } catch (ClientStep.MalformedReply e) {
-                        note(Conduct.Offence.MALFORMED, ask.request(), e.getMessage());
+                        note(Conduct.Offence.MALFORMED, ask.request(), loop.now(), e.getMessage());
                         info(new OpError.Malformed(e.getMessage()));
                         return;
                     }
@@ -242,15 +244,15 @@ public final class Interpreter {
                         new OpError.Reply(failure.code(), failure.text()));
                 case RpcClient.Silence(boolean isExcused, boolean isTotal) -> {
                     if (!isExcused && isTotal) {
-                        note(Conduct.Offence.SILENCE, ask.request(), ask.request().toString());
+                        note(Conduct.Offence.SILENCE, ask.request(), askedNanos, ask.request().toString());
                     }
                     fail(false, new OpError.Timeout());
                 }
             }
         }
 
-        private void note(Conduct.Offence offence, ObjectNode request, String example) {
-            conduct.note(node, offence, request.path("type").asString(), loop.now(), example);
+        private void note(Conduct.Offence offence, ObjectNode request, long nanos, String example) {
+            conduct.note(node, offence, request.path("type").asString(), nanos, example);
         }
 
         private void fail(boolean definite, OpError error) {

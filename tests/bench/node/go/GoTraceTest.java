@@ -103,7 +103,7 @@ class GoTraceTest implements StackListener {
         assertEquals(List.of("INPUT [input]",
                 "LOCK [finds abandoned] ENDED [abandons]",
                 "LOCK [finds overtaken] ALIVE [overtaken]",
-                "LOCK [finds reader]",
+                "LOCK [finds reader] ENDED [leaves reading]",
                 "LOCK [finds writer] ENDED [leaves writing]",
                 "LOCK [twice] SAME_THREAD [once]",
                 "PUT [sends]",

@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.check.Verdict;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.report.explain.Stories;
@@ -33,7 +34,14 @@ class HangingTest {
                 .tell(run.outcome().advice()).getFirst();
         assertTrue(story.text().contains("At the end, n0 no longer answered."), story.toString());
         assertTrue(story.hint().getFirst().startsWith("n0 sent its last reply at ")
-                && story.hint().getFirst().contains("what its handlers wait for"), story.hint().toString());
+                && story.hint().getFirst().contains("no request of any kind"), story.hint().toString());
+
+        Map<String, Verdict> all = new LinkedHashMap<>(run.verdicts());
+        all.putAll(run.outcome().advice());
+        List<Story> ranked = new Stories("broadcast", run.outcome().history(), journal -> replay(events, journal))
+                .tell(all);
+        assertTrue(ranked.getFirst().advice().is("locked") && ranked.stream().anyMatch(each ->
+                each.title().endsWith(" is lost.")), ranked.toString());
     }
 
     private static void replay(List<Timed> events, Journal journal) {

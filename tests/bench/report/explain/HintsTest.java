@@ -56,7 +56,7 @@ class HintsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             return null;                                                        | n0 sent its client nothing
-            node.sleep(4900); return new EchoOk(request.echo());                | after the client had given up
+            node.sleep(4900); return new EchoOk(request.echo());                | had not answered after 4.90 s
             throw new IllegalStateException();                                  | the handler failed
             return new EchoOk(node.seqKv().read("x", Long.class));              | did not find the key
             throw new Maelstrom.RpcError(Maelstrom.Code.NOT_SUPPORTED, "TODO"); | There is no handler for the request

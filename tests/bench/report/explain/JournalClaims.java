@@ -2,7 +2,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import module java.base;
-import bench.base.io.Resource;
 import bench.base.text.Times;
 import bench.history.Event;
 import bench.history.Op;
@@ -19,12 +18,6 @@ final class JournalClaims {
 
     private static final Pattern TIME = Pattern.compile("\\b[Aa]t ([\\d.]+ s)\\b");
     private static final Pattern NODE = Pattern.compile("n\\d+");
-
-    /** The name of each piece of advice, by the pattern of its first line. */
-    private static final Map<Pattern, String> ADVICE = Stream.of(Resource.text("bench/report/explain/hints.txt")
-                    .replace("\n    ", " ").split("\n\n")).skip(1).map(entry -> entry.lines().toList())
-            .collect(Collectors.toMap(entry -> Pattern.compile(Pattern.quote(entry.get(1).strip())
-                    .replaceAll("%(\\d\\$)?[sd]", "\\\\E.*\\\\Q")), entry -> entry.getFirst().split(":")[0]));
 
     private final List<Specimen.Timed> events;
     private final Set<String> times = new HashSet<>();
@@ -78,9 +71,7 @@ final class JournalClaims {
                 assertTrue(!claim.find() || isTrue.test(claim), () -> line + " in " + story);
             });
         }
-        story.hint().stream().limit(1).flatMap(first -> ADVICE.entrySet().stream()
-                        .filter(advice -> advice.getKey().matcher(first).matches()).map(Map.Entry::getValue))
-                .forEach(name -> assertTrue(premiseHolds(name, story), () -> name + " in " + story));
+        story.advice().name().ifPresent(name -> assertTrue(premiseHolds(name, story), () -> name + " in " + story));
     }
 
     private Map<String, Predicate<Matcher>> sentences(Story story) {
@@ -152,8 +143,8 @@ final class JournalClaims {
             case "in-pieces" -> clues.size() == 2 && clues.getFirst().send.dest().equals(clues.getLast().send.dest());
             case "overtaken" -> clues.getFirst().send.id() < clues.getLast().send.id()
                     && clues.getFirst().arrivals.getFirst() > clues.getLast().arrivals.getFirst();
-            case "same-winner", "write-ignored" ->
-                    shown.size() == 2 && clues.stream().noneMatch(each -> each.arrivals.isEmpty());
+            case "string-key" -> clues.getFirst().send.body().contains("\"" + value + "\":");
+            case "last-arrival-wins" -> !clues.isEmpty() && clues.stream().noneMatch(each -> each.arrivals.isEmpty());
             case "interleaved", "left-out" -> shown.size() > 1;
             case "two-counts" -> nodesShown > 1;
             case "wrong-promise" -> shown.getFirst().op().isFail();
@@ -163,7 +154,6 @@ final class JournalClaims {
                             && reply.nanos > lastRequestOf(shown.getFirst()));
             case "own-error", "exception", "unanswered" -> between("n\\d+", "c\\d+")
                     .anyMatch(reply -> reply.body().has("code")) || hasLog();
-            case "handler-failed", "unhandled", "logged-error" -> hasLog();
             default -> fail("No premise is checked for the advice " + advice + " in " + story);
         };
     }

@@ -154,6 +154,20 @@ class SourceAnnotatorTest {
     }
 
     @Test
+    void aHandlerMayMixTabsAndSpaces() throws IOException {
+        source("main.go", """
+                \tn.Handle("sync", func(msg Message) error {
+                    if err := json.Unmarshal(msg.Body, &body); err != nil {
+                \t\t\treturn errors.New("no }")
+                    }
+                \t\treturn merge(body)
+                \t})
+                """);
+        send("n0", "n1", "sync", List.of());
+        assertEquals(List.of("> 5 | return merge(body)"), excerpts().getFirst().listing());
+    }
+
+    @Test
     void aHandlerInRustMayBeInTheLibraryCrate() throws IOException {
         source("main.rs", "send(node.handle(message));");
         Files.writeString(folder.resolve("lib.rs"), "\nPayload::Sync { values } => {\n}");

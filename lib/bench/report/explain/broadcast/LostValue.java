@@ -8,7 +8,7 @@ import bench.check.Violation;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
-import bench.report.explain.Hints;
+import bench.report.explain.Hint;
 import bench.report.explain.RootCause;
 import bench.report.explain.Run;
 import bench.report.explain.Story;
@@ -47,7 +47,7 @@ public final class LostValue {
     public Story tell(Story usual) {
         List<String> lines = new ArrayList<>(List.of(usual.title(), promise()));
         if (changed) {
-            return usual.withText(lines).withHint(Hints.named("changed"));
+            return usual.withText(lines).withHint(Hint.named("changed"));
         }
         lines.add(end());
         List<String> untold = missing.stream().filter(node -> !hadIt(node) && carriers.to(node).isEmpty()).toList();
@@ -67,8 +67,8 @@ public final class LostValue {
             lines.add(run.silence().orElseGet(() -> whyUntold(untold)));
         }
         Optional<String> hint = hintOfReceivers().or(() -> sending.map(RootCause::hint)).or(() -> hintOfUntold(untold));
-        return usual.withText(lines).withHint(run.log.hint().or(() -> hintOfDeafSender(untold))
-                        .or(() -> hint.map(Hints::named)).orElse(usual.hint()))
+        return usual.withText(lines).withHint(run.log.hint().map(Hint::of).or(() -> hintOfDeafSender(untold))
+                        .or(() -> hint.map(Hint::named)).orElse(usual.advice()))
                 .withClues(new Story.Clues(usual.clues().value(), decisive, List.of()));
     }
 
@@ -107,10 +107,10 @@ public final class LostValue {
     }
 
     /** A deaf node that had the value may have sent it, because the journal lacks what such a node writes. */
-    private Optional<List<String>> hintOfDeafSender(List<String> untold) {
+    private Optional<Hint> hintOfDeafSender(List<String> untold) {
         return untold.isEmpty() ? Optional.empty()
                 : run.nodes().stream().filter(node -> hadIt(node) || firstArrival(node).isPresent())
-                        .flatMap(node -> run.deafness(node).map(why -> Hints.named("deaf-sender", node, why)).stream())
+                        .flatMap(node -> run.deafness(node).map(why -> Hint.named("deaf-sender", node, why)).stream())
                         .findFirst();
     }
 

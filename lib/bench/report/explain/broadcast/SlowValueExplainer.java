@@ -7,7 +7,7 @@ import bench.check.Verdict;
 import bench.history.Op;
 import bench.history.format.EdnMap;
 import bench.history.format.Json;
-import bench.report.explain.Hints;
+import bench.report.explain.Hint;
 import bench.report.explain.Run;
 import bench.report.explain.Story;
 import bench.report.explain.trace.Carriers;
@@ -60,9 +60,9 @@ public final class SlowValueExplainer {
         Story story = limit.and(lines).withClues(
                 new Story.Clues(Json.write(value), route.stream().map(Delivery::id).toList(), List.of()));
         if (inNetwork > inNodes && route.size() > FEW_HOPS) {
-            return story.withHint(Hints.named(isSuggested ? "suggested-topology" : "long-route"));
+            return story.withHint(Hint.named(isSuggested ? "suggested-topology" : "long-route"));
         }
-        return inNodes > inNetwork && !wasEverLost() ? story.withHint(Hints.named("held-back")) : story;
+        return inNodes > inNetwork && !wasEverLost() ? story.withHint(Hint.named("held-back")) : story;
     }
 
     /** The messages that first brought the value to each node on its way; empty if one is missing. */

@@ -6,7 +6,7 @@ import bench.base.text.Times;
 import bench.check.Violation;
 import bench.history.Journal;
 import bench.history.Op;
-import bench.report.explain.Hints;
+import bench.report.explain.Hint;
 import bench.report.explain.RootCause;
 import bench.report.explain.Run;
 import bench.report.explain.Story;
@@ -57,7 +57,7 @@ public final class WrongTotal {
         }
         List<Integer> operations = new ArrayList<>(usual.operations());
         operations.addAll(cause.map(RootCause::operations).orElse(suspects));
-        return new Story(lines, cause.map(RootCause::hint).or(this::hint).map(Hints::named).orElse(usual.hint()),
+        return new Story(lines, cause.map(RootCause::hint).or(this::hint).map(Hint::named).orElse(usual.advice()),
                 operations, new Story.Clues("", cause.map(RootCause::messages).orElse(List.of()), List.of()));
     }
 

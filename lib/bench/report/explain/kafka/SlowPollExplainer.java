@@ -4,7 +4,6 @@ import module java.base;
 import bench.check.kafka.OpRecords;
 import bench.history.History;
 import bench.history.Op;
-import bench.history.OpError;
 
 /**
  * Tells slow polls from lost messages. At the end of a test, clients read every log from its beginning, for 10 s. A
@@ -25,19 +24,6 @@ public final class SlowPollExplainer {
     /** A sentence if the last polls did not come to the end of the logs in time. */
     public static Optional<String> in(History history) {
         List<Op> last = history.clientOps().dropWhile(op -> !op.flags().contains(FROM_THE_BEGINNING)).toList();
-        return stillReading(history, last).or(() -> timedOut(history, last));
-    }
-
-    /** Only these polls ask for all messages at once. */
-    private static Optional<String> timedOut(History history, List<Op> last) {
-        List<Op> ends = last.stream().filter(op -> op.f().equals("poll") && !op.isInvoke()).toList();
-        boolean areLate = !ends.isEmpty() && ends.stream().allMatch(op -> op.error() instanceof OpError.Timeout)
-                && history.clientOps().anyMatch(op -> op.f().equals("poll") && hasMessages(op));
-        return Optional.of("The node may only be slow: earlier polls worked, but the last ones ask for every log from "
-                + "its beginning, and none got an answer in time.").filter(_ -> areLate);
-    }
-
-    private static Optional<String> stillReading(History history, List<Op> last) {
         List<Op> polls = last.stream().filter(op -> op.f().equals("poll") && op.isOk()).toList();
         boolean isReading = polls.stream().collect(Collectors.toMap(Op::process,
                 SlowPollExplainer::hasMessages, (_, later) -> later)).containsValue(true);
@@ -46,7 +32,7 @@ public final class SlowPollExplainer {
         }
         double seconds = polls.stream().mapToLong(op -> op.time() - history.invocationOf(op).time()).average()
                 .orElseThrow() / 1e9;
-        return Optional.of(("The node may only be slow: the last polls took %.1f s each, and still found messages "
+        return Optional.of(("The last polls took %.1f s each, and still found messages "
                 + "when their 10 s were over.").formatted(seconds));
     }
 }

@@ -7,7 +7,6 @@ import bench.check.Phrases;
 /** Picks the few lines of the nodes' logs that an explanation quotes. */
 public final class LogExcerpt {
 
-    private static final String BEFORE_QUOTE = " (possibly unrelated): ";
     private static final int MOST_QUOTED = 2;
 
     /** Bounds the memory that a node can fill by logging: later lines are not searched. */
@@ -21,10 +20,10 @@ public final class LogExcerpt {
     private static final Pattern ECHO = Pattern.compile("(?i)[^{]*\\b(?:received|sent|sending|recv|got)\\b:? *\\{.*"
             + "|A message of c\\d+ ends with error .*");
 
-    private record Line(long nanos, String node, String text) {
+    public record Line(long nanos, String node, String text) {
 
-        String quote() {
-            return node + " logged at " + Times.seconds(nanos) + BEFORE_QUOTE + Phrases.plain(text.strip());
+        public String quote() {
+            return node + " logged at " + Times.seconds(nanos) + " (possibly unrelated): " + Phrases.plain(text.strip());
         }
     }
 
@@ -36,27 +35,19 @@ public final class LogExcerpt {
         }
     }
 
-    /** The errors that these lines of an explanation quote from a log. */
-    public static Stream<String> errorsQuotedIn(List<String> explanation) {
-        return explanation.stream().filter(line -> line.contains(BEFORE_QUOTE))
-                .map(line -> line.substring(line.indexOf(BEFORE_QUOTE) + BEFORE_QUOTE.length()))
-                .filter(ERROR.asPredicate());
-    }
-
     /** The first different lines that report an error. */
-    public List<String> errors() {
-        return quote(line -> ERROR.matcher(line.text).find());
+    public List<Line> errors() {
+        return first(line -> ERROR.matcher(line.text).find());
     }
 
     /** The first different lines from this moment on, whatever they say. */
-    public List<String> since(long nanos) {
-        return quote(line -> line.nanos >= nanos);
+    public List<Line> since(long nanos) {
+        return first(line -> line.nanos >= nanos);
     }
 
-    private List<String> quote(Predicate<Line> wanted) {
+    private List<Line> first(Predicate<Line> wanted) {
         Set<String> seen = new HashSet<>();
         return lines.stream().filter(wanted).filter(line -> !ECHO.matcher(line.text).matches())
-                .filter(line -> seen.add(Phrases.withoutValues(line.text))).limit(MOST_QUOTED).map(Line::quote)
-                .toList();
+                .filter(line -> seen.add(Phrases.withoutValues(line.text))).limit(MOST_QUOTED).toList();
     }
 }

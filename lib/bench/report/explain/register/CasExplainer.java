@@ -7,7 +7,7 @@ import bench.check.linear.RegisterCall;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.history.format.Json;
-import bench.report.explain.Hints;
+import bench.report.explain.Hint;
 import bench.report.explain.Run;
 import bench.report.explain.Story;
 
@@ -34,8 +34,8 @@ public final class CasExplainer {
                 .anyMatch(other -> other.key().equals(call.key()) && Objects.equals(other.left(), call.found()));
         String line = "The cas at %s found %s, but no client had written that value to key %s.".formatted(
                 Times.seconds(cas.time()), Json.write(call.found()), Json.write(call.key()));
-        return Optional.of(wasWritten ? usual.withHint(Hints.named("cas"))
-                : usual.withText(List.of(usual.title(), line)).withHint(Hints.named("cas-of-unwritten")));
+        return Optional.of(wasWritten ? usual.withHint(Hint.named("cas"))
+                : usual.withText(List.of(usual.title(), line)).withHint(Hint.named("cas-of-unwritten")));
     }
 
     private static boolean failedToCompare(Op invocation, Run run) {

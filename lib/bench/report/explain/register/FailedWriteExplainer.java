@@ -13,7 +13,7 @@ import bench.history.Op;
 import bench.history.OpError;
 import bench.history.format.EdnMap;
 import bench.history.format.Json;
-import bench.report.explain.Hints;
+import bench.report.explain.Hint;
 import bench.report.explain.Run;
 import bench.report.explain.Story;
 import bench.report.explain.trace.Delivery;
@@ -90,7 +90,7 @@ public final class FailedWriteExplainer {
                         stuck.f().equals("read") ? "read" : "found", Times.seconds(stuck.time())),
                 "But at %s %s answered with error %s (%s), which promises that nothing has changed.".formatted(
                         Times.seconds(failed.time()), node, error.code(), Phrases.plain(error.text())));
-        return new Story(text, Hints.named("wrong-promise"), List.of(failed.index(), stuck.index()),
+        return new Story(text, Hint.named("wrong-promise"), List.of(failed.index(), stuck.index()),
                 new Story.Clues(usual.clues().value(), passedOn.map(Delivery::id).stream().toList(), List.of()));
     }
 

@@ -22,6 +22,8 @@ final class HandlerFinder {
                     + "|^\\s*(?:async\\s+)?TYPE(?:\\([^()]*\\)\\s*\\{|:.*=>)");
 
     private static final Pattern COMMENT = Pattern.compile("\\s*(?://|#|/?\\*).*");
+    /** A brace, or a string or comment, whose braces do not count. */
+    private static final Pattern BRACE = Pattern.compile("[{}]|\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*'|`[^`]*`|//.*");
     /** A call that is a statement or the result of one, and not the argument of another call. */
     private static final Pattern CALL =
             Pattern.compile("(?m)(?:^|[-=]>|[:={]|\\b(?:return|await|go))\\s*(?:\\w+\\.)*(\\w+)\\(");
@@ -44,7 +46,7 @@ final class HandlerFinder {
     private final SourceFiles files;
     private final Map<String, Optional<Block>> handlers = new HashMap<>();
 
-    /** A line, and the more deeply indented ones that follow it. */
+    /** A line, and the lines of the body that it opens. */
     record Block(Line start, int lastLine) {
 
         boolean contains(Line line) {
@@ -138,8 +140,32 @@ final class HandlerFinder {
         return lines.size() == 1 ? Optional.of(lines.getFirst()) : Optional.empty();
     }
 
-    /** A decorator's block is that of the function below it, and a parameter list may go over several lines. */
+    /** Braces are more reliable than indentation, which may mix tabs and spaces. */
     private Block block(Line start) {
+        return bracedBlock(start).orElseGet(() -> indentedBlock(start));
+    }
+
+    /** Empty unless the line ends with a brace that a later line closes. */
+    private Optional<Block> bracedBlock(Line start) {
+        if (!files.text(start).strip().endsWith("{")) {
+            return Optional.empty();
+        }
+        List<String> text = files.text(start.file());
+        int depth = 1;
+        for (int number = start.number() + 1; number <= text.size(); number++) {
+            for (Matcher token = BRACE.matcher(text.get(number - 1).strip()); token.find();) {
+                if (token.group().equals("{")) {
+                    depth++;
+                } else if (token.group().equals("}") && --depth == 0) {
+                    return Optional.of(new Block(start, token.start() == 0 ? number - 1 : number));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A decorator's block is that of the function below it, and a parameter list may go over several lines. */
+    private Block indentedBlock(Line start) {
         List<String> text = files.text(start.file());
         int indent = indent(files.text(start));
         int last = start.number();

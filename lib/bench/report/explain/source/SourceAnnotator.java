@@ -7,7 +7,6 @@ import bench.net.Service;
 import bench.node.stack.Frame;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.Story;
-import bench.report.explain.log.LogExcerpt;
 import bench.report.explain.source.HandlerFinder.Block;
 import bench.report.explain.source.MessageIndex.Sent;
 import bench.report.explain.source.SourceFiles.Line;
@@ -18,8 +17,10 @@ import bench.report.explain.source.SourceFiles.Line;
  */
 public final class SourceAnnotator {
 
-    /** More would push the explanation itself off the screen. */
-    private static final int MAX_EXCERPTS = 3;
+    /** An explanation with its advice and excerpts should fit on a small screen. */
+    private static final int MAX_LINES = 20;
+    /** The sender and the receiver of a message are shown even if they do not fit. */
+    private static final int MIN_EXCERPTS = 2;
     private static final int MAX_STUCK_EXCERPTS = 2;
     private static final int MAX_HANDLER_LINES = 6;
     /** The start of a string literal that has several words, up to its first placeholder. */
@@ -64,9 +65,9 @@ public final class SourceAnnotator {
         List<Story> annotated = new ArrayList<>();
         for (Story story : stories) {
             List<SourceExcerpt> excerpts = new ArrayList<>();
-            for (SourceExcerpt excerpt : Stream.of(causes, candidates(story), loggedErrors(story))
+            for (SourceExcerpt excerpt : Stream.of(causes, loggedErrors(story), candidates(story))
                     .flatMap(List::stream).toList()) {
-                if (excerpts.size() < MAX_EXCERPTS && quoted.stream().noneMatch(other -> other.showsLineOf(excerpt))) {
+                if (fits(story, excerpts, excerpt) && quoted.stream().noneMatch(other -> other.showsLineOf(excerpt))) {
                     quoted.add(excerpt);
                     excerpts.add(excerpt);
                 }
@@ -74,6 +75,12 @@ public final class SourceAnnotator {
             annotated.add(story.withSource(excerpts));
         }
         return annotated;
+    }
+
+    /** Each excerpt takes an empty line and its sentence besides its code. */
+    private static boolean fits(Story story, List<SourceExcerpt> shown, SourceExcerpt next) {
+        int lines = Stream.concat(shown.stream(), Stream.of(next)).mapToInt(each -> 2 + each.code().size()).sum();
+        return shown.size() < MIN_EXCERPTS || story.text().size() + story.hint().size() + lines <= MAX_LINES;
     }
 
     /** Why no explanation got a line, as the end of a sentence. */
@@ -105,7 +112,7 @@ public final class SourceAnnotator {
 
     /** The line with the wording of each error that the explanation quotes from a log, if only one line has it. */
     private List<SourceExcerpt> loggedErrors(Story story) {
-        return LogExcerpt.errorsQuotedIn(story.lines())
+        return story.clues().errors().stream()
                 .map(error -> files.lines().filter(line -> WORDING.matcher(files.text(line)).results()
                         .anyMatch(literal -> error.contains(literal.group(1)))).toList())
                 .filter(lines -> lines.size() == 1).map(List::getFirst)

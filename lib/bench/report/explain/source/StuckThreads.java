@@ -24,8 +24,8 @@ final class StuckThreads {
     private final SourceFiles files;
     private final HandlerFinder handlers;
 
-    /** Threads that do the same at the same line. */
-    private record Group(Kind kind, Line line, String lockHolder) {
+    /** Threads that do the same at the same line, and the line to quote for them. */
+    private record Group(Kind kind, Line line, String lockHolder, Line quoted) {
     }
 
     StuckThreads(MessageIndex messages, SourceFiles files, HandlerFinder handlers) {
@@ -39,11 +39,12 @@ final class StuckThreads {
         Map<Group, List<String>> nodesByGroup = new LinkedHashMap<>();
         threadsByNode.forEach((node, threads) -> threads.stream().filter(isStuckOn(node)).forEach(thread ->
                 files.own(thread.stack()).stream().findFirst().ifPresent(line -> nodesByGroup.computeIfAbsent(
-                        new Group(thread.kind(), line, lockHolder(thread, line)), _ -> new ArrayList<>()).add(node))));
+                        new Group(thread.kind(), line, lockHolder(thread, line), abandonedLock(thread).orElse(line)),
+                        _ -> new ArrayList<>()).add(node))));
         return nodesByGroup.entrySet().stream()
                 .sorted(Comparator.<Map.Entry<Group, List<String>>>comparingInt(entry -> rank(entry.getKey().kind))
                         .thenComparingInt(entry -> -entry.getValue().size()))
-                .map(entry -> files.quote(sentence(entry.getKey(), entry.getValue()), entry.getKey().line, 2, 1,
+                .map(entry -> files.quote(sentence(entry.getKey(), entry.getValue()), entry.getKey().quoted, 2, 1,
                         List.of(), List.of()))
                 .toList();
     }
@@ -91,6 +92,12 @@ final class StuckThreads {
         };
         return "At the end, %s of %s %s at %s%s.".formatted(Nouns.count(nodes.size(), noun(group.line)), names,
                 nodes.size() == 1 ? "waits" : "wait", place, purpose);
+    }
+
+    /** Where a thread that has ended took the lock that this one waits for. The bug is there. */
+    private Optional<Line> abandonedLock(ThreadState thread) {
+        return thread.holder().filter(holder -> holder.status() == LockHolder.Status.ENDED)
+                .flatMap(holder -> files.own(holder.lockedAt()).stream().findFirst());
     }
 
     /** A relative clause about the lock that a thread waits for; empty if its holder is not known. */

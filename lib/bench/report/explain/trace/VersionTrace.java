@@ -25,6 +25,8 @@ public final class VersionTrace {
     private final Map<Version, Map<Long, Delivery>> byVersion = new HashMap<>();
     /** Those that the next replay looks for. */
     private final Map<Version, Map<Long, Delivery>> expected = new HashMap<>();
+    /** By key, the messages that have it as the name of a field. */
+    private final Map<String, Set<Long>> asFieldName = new HashMap<>();
 
     /** A key and a value of it, as JSON. */
     public record Version(String key, String value) {
@@ -69,12 +71,24 @@ public final class VersionTrace {
                     body = body == null ? Json.tree(send.body()) : body;
                     if (tells(body, version)) {
                         each.getValue().put(send.id(), Delivery.of(nanos, send));
+                        noteFieldName(send, body, version.key);
                     }
                 }
             }
         } else {
             expected.values().forEach(carriers -> Delivery.follow(carriers, nanos, event));
         }
+    }
+
+    private void noteFieldName(Event.Send send, JsonNode body, String key) {
+        if (body.findValue(key) != null) {
+            asFieldName.computeIfAbsent(key, _ -> new HashSet<>()).add(send.id());
+        }
+    }
+
+    /** Whether the key is a number, and this message has it as the name of a field, which makes it a string. */
+    public boolean hasKeyAsString(Delivery message, Version version) {
+        return asFieldName.getOrDefault(version.key, Set.of()).contains(message.id());
     }
 
     /** The messages to a node that told it this version, in the order in which they were sent. */

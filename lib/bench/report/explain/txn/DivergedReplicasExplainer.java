@@ -9,7 +9,7 @@ import bench.history.Event;
 import bench.history.Op;
 import bench.history.format.Json;
 import bench.net.Message;
-import bench.report.explain.Hints;
+import bench.report.explain.Hint;
 import bench.report.explain.RootCause;
 import bench.report.explain.Run;
 import bench.report.explain.Story;
@@ -26,6 +26,8 @@ public final class DivergedReplicasExplainer {
     private final List<Op> writers;
     /** What each node has at the end, as JSON. */
     private final Map<String, String> values = new TreeMap<>();
+    /** When each node gave that answer. */
+    private final Map<String, Long> readNanos = new HashMap<>();
     /** By value, when the node that wrote it had done so. */
     private final Map<String, Long> written = new HashMap<>();
 
@@ -60,6 +62,7 @@ public final class DivergedReplicasExplainer {
                         String value = step.path(2).toString();
                         if (step.path(0).asString("").equals("r")) {
                             values.put(src, value);
+                            readNanos.put(src, nanos);
                         } else {
                             written.putIfAbsent(value, nanos);
                         }
@@ -81,14 +84,14 @@ public final class DivergedReplicasExplainer {
         String most = known.getFirst();
         String other = known.size() > 1 ? known.get(1) : nodes.keySet().stream().filter(value -> !value.equals(most))
                 .findFirst().orElseThrow();
-        List<Op> txns = Stream.of(most, other).map(this::writer).filter(Objects::nonNull).toList();
+        List<Op> txns = Stream.of(most, other).map(this::writer).filter(Objects::nonNull).distinct().toList();
         TxnFormatter words = new TxnFormatter(run, txns, step -> !step.isRead() && step.key().equals(key)
                 && List.of(most, other).contains(Json.write(step.value())));
         nodes.keySet().retainAll(List.of(most, other)); // the story is about these
         Story story = usual.withText(List.of(title(nodes))).withOperations(txns).and(words.sentences());
         return cause(nodes.get(most).getFirst(), most, nodes.get(other).getFirst(), other)
                 .map(cause -> story.and(cause.lines())
-                        .withHint(cause.hint() == null ? usual.hint() : Hints.named(cause.hint()))
+                        .withHint(cause.hint() == null ? usual.advice() : Hint.named(cause.hint()))
                         .withClues(new Story.Clues(usual.clues().value(), cause.messages(), List.of())))
                 .orElse(story);
     }
@@ -104,8 +107,13 @@ public final class DivergedReplicasExplainer {
 
     /** The transaction that wrote this value; null if it is not known. */
     private Op writer(String value) {
-        return writers.stream().filter(op -> Mop.all(op.value()).stream().anyMatch(step -> !step.isRead()
-                && step.key().equals(key) && Json.write(step.value()).equals(value))).findFirst().orElse(null);
+        return writers.stream().filter(op -> writes(op).contains(value)).findFirst().orElse(null);
+    }
+
+    /** The values that a transaction wrote to the key, in its order. */
+    private List<String> writes(Op txn) {
+        return Mop.all(txn.value()).stream().filter(step -> !step.isRead() && step.key().equals(key))
+                .map(step -> Json.write(step.value())).toList();
     }
 
     /** Why one node has this value, and another node that one. */
@@ -116,8 +124,21 @@ public final class DivergedReplicasExplainer {
         }
         Stream.of(its, that).map(this::version).forEach(run.copies::expect);
         return neverGot(another, its).or(() -> neverGot(one, that))
-                .or(() -> Optional.of(that).filter(value -> writer(value) != null)
-                        .map(_ -> order(one, its, another, that)));
+                .or(() -> writer(that) == null ? notKept(another, its) : Optional.of(order(one, its, another, that)));
+    }
+
+    /** Finds the message that brought a node a value which it does not return, although it was not killed since. */
+    private Optional<RootCause> notKept(String node, String value) {
+        Version version = version(value);
+        return run.copies.first(node, version).filter(copy -> copy.arrived() && copy.received() < readNanos.get(node))
+                .filter(copy -> run.faults.kill(node, copy.received(), Long.MAX_VALUE).isEmpty()).map(copy -> {
+                    String got = "%s got %s from %s at %s (%s), but does not return it.".formatted(node,
+                            version.describe(), copy.src(), Times.seconds(copy.received()), copy.type());
+                    return run.copies.hasKeyAsString(copy, version)
+                            ? new RootCause(List.of(got, "In that message the key is the string \"%s\".".formatted(key)),
+                                    List.of(copy.id()), "string-key")
+                            : new RootCause(List.of(got), List.of(copy.id()), null);
+                });
     }
 
     private Version version(String value) {
@@ -156,18 +177,23 @@ public final class DivergedReplicasExplainer {
     private RootCause order(String one, String its, String another, String that) {
         List<Choice> choices = Stream.of(choice(one, its, that), choice(another, that, its))
                 .sorted(Comparator.comparing(Choice::node)).toList();
-        boolean isOddOne = choices.stream().filter(Choice::isOfLast).count() == 1;
         return new RootCause(choices.stream().map(Choice::line).toList(), choices.stream()
                 .filter(choice -> choice.decisive.carrier != null).map(choice -> choice.decisive.carrier.id()).toList(),
-                isOddOne ? "write-ignored" : "same-winner");
+                choices.stream().allMatch(Choice::isOfLast) ? "last-arrival-wins" : null);
     }
 
     /** Which of two writes a node has kept. */
     private Choice choice(String node, String kept, String other) {
         Arrival ofOther = arrivals(node, other).getFirst();
         Arrival ofKept = arrivals(node, kept).getLast();
-        return new Choice(node, kept, other, ofOther.nanos < ofKept.nanos ? ofKept : ofOther,
-                ofOther.nanos < ofKept.nanos);
+        boolean isOfLast = ofOther.nanos == ofKept.nanos ? overwrites(kept, other) : ofOther.nanos < ofKept.nanos;
+        return new Choice(node, kept, other, isOfLast ? ofKept : ofOther, isOfLast);
+    }
+
+    /** Whether one transaction wrote both values, and this one later. */
+    private boolean overwrites(String value, String other) {
+        List<String> writes = writes(writer(value));
+        return writes.subList(0, writes.indexOf(value)).contains(other);
     }
 
     /** @param isOfLast whether it kept the one that came last */

@@ -6,7 +6,7 @@ import bench.check.Anomaly;
 import bench.check.Violation;
 import bench.check.elle.Mop;
 import bench.history.Op;
-import bench.report.explain.Hints;
+import bench.report.explain.Hint;
 import bench.report.explain.RootCause;
 import bench.report.explain.Run;
 import bench.report.explain.Story;
@@ -73,7 +73,7 @@ public final class TxnAnomalyExplainer {
         Story story = missed.filter(MissedWrite::isInPart).map(each -> List.of(each.writer(), each.reader()))
                 .map(usual::withOperations).orElse(usual).withText(text);
         return cause.map(found -> story.and(found.lines())
-                .withHint(found.hint() == null ? usual.hint() : Hints.named(found.hint()))
+                .withHint(found.hint() == null ? usual.advice() : Hint.named(found.hint()))
                 .withClues(new Story.Clues("", found.messages(), List.of()))).orElse(story);
     }
 
