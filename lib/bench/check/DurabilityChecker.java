@@ -92,7 +92,7 @@ public final class DurabilityChecker {
         Predicate<KeyAccess> wasRequested = requestedIn(history);
         Map<List<Object>, Integer> written = new HashMap<>(); // by process and key, when a write was first acknowledged
         int writes = 0;
-        int misses = 0;
+        List<Op> misses = new ArrayList<>();
         boolean ownWritesRead = false;
         boolean othersRead = false;
         for (Op begin : history.invocations().toList()) {
@@ -114,15 +114,16 @@ public final class DurabilityChecker {
                     return Optional.empty();
                 } else if (written.getOrDefault(Arrays.asList(begin.process(), access.key()), Integer.MAX_VALUE)
                         < begin.index()) {
-                    misses++;
+                    misses.add(end);
                 }
             }
             own.forEach(key -> written.putIfAbsent(Arrays.asList(begin.process(), key), end.index()));
         }
-        return misses < FEWEST_MISSES ? Optional.empty() : Optional.of(Violation.of("nothing-read",
-                "No read ever returned a value%s, though %s acknowledged.".formatted(
-                        ownWritesRead ? " from an earlier transaction" : othersRead ? " that a client had written" : "",
-                        Nouns.count(writes, "write") + (writes == 1 ? " was" : " were"))));
+        String claim = "No read ever returned a value%s, though %s acknowledged.".formatted(
+                ownWritesRead ? " from an earlier transaction" : othersRead ? " that a client had written" : "",
+                Nouns.count(writes, "write") + (writes == 1 ? " was" : " were"));
+        return misses.size() < FEWEST_MISSES ? Optional.empty() : Optional.of(
+                new Violation("nothing-read", List.of(), List.of(misses.getFirst()), _ -> List.of(claim)));
     }
 
     /** Whether any client asked for an access. It reads no more of the history than its answers need. */

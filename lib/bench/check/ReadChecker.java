@@ -6,7 +6,7 @@ import bench.history.Op;
 import bench.history.format.Json;
 
 /**
- * Finds reads of a set or a counter that no delay can explain. Upstream Maelstrom checks only the final reads of a
+ * Finds reads that no delay can explain. Upstream Maelstrom checks only the final reads of a
  * counter, and only which elements a set has, not how often.
  */
 public final class ReadChecker {
@@ -63,6 +63,33 @@ public final class ReadChecker {
             }
         }
         return Optional.empty();
+    }
+
+    /** Finds the first read of a value that no client had begun to write to that key. It does not suit counters. */
+    public static Optional<Violation> unwrittenValue(History history) {
+        Map<Object, Set<Object>> written = new HashMap<>();
+        for (Op op : history.clientOps().filter(each -> each.isInvoke() || each.isOk()).toList()) {
+            for (KeyAccess access : KeyAccess.of(history, op)) {
+                Set<Object> known = written.computeIfAbsent(access.key(), _ -> new HashSet<>());
+                if (op.isInvoke() && access.isWrite()) {
+                    known.add(access.value());
+                } else if (op.isOk() && !access.isWrite() && access.value() != null) {
+                    for (Object value : access.value() instanceof List<?> all ? all : List.of(access.value())) {
+                        if (!known.contains(value)) {
+                            return Optional.of(unwritten(op, access, value, Phrases.lookalike(value, known)));
+                        }
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Violation unwritten(Op read, KeyAccess access, Object value, Object lookalike) {
+        return new Violation("left-over", Arrays.asList(access.key(), access.value()), List.of(read), clients ->
+                List.of("%s read %s%s, which no client had written%s.".formatted(clients.at(read), Phrases.brief(value),
+                        KeyAccess.ONLY_KEY.equals(access.key()) ? "" : " from key " + Json.write(access.key()),
+                        Phrases.difference(lookalike, value))));
     }
 
     private static Violation repeated(Op read, Object element, int added) {

@@ -102,6 +102,7 @@ public final class RunSummary {
             last = isName ? word : "";
         }
         options.remove("--seed");
+        options.remove("--require");
         return options;
     }
 

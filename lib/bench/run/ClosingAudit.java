@@ -5,6 +5,7 @@ import bench.base.term.Printable;
 import bench.base.text.Nouns;
 import bench.check.Phrases;
 import bench.check.Verdict;
+import bench.check.Violation;
 import bench.net.EventLoop;
 import bench.run.client.RpcClient;
 import bench.workload.ReplicaAudit;
@@ -35,7 +36,13 @@ final class ClosingAudit {
     private final Map<String, String> reasons = new HashMap<>();
     private final long endNanos;
     private int busy;
-    private Consumer<Map<String, Verdict>> done;
+    private Consumer<Result> done;
+
+    /** @param lostWrites count only in a test that requires safety */
+    record Result(Map<String, Verdict> verdicts, List<Violation> lostWrites) {
+
+        static final Result NONE = new Result(Map.of(), List.of());
+    }
 
     /** @param notes takes what the reader of the verdict should know, such as questions without an answer */
     ClosingAudit(EventLoop loop, Supplier<RpcClient> clients, Workload workload, ReplicaAudit audit,
@@ -50,7 +57,7 @@ final class ClosingAudit {
     }
 
     /** Asks all nodes at once, each one question after the other. In the end {@code done} gets the verdicts. */
-    void ask(List<String> nodes, Consumer<Map<String, Verdict>> done) {
+    void ask(List<String> nodes, Consumer<Result> done) {
         this.done = done;
         busy = nodes.size();
         nodes.forEach(node -> {
@@ -59,12 +66,12 @@ final class ClosingAudit {
         });
     }
 
-    private Map<String, Verdict> judge() {
+    private Result judge() {
         try {
-            return audit.judge(answers);
+            return new Result(audit.judge(answers), audit.lostWrite(answers).stream().toList());
         } catch (RuntimeException | StackOverflowError e) {
             notes.accept("the closing audit could not be checked: " + e);
-            return Map.of();
+            return Result.NONE;
         }
     }
 

@@ -1,11 +1,12 @@
 package bench.run;
 
 import module java.base;
+import bench.check.Requirement;
 import bench.net.nemesis.Fates.Latency;
 import bench.run.stress.Stress;
 import bench.workload.CustomRequests;
-import bench.workload.Workload.Settings;
 import bench.workload.Workload;
+import bench.workload.Workload.Settings;
 import bench.workload.Workloads;
 
 /**
@@ -23,12 +24,13 @@ import bench.workload.Workloads;
  *                           {@link Stress}
  * @param stallAt            lines of a Go program, each as {@code FILE:LINE}, at which goroutines stall under stress
  * @param without            the kinds of operations that clients leave out; mostly none
+ * @param required           what a run must meet beyond upstream Maelstrom's checkers
  * @param plan               the steps of the run, or null if clients and the nemesis draw them
  */
 public record TestOptions(String workload, Settings settings, long timeLimitSeconds, double rate,
                           SequencedSet<String> nemesis, double nemesisIntervalSeconds, Double availability,
                           Limits limits, long seed, boolean stress, List<String> stallAt, Set<String> without,
-                          Plan plan) {
+                          Set<Requirement> required, Plan plan) {
 
     /** What Maelstrom assumes where a command says nothing. */
     public static final String MODELS = "strict-serializable";
@@ -83,36 +85,37 @@ public record TestOptions(String workload, Settings settings, long timeLimitSeco
 
     public TestOptions withStallsAt(List<String> lines) {
         return new TestOptions(workload, settings, timeLimitSeconds, rate, nemesis, nemesisIntervalSeconds,
-                availability, limits, seed, stress, lines, without, plan);
+                availability, limits, seed, stress, lines, without, required, plan);
     }
 
     public TestOptions withoutFaults() {
         return new TestOptions(workload, settings, timeLimitSeconds, rate, new LinkedHashSet<>(),
-                nemesisIntervalSeconds, availability, limits, seed, stress, stallAt, without, plan);
+                nemesisIntervalSeconds, availability, limits, seed, stress, stallAt, without, required, plan);
     }
 
     /** The same at another rate, without faults, latency and limits. */
     public TestOptions hurried(double rate) {
         return new TestOptions(workload, settings.with(settings.nodes(), settings.concurrency(), Latency.NONE), 1,
                 rate, Collections.emptySortedSet(), nemesisIntervalSeconds, null, Limits.NONE, seed, false,
-                stallAt, without, null);
+                stallAt, without, Set.of(), null);
     }
 
     private TestOptions with(Settings settings, long seed, Plan plan) {
         return new TestOptions(workload, settings, timeLimitSeconds, rate, nemesis, nemesisIntervalSeconds,
-                availability, limits, seed, stress, stallAt, without, plan);
+                availability, limits, seed, stress, stallAt, without, required, plan);
     }
 
     /** The same under stress, without fly.io's limits, which hold for the official run only. */
     public TestOptions stressed(long timeLimitSeconds, double rate, double nemesisIntervalSeconds) {
         return new TestOptions(workload, settings, timeLimitSeconds, rate, nemesis, nemesisIntervalSeconds,
-                availability, Limits.NONE, seed, true, stallAt, without, plan);
+                availability, Limits.NONE, seed, true, stallAt, without, required, plan);
     }
 
     /** As official, but short. A few operations say how late a read can be, but little of an average. */
     public TestOptions shortened(long timeLimitSeconds) {
         return new TestOptions(workload, settings, timeLimitSeconds, rate, nemesis, nemesisIntervalSeconds,
-                availability, new Limits(null, null, limits.maxLatencyMillis()), seed, stress, stallAt, without, plan);
+                availability, new Limits(null, null, limits.maxLatencyMillis()), seed, stress, stallAt, without,
+                required, plan);
     }
 
     /** fly.io's limits for a broadcast, which Maelstrom does not judge; null means no limit. */

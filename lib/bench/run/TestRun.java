@@ -1,6 +1,7 @@
 package bench.run;
 
 import module java.base;
+import bench.check.Requirement;
 import bench.check.Verdict;
 import bench.check.kafka.CommittedOffsetsChecker;
 import bench.history.Event;
@@ -26,6 +27,7 @@ import bench.run.client.RpcClient;
 import bench.run.result.Caveats;
 import bench.run.result.Judge;
 import bench.run.result.Remarks;
+import bench.run.result.RequirementChecker;
 import bench.run.stress.Stress;
 import bench.workload.Kafka;
 import bench.workload.ReplicaAudit;
@@ -81,12 +83,12 @@ public final class TestRun {
     private long nextReportNanos;
     private int reportedOperations;
     private Network.Stats stats = Network.Stats.NONE;
-    private Map<String, Verdict> auditVerdicts = Map.of();
+    private ClosingAudit.Result audited = ClosingAudit.Result.NONE;
     private boolean over;
     private NodeFailure broken;
 
     /**
-     * The result of a test. An audit counts for the verdict or is advice, like {@link Judge#advice}; misconduct and
+     * The result of a test. An audit counts for the verdict or is advice, like a {@link Requirement}; misconduct and
      * notes are for the reader. A test that could not be finished is broken.
      */
     public record Outcome(History history, Network.Stats stats, List<Cluster.Warning> warnings,
@@ -341,8 +343,8 @@ public final class TestRun {
         phase = "auditing";
         services.values().forEach(Service::stopLagging); // or a stale read would look like a diverged replica
         loop.after(stress.recoveryNanos(), () ->
-                new ClosingAudit(loop, this::newClient, workload, audit, notes::add).ask(nodes(), verdicts -> {
-                    auditVerdicts = verdicts;
+                new ClosingAudit(loop, this::newClient, workload, audit, notes::add).ask(nodes(), result -> {
+                    audited = result;
                     next.run();
                 }));
     }
@@ -358,8 +360,12 @@ public final class TestRun {
     private Outcome outcome() {
         History history = recorder.history();
         Caveats.lateness(loop.lateness()).ifPresent(notes::add);
-        return new Outcome(history, stats, warnings, conduct.kinds(), isSimulated ? auditVerdicts : Map.of(),
-                new Remarks(options, history, commits, isSimulated ? Map.of() : auditVerdicts, notes), broken);
+        RequirementChecker requirements = new RequirementChecker(options, history,
+                warnings.stream().map(Cluster.Warning::node).toList(), commits, audited.lostWrites());
+        boolean auditCounts = isSimulated || options.required().contains(Requirement.SAFETY);
+        return new Outcome(history, stats, warnings, conduct.kinds(), auditCounts ? audited.verdicts() : Map.of(),
+                new Remarks(options, history, requirements, auditCounts ? Map.of() : audited.verdicts(), notes),
+                broken);
     }
 
     private List<String> nodes() {

@@ -1,6 +1,7 @@
 package bench.scenario;
 
 import module java.base;
+import bench.check.Requirement;
 import bench.run.TestOptions;
 import bench.workload.Workload.Settings;
 
@@ -18,22 +19,32 @@ public final class CommandWriter {
      * @param args    those of the nodes
      */
     public static List<String> write(TestOptions options, boolean hasSeed, List<String> more, List<String> args) {
+        CommandWriter command = withLimits(options);
+        command.add("--require", Requirement.join(options.required()), "");
+        command.add("--seed", hasSeed ? options.seed() : null, null);
+        command.words.addAll(more);
+        return command.followedBy(args);
+    }
+
+    /** The arguments that identify a test: all but seed and requirements. Names of stored files depend on them. */
+    public static List<String> withoutSeed(TestOptions options, List<String> args) {
+        return withLimits(options).followedBy(args);
+    }
+
+    private static CommandWriter withLimits(TestOptions options) {
         CommandWriter command = new CommandWriter(options, ",");
         command.add("--max-msgs-per-op", options.limits().maxMsgsPerOp(), null);
         command.add("--max-median", options.limits().maxMedianMillis(), null);
         command.add("--max-latency", options.limits().maxLatencyMillis(), null);
-        command.add("--seed", hasSeed ? options.seed() : null, null);
-        command.words.addAll(more);
-        if (!args.isEmpty()) {
-            command.words.add("--");
-            command.words.addAll(args);
-        }
-        return List.copyOf(command.words);
+        return command;
     }
 
-    /** The arguments that identify a test: all but the seed. Names of stored files depend on them. */
-    public static List<String> withoutSeed(TestOptions options, List<String> args) {
-        return write(options, false, List.of(), args);
+    private List<String> followedBy(List<String> args) {
+        if (!args.isEmpty()) {
+            words.add("--");
+            words.addAll(args);
+        }
+        return List.copyOf(words);
     }
 
     /** The arguments for upstream Maelstrom, which has no limits or seeds, and splits names of models at blanks. */

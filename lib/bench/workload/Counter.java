@@ -4,6 +4,7 @@ import module java.base;
 import bench.check.Checker;
 import bench.check.Verdict;
 import bench.check.Violation;
+import bench.check.liveness.Coordination;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Keyword;
@@ -59,6 +60,11 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
     public List<StressConfiguration> stressConfigurations(OfficialTest official) {
         StressConfiguration brief = StressConfiguration.of(1, 20, 1); // with its rounds, it is eight runs in one
         return official.extend(brief, brief, brief, brief);
+    }
+
+    @Override
+    public Coordination coordination() {
+        return Coordination.CONFLICTS;
     }
 
     @Override

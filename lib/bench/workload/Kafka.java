@@ -6,8 +6,9 @@ import bench.check.KeyAccess;
 import bench.check.Phrases;
 import bench.check.elle.Mop;
 import bench.check.kafka.KafkaChecker;
-import bench.check.kafka.OpRecords.Message;
 import bench.check.kafka.OpRecords;
+import bench.check.kafka.OpRecords.Message;
+import bench.check.liveness.Coordination;
 import bench.history.Op;
 import bench.history.format.Keyword;
 import bench.workload.ClientStep.Ask;
@@ -70,6 +71,11 @@ public final class Kafka implements Workload {
     public List<StressConfiguration> stressConfigurations(OfficialTest official) {
         StressConfiguration brief = StressConfiguration.of(1, 100, 1);
         return official.extend(StressConfiguration.of(1, 20, 10).withOneKey(), brief.withOneKey(), brief);
+    }
+
+    @Override
+    public Coordination coordination() {
+        return Coordination.CONFLICTS;
     }
 
     @Override

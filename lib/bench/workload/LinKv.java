@@ -5,6 +5,7 @@ import bench.base.text.Nouns;
 import bench.check.Checker;
 import bench.check.linear.Linearizable;
 import bench.check.linear.RegisterCall;
+import bench.check.liveness.Coordination;
 import bench.history.Op;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -124,6 +125,11 @@ public record LinKv(Settings settings) implements Workload {
                 ? List.of(StressConfiguration.of(5, 100, 0.3), StressConfiguration.of(5, 50, 0.5))
                 : List.of(StressConfiguration.of(2, 100, 1), StressConfiguration.of(5, 50, 1),
                         StressConfiguration.of(10, 50, 2));
+    }
+
+    @Override
+    public Coordination coordination() {
+        return Coordination.CONSENSUS;
     }
 
     @Override

@@ -24,6 +24,12 @@ public final class ReplicaAudit {
     /** The anomaly of nodes that still differ at the end. */
     public static final String DIVERGED = "diverged-replicas";
 
+    /** The anomaly of an acknowledged write that no node has at the end. */
+    public static final String INVISIBLE_WRITE = "invisible-write";
+
+    /** Two writes that are closer in time may get the same timestamp, and then either may win. */
+    private static final long TIE_NANOS = 1_000_000_000;
+
     private static final int MOST_WRITERS = 4;
 
     private final History history;
@@ -60,6 +66,46 @@ public final class ReplicaAudit {
         verdicts.put("replicas", replicas(replies));
         CausalConsistency.demandedBy(models).ifPresent(checker -> verdicts.put("causality", checker.check(history)));
         return verdicts;
+    }
+
+    /**
+     * Finds an acknowledged write to a key that all nodes end without. In a run without faults, they must not end with
+     * a much older write of the same client, either.
+     */
+    public Optional<Violation> lostWrite(Map<String, List<ObjectNode>> replies) {
+        Map<Object, JsonNode> agreed = new HashMap<>();
+        for (int i = 0; i < keys.size(); i++) {
+            Set<JsonNode> values = Set.copyOf(valuesByNode(replies, i).values());
+            if (values.size() == 1) {
+                agreed.put(keys.get(i), values.iterator().next());
+            }
+        }
+        boolean hasFaults = history.ops().stream().anyMatch(op -> !op.isClient());
+        Map<Object, Op> winners = new HashMap<>();
+        for (Op txn : history.clientOps().filter(Op::isOk).toList()) {
+            Op begin = history.invocationOf(txn);
+            for (KeyAccess access : KeyAccess.of(history, begin)) {
+                JsonNode last = agreed.get(access.key());
+                if (!access.isWrite() || last == null) {
+                    continue;
+                }
+                Op winner = winners.get(access.key());
+                if (last.isIntegralNumber() && access.value().equals(last.asLong(0))) {
+                    winners.put(access.key(), txn);
+                } else if (last.isNull() || !hasFaults && winner != null && winner.process() == txn.process()
+                        && begin.time() - winner.time() > TIE_NANOS) {
+                    return Optional.of(lostWrite(txn, access, last));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Violation lostWrite(Op txn, KeyAccess write, JsonNode last) {
+        return new Violation(INVISIBLE_WRITE, List.of(write.key()), List.of(txn), clients -> List.of(
+                "%s wrote %s to key %s, but after 10 quiet seconds, reads return %s.".formatted(clients.at(txn),
+                        Json.write(write.value()), Json.write(write.key()),
+                        last.isNull() ? "null" : "its earlier value " + last)));
     }
 
     private Verdict replicas(Map<String, List<ObjectNode>> replies) {

@@ -6,6 +6,7 @@ import bench.check.KeyAccess;
 import bench.check.elle.ListAppend;
 import bench.check.elle.Mop;
 import bench.check.elle.RwRegister;
+import bench.check.liveness.Coordination;
 import bench.history.History;
 import bench.history.format.Keyword;
 import tools.jackson.databind.node.ArrayNode;
@@ -82,6 +83,11 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
 
     private static List<Object> step(String f, Object key, Object value) {
         return new Mop(Keyword.of(f), key, value).toList();
+    }
+
+    @Override
+    public Coordination coordination() {
+        return Coordination.CONSENSUS;
     }
 
     @Override

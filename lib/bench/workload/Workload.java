@@ -2,6 +2,7 @@ package bench.workload;
 
 import module java.base;
 import bench.check.Checker;
+import bench.check.liveness.Coordination;
 import bench.history.History;
 import bench.history.Op;
 import bench.net.nemesis.Fates.Latency;
@@ -62,6 +63,11 @@ public interface Workload {
     /** Whether a thread keeps its client after an operation ended as {@code info}; otherwise it gets a new one. */
     default boolean reusesClients() {
         return false;
+    }
+
+    /** Decides which refusals do not count against a node's liveness. */
+    default Coordination coordination() {
+        return Coordination.NONE;
     }
 
     /** The kinds of operations that need never succeed. */

@@ -6,6 +6,7 @@ import bench.base.text.Times;
 import bench.check.Violation;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.history.Op;
 import bench.history.format.Json;
 import tools.jackson.databind.JsonNode;
 
@@ -33,9 +34,11 @@ public final class CommittedOffsetsChecker implements Journal {
     private final Map<String, Request> pending = new HashMap<>();
     /** By key, in the order of the requests. */
     private final Map<String, List<Commit>> commits = new HashMap<>();
-    /** A sentence for each wrong reply. */
-    private final List<String> invented = new ArrayList<>();
-    private final List<String> stale = new ArrayList<>();
+    /** The listing that each client has got, until its operation ends. */
+    private final Map<String, Request> answered = new HashMap<>();
+
+    private final List<WrongListing> invented = new ArrayList<>();
+    private final List<WrongListing> stale = new ArrayList<>();
     private int acknowledged;
     private boolean hasListedAnOffset;
     /** After a fault, a replica may be behind for any length of time, or may have lost its memory. */
@@ -47,6 +50,7 @@ public final class CommittedOffsetsChecker implements Journal {
         private final JsonNode body;
         private final long sentNanos;
         private long acknowledgedNanos = Long.MAX_VALUE;
+        private List<Op> completion = List.of();
 
         Request(String node, JsonNode body, long sentNanos) {
             this.node = node;
@@ -63,6 +67,9 @@ public final class CommittedOffsetsChecker implements Journal {
     private record Commit(Request request, long offset) {
     }
 
+    private record WrongListing(Request request, String sentence) {
+    }
+
     /** @param isClient whether a name in the network is that of a client; nodes may forward the same requests */
     public CommittedOffsetsChecker(Predicate<String> isClient) {
         this.isClient = isClient;
@@ -73,6 +80,8 @@ public final class CommittedOffsetsChecker implements Journal {
         switch (event) {
             case Event.Send send when isClient.test(send.src()) -> noteRequest(nanos, send);
             case Event.Send send when pending.containsKey(send.dest()) -> noteReply(nanos, send);
+            case Event.Operation(Op op, _, String client) when !op.isInvoke() && answered.containsKey(client) ->
+                    answered.remove(client).completion = List.of(op);
             case Event.Fault _, Event.Late _ -> hadFault = true;
             case Event.Lost lost -> hadFault |= lost.why() == Event.Cause.LOSS;
             default -> { }
@@ -104,6 +113,7 @@ public final class CommittedOffsetsChecker implements Journal {
             request.acknowledgedNanos = nanos;
             acknowledged++;
         } else if (request.type().equals(LIST) && type.equals(LIST + "_ok")) {
+            answered.put(send.dest(), request);
             checkListing(request, reply.path("offsets"), nanos);
         }
     }
@@ -125,8 +135,8 @@ public final class CommittedOffsetsChecker implements Journal {
                                 Times.seconds(missed.request.acknowledgedNanos))).orElse(null);
             }
         }
-        Optional.ofNullable(firstInvented).ifPresent(invented::add);
-        Optional.ofNullable(firstStale).ifPresent(stale::add);
+        Optional.ofNullable(firstInvented).ifPresent(sentence -> invented.add(new WrongListing(request, sentence)));
+        Optional.ofNullable(firstStale).ifPresent(sentence -> stale.add(new WrongListing(request, sentence)));
     }
 
     /**
@@ -154,16 +164,17 @@ public final class CommittedOffsetsChecker implements Journal {
         }
         if (stale.size() >= FEWEST_STALE_REPLIES) {
             violations.add(hasListedAnOffset ? violation("lost-commit", stale)
-                    : new Violation("no-commit-listed", List.of(), List.of(), _ -> List.of(
+                    : new Violation("no-commit-listed", List.of(), stale.getFirst().request.completion, _ -> List.of(
                             "%s acknowledged, but %s never returned the offset of one.".formatted(
                                     Nouns.count(acknowledged, "commit") + (acknowledged == 1 ? " was" : " were"), LIST),
-                            stale.getFirst())));
+                            stale.getFirst().sentence)));
         }
         return violations;
     }
 
-    private static Violation violation(String anomaly, List<String> sentences) {
-        return new Violation(anomaly, List.of(), List.of(), _ -> List.of(sentences.getFirst()),
-                new Violation.Others(sentences.size() - 1, "listing", List.of()));
+    private static Violation violation(String anomaly, List<WrongListing> listings) {
+        WrongListing first = listings.getFirst();
+        return new Violation(anomaly, List.of(), first.request.completion, _ -> List.of(first.sentence),
+                new Violation.Others(listings.size() - 1, "listing", List.of()));
     }
 }

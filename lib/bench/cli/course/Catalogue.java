@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.io.LenientText;
 import bench.base.io.Resource;
 import bench.base.shell.Words;
+import bench.check.Requirement;
 import bench.program.BuildException;
 import bench.program.ShellWords;
 import tools.jackson.core.JacksonException;
@@ -25,8 +26,9 @@ public final class Catalogue {
     private static final String MORE_WORDS = " \"$@\"";
 
     private static final List<Challenge> LEVELS = Resource.text("bench/cli/course/official_tests.txt").lines()
-            .filter(line -> !line.startsWith("#")).map(line -> line.split(" ", 3))
-            .map(parts -> new Challenge(parts[0], parts[1], parts[2])).toList();
+            .filter(line -> !line.startsWith("#")).map(line -> line.split(" ", 4))
+            .map(parts -> new Challenge(parts[0], parts[1], Requirement.named(List.of(parts[2].split(","))), parts[3]))
+            .toList();
 
     /** JSON with what devbox allows there: comments, and a comma behind the last item. */
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -35,8 +37,8 @@ public final class Catalogue {
     private Catalogue() {
     }
 
-    /** A test: its level, such as {@code 3d}, or nothing for somebody's own; its name; and its command line. */
-    public record Challenge(String level, String name, String command) {
+    /** A test: its level, such as {@code 3d}, or nothing for somebody's own, and its command line. */
+    public record Challenge(String level, String name, Set<Requirement> requirements, String command) {
 
         /** Whether it is one of the Gossip Glomers. The others are for those who have finished these. */
         public boolean isFlyIos() {
@@ -68,6 +70,11 @@ public final class Catalogue {
 
         public List<String> options() {
             return words().without("--bin").all();
+        }
+
+        /** The option that makes the official test a test of the level. */
+        public List<String> requireOption() {
+            return List.of("--require", Requirement.join(requirements));
         }
 
         /** Whether it names a workload and a program, and does without a shell. */
@@ -120,7 +127,7 @@ public final class Catalogue {
                 .flatMap(script -> Stream.of(script.getValue().split("\\s*(?:\\R|&&|;)\\s*"))
                         .map(line -> TYPED_TEST.matcher(line).replaceFirst(TEST))
                         .filter(line -> line.startsWith(TEST)).limit(1)
-                        .map(line -> new Challenge("", script.getKey(), line)))
+                        .map(line -> new Challenge("", script.getKey(), Set.of(), line)))
                 .filter(test -> !official.contains(test.command()) && test.isComplete());
         return Stream.concat(LEVELS.stream(), own).toList();
     }

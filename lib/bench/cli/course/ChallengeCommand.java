@@ -59,8 +59,8 @@ public final class ChallengeCommand extends TestCommand {
         }
         Path script = context().resolve(Program.isCommand(bin, context()) ? bin.substring(bin.lastIndexOf(' ') + 1)
                 : bin);
-        List<String> official = challenge.isPlayedBy(context().home(), script) ? challenge.options()
-                : OwnTest.ofLevel(challenge, script);
+        List<String> official = new Words(challenge.isPlayedBy(context().home(), script) ? challenge.options()
+                : OwnTest.ofLevel(challenge, script)).with(challenge.requireOption()).all();
         add("level " + challenge.level(), official);
         typed = new Words(more).after(official).startingWith("--bin", bin);
         return super.call();
@@ -73,6 +73,9 @@ public final class ChallengeCommand extends TestCommand {
 
     /** The first option in which the test differs from the level's, wherever it comes from. The seed is free. */
     private Optional<String> change() {
+        if (!options().required().containsAll(challenge.requirements())) {
+            return Optional.of("--require");
+        }
         Map<String, String> run = values(options());
         Map<String, String> official = values(parse(challenge.options()));
         return hunt.changeOfTest().or(() -> Stream.concat(run.keySet().stream(), official.keySet().stream())

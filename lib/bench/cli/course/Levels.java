@@ -63,6 +63,8 @@ public final class Levels {
         if (pass != null) {
             out.println(styled(pass, sign(pass) + " " + describe(pass)));
         }
+        out.println("\nBesides a valid official test, the level requires:");
+        challenge.requirements().stream().sorted().forEach(each -> out.printf("  %-10s%s%n", each, each.rule()));
         String script = challenge.isFlyIos() ? challenge.script() : challenge.workload().replace('-', '_') + ".java";
         out.println("\nThe official test: maelstrom test " + String.join(" ",
                 new Words(challenge.options()).options()));

@@ -5,6 +5,7 @@ import static bench.cli.UsageException.requireOneOf;
 import static bench.cli.UsageException.requireRange;
 
 import module java.base;
+import bench.check.Requirement;
 import bench.check.elle.ConsistencyModels;
 import bench.cli.UsageException;
 import bench.cli.help.CompletionCommand;
@@ -13,8 +14,8 @@ import bench.net.nemesis.Fates.Latency;
 import bench.net.nemesis.Faults;
 import bench.run.TestOptions;
 import bench.workload.Broadcast.Topology;
-import bench.workload.Workload.Settings;
 import bench.workload.Workload;
+import bench.workload.Workload.Settings;
 import bench.workload.Workloads;
 import picocli.CommandLine.Option;
 
@@ -113,6 +114,11 @@ public final class TestArguments {
             description = OURS + "the test fails unless the maximum stable latency stays below this many ms.")
     private Double maxLatency;
 
+    @Option(names = "--require", paramLabel = "NAMES", defaultValue = "",
+            description = OURS + "comma-separated requirements whose violation fails the test, as at a level: "
+                    + "liveness, safety, majority. Without this option, a violation is a warning.")
+    private String requirements;
+
     @Option(names = "--stress", description = OURS + "makes bugs more likely to show (sim). Clients send requests in "
             + "bursts, often just after a node's timer fires; some messages are up to 20 ms late; the topology may "
             + "arrive late; goroutines may stall at a lock or a map; seq-kv often returns stale values; and every "
@@ -159,6 +165,7 @@ public final class TestArguments {
         stallAt.forEach(line -> require(line.matches(".+\\.go:[1-9]\\d{0,8}"), "--stall-at", line,
                 "Name a line of a Go file, such as main.go:38"));
         require(stress || stallAt.isEmpty(), "--stall-at needs --stress");
+        split(requirements).forEach(name -> requireOneOf("--require", name, Requirement.names()));
         requireOneOf("--topology", topology, Topology.NAMES);
         boolean isKnown = Workloads.names().contains(workload);
         require(isKnown || hasOwnRequests && workload.matches("\\w[\\w.-]{0,63}"), "--workload", workload,
@@ -179,7 +186,7 @@ public final class TestArguments {
         return new TestOptions(workload, settings, timeLimit, rate, faults(),
                 nemesisInterval, requiredAvailability(), new TestOptions.Limits(maxMsgsPerOp, maxMedian, maxLatency),
                 seed == null ? System.nanoTime() % 1_000_000 : seed, stress, List.copyOf(stallAt),
-                Set.copyOf(split(without)), null);
+                Set.copyOf(split(without)), Requirement.named(split(requirements)), null);
     }
 
     /** Whether clients leave out what others do. The real Maelstrom cannot. */

@@ -86,7 +86,7 @@ final class ClassroomGrader {
             TestResult result;
             try {
                 result = refused != null ? refused.as(level.level()) : processes.run(Path.of(""),
-                        new Words(OwnTest.ofLevel(level, program.file())).with(engine)
+                        new Words(OwnTest.ofLevel(level, program.file())).with(level.requireOption()).with(engine)
                                 .startingWith("test", "--grade", "--bin", program.bin()),
                         patience, level.level(), shown);
             } catch (IOException | RuntimeException e) { // whatever it is, the others must get their results

@@ -9,8 +9,8 @@ import bench.base.term.StatusLine;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.kafka.CommittedOffsetsChecker;
-import bench.engine.Engine.Request;
 import bench.engine.Engine;
+import bench.engine.Engine.Request;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Recording;
@@ -26,11 +26,11 @@ import bench.report.explain.Stories;
 import bench.report.explain.Story;
 import bench.report.explain.log.LoggedMistakes;
 import bench.run.TestOptions;
-import bench.run.result.Caveats;
 import bench.run.result.Figures;
 import bench.run.result.Judge;
-import bench.run.storage.Store.StoredCommand;
+import bench.run.result.RequirementChecker;
 import bench.run.storage.Store;
+import bench.run.storage.Store.StoredCommand;
 import bench.scenario.CommandWriter;
 
 /**
@@ -204,7 +204,7 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
         Stories.incompleteness(recording).map(Story::title).ifPresent(summary::note);
         CommittedOffsetsChecker commits = new CommittedOffsetsChecker(Message::isClient);
         recording.replay(commits);
-        Map<String, Verdict> advice = Judge.advice(history, options, commits, Map.of());
+        Map<String, Verdict> advice = new RequirementChecker(options, history, List.of(), commits, List.of()).advice();
         String warning = ending == Status.VALID ? Judge.warning(!stories.deafness().isEmpty(), advice) : "";
         StoredRun stored = new StoredRun(store);
         stored.warn(warning);
@@ -212,7 +212,6 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
         stored.report(builder.context().installation(), run, recording, stories);
         List<String> mistakes = new ArrayList<>(stories.deafness()); // Maelstrom has it only in stack traces
         mistakes.addAll(mistakes(options.settings().nodes(), store));
-        Caveats.errorReplies(history, options).forEach(summary::note);
         summary.add(new Summary.Findings(run, stories, stories.tell(advice), mistakes, store));
         return Optional.of(run);
     }

@@ -4,15 +4,11 @@ import module java.base;
 import bench.check.Anomaly;
 import bench.check.Checker;
 import bench.check.DurabilityChecker;
-import bench.check.LivenessChecker;
-import bench.check.ReadChecker;
-import bench.check.RequestExpectation;
+import bench.check.Requirement;
 import bench.check.Stats;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
-import bench.check.kafka.CommittedOffsetsChecker;
-import bench.check.kafka.FirstPollChecker;
 import bench.history.History;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
@@ -36,7 +32,7 @@ public final class Judge {
     }
 
     /** Runs a checker. If the checker itself fails, its verdict is unknown, and the other verdicts stand. */
-    private static Verdict check(Checker checker, History history) {
+    static Verdict check(Checker checker, History history) {
         try {
             return checker.check(history);
         } catch (RuntimeException | StackOverflowError e) {
@@ -45,13 +41,15 @@ public final class Judge {
         }
     }
 
-    /** The verdicts by their names in Maelstrom's results, and our own: the audit and limits. */
+    /** The verdicts by their names in Maelstrom's results, and our own: the audit, requirements and limits. */
     public static Map<String, Verdict> judge(TestOptions options, TestRun.Outcome outcome) {
         long operations = outcome.history().invocations().count();
         Map<String, Verdict> verdicts = judge(options, outcome.history());
         verdicts.put("net", new Verdict(Status.VALID, outcome.stats().toMap(operations), List.of()));
         verdicts.putAll(outcome.audit());
-        if (outcome.history().ops().stream().anyMatch(op -> op.f().equals("start-kill"))) {
+        verdicts.putAll(outcome.remarks().requirements().verdicts());
+        if (!options.required().contains(Requirement.SAFETY) // which includes this check
+                && outcome.history().ops().stream().anyMatch(op -> op.f().equals("start-kill"))) {
             // Maelstrom takes a read that fails for no read at all, and so finds a store right that keeps nothing.
             DurabilityChecker.forgotten(outcome.history()).ifPresent(found ->
                     verdicts.put("memory", Verdict.of(Map.of(), List.of(found))));
@@ -70,45 +68,6 @@ public final class Judge {
         verdicts.put("availability", check(Stats.availability(options.availability()), history));
         verdicts.put("workload", check(workload.checker(), history));
         return verdicts;
-    }
-
-    /**
-     * Adds to the others what Maelstrom accepts, although the author of the node would want to know it.
-     *
-     * @param commits has read the run's journal
-     */
-    public static Map<String, Verdict> advice(History history, TestOptions options, CommittedOffsetsChecker commits,
-                                              Map<String, Verdict> others) {
-        Map<String, Verdict> advice = new LinkedHashMap<>();
-        LivenessChecker.in(history, op -> options.settings().nodeOf(op.process())).ifPresent(found ->
-                advice.put("answers", Verdict.of(Map.of(), List.of(found))));
-        DurabilityChecker.nothingRead(history).ifPresent(found ->
-                advice.put("reads", Verdict.of(Map.of(), List.of(found))));
-        List<Violation> kept = Stream.of(DurabilityChecker.leftOver(history), DurabilityChecker.forgotten(history))
-                .flatMap(Optional::stream).toList();
-        if (!kept.isEmpty()) {
-            advice.put("memory", Verdict.of(Map.of(), kept));
-        }
-        List<Violation> replies = wrongReplies(history, options.workload(), commits);
-        if (!replies.isEmpty() && kept.isEmpty()) { // values from an earlier run explain them
-            advice.put("replies", Verdict.of(Map.of(), replies));
-        }
-        advice.putAll(others);
-        return advice;
-    }
-
-    /** What is wrong in the replies that the workload's checker does not look at. */
-    private static List<Violation> wrongReplies(History history, String workload, CommittedOffsetsChecker commits) {
-        if (history.invocations().anyMatch(op -> op.f().equals(RequestExpectation.REQUEST))) {
-            return List.of(); // a scenario's own requests may change anything
-        }
-        return switch (workload) {
-            case "broadcast", "g-set" -> ReadChecker.repeatedElement(history).stream().toList();
-            case "g-counter", "pn-counter" -> ReadChecker.impossibleTotal(history).stream().toList();
-            case "kafka" -> Stream.concat(commits.violations().stream(),
-                    FirstPollChecker.skippedStart(history).stream()).toList();
-            default -> List.of();
-        };
     }
 
     /** What somebody must know who sees only that a run is valid, in a few words; empty if there is nothing. */

@@ -2,7 +2,6 @@ package bench.run.result;
 
 import module java.base;
 import bench.check.Verdict;
-import bench.check.kafka.CommittedOffsetsChecker;
 import bench.history.History;
 import bench.run.TestOptions;
 
@@ -13,29 +12,31 @@ import bench.run.TestOptions;
 public final class Remarks {
     private final TestOptions options;
     private final History history;
-    private final CommittedOffsetsChecker commits;
+    private final RequirementChecker requirements;
     private final Map<String, Verdict> adviceOfRun;
     private final List<String> notesOfRun;
     private Map<String, Verdict> advice;
     private List<String> notes;
 
-    /**
-     * @param commits     has read the run's journal
-     * @param adviceOfRun what the run itself has found, like {@code notesOfRun}
-     */
-    public Remarks(TestOptions options, History history, CommittedOffsetsChecker commits,
+    /** @param adviceOfRun what the run itself has found, like {@code notesOfRun} */
+    public Remarks(TestOptions options, History history, RequirementChecker requirements,
                    Map<String, Verdict> adviceOfRun, List<String> notesOfRun) {
         this.options = options;
         this.history = history;
-        this.commits = commits;
+        this.requirements = requirements;
         this.adviceOfRun = adviceOfRun;
         this.notesOfRun = List.copyOf(notesOfRun);
+    }
+
+    RequirementChecker requirements() {
+        return requirements;
     }
 
     /** Mistakes that Maelstrom accepts. */
     public synchronized Map<String, Verdict> advice() {
         if (advice == null) {
-            advice = Judge.advice(history, options, commits, adviceOfRun);
+            advice = new LinkedHashMap<>(requirements.advice());
+            advice.putAll(adviceOfRun);
         }
         return advice;
     }
@@ -44,11 +45,7 @@ public final class Remarks {
     public synchronized List<String> notes() {
         if (notes == null) {
             List<String> all = new ArrayList<>(notesOfRun);
-            Caveats.failures(history, options.newWorkload().mayAlwaysFail()).ifPresent(all::add);
-            Caveats.finalReads(history).ifPresent(all::add);
             Caveats.alwaysEmptyKey(history, options).ifPresent(all::add);
-            StuckKeys.note(history).ifPresent(all::add);
-            all.addAll(Caveats.errorReplies(history, options));
             notes = List.copyOf(all);
         }
         return notes;

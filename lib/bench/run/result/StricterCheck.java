@@ -2,6 +2,9 @@ package bench.run.result;
 
 import module java.base;
 import bench.base.text.Nouns;
+import bench.check.linear.FailedCasChecker;
+import bench.check.liveness.LivenessChecker;
+import bench.check.liveness.MajorityChecker;
 import bench.workload.ReplicaAudit;
 
 /**
@@ -15,7 +18,11 @@ public enum StricterCheck {
             "stale-initial-read", "stale-read", "cyclic-causality", "divergent-order", "thin-air-read"),
     DURABILITY("ignores a read that finds no key, so it would not report %s", "forgotten-key"),
     READ_AFTER_NIL("does not report %s where a transaction first reads nothing in a key, and then a value", "internal"),
-    LIMITS("does not check fly.io's %s", Judge.LIMITS);
+    LIMITS("does not check fly.io's %s", Judge.LIMITS),
+    REQUIREMENTS("would accept such a run: only a level's requirements forbid %s", LivenessChecker.NO_ANSWERS,
+            LivenessChecker.FAILED_REQUESTS, RequirementChecker.DEAF_NODE, MajorityChecker.STALLED_MAJORITY,
+            ReplicaAudit.INVISIBLE_WRITE, FailedCasChecker.WRONG_CAS_FAILURE, "left-over", "nothing-read",
+            "impossible-total", "no-commit-listed", "lost-commit", "uncommitted-offset");
 
     private final String difference;
     private final Set<String> anomalies;
@@ -26,7 +33,7 @@ public enum StricterCheck {
         this.anomalies = Set.of(anomalies);
     }
 
-    /** A note for each of these checks that has failed a run, whatever other checks have found in it. */
+    /** A note for each of these checks that has failed a run. */
     public static List<String> notes(Reason run) {
         return notes(List.of(run));
     }
@@ -36,8 +43,14 @@ public enum StricterCheck {
         return Stream.of(values()).flatMap(check -> check.note(runs).stream()).toList();
     }
 
+    /** The note on requirements speaks of the whole run, so it is true only if no other check has failed. */
+    private boolean concerns(Reason run) {
+        return !Collections.disjoint(run.anomalies(), anomalies)
+                && (this != REQUIREMENTS || anomalies.containsAll(run.anomalies()));
+    }
+
     private Optional<String> note(List<Reason> runs) {
-        List<Reason> failed = runs.stream().filter(run -> !Collections.disjoint(run.anomalies(), anomalies)).toList();
+        List<Reason> failed = runs.stream().filter(this::concerns).toList();
         if (failed.isEmpty()) {
             return Optional.empty();
         }

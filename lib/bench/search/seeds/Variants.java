@@ -126,7 +126,7 @@ public record Variants(List<TestOptions> all) {
                                     int intervalSeconds, Double availability) {
         return new TestOptions(challenge.workload(), settings, TIME_LIMIT_SECONDS, rate, faults,
                 intervalSeconds, availability, TestOptions.Limits.NONE, challenge.seed(), false, List.of(),
-                challenge.without(), null);
+                challenge.without(), challenge.required(), null);
     }
 
     /** The run that the user asked for: each seed of a sweep or a soak, but a scenario for all its mutations. */

@@ -43,8 +43,9 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, int early
         int affordable = countWithin(MOST_BUDGETS * costs.searchMillis(), ordered, costs);
         long officialRuns = official.rate() * official.timeLimitSeconds() > MOST_REPEATED_OPERATIONS ? 0
                 : Math.min(MORE_OFFICIAL_RUNS, (long) (costs.searchMillis() / costs.millis(official)));
-        List<TestOptions> tests = Stream.concat(ordered.stream().limit(Math.max(FEWEST_RUNS, affordable)),
-                Stream.generate(() -> official).limit(officialRuns)).toList();
+        List<TestOptions> tests = Stream.of(ordered.stream().limit(Math.max(FEWEST_RUNS, affordable)),
+                RequirementRuns.of(official).stream(), Stream.generate(() -> official).limit(officialRuns))
+                .flatMap(part -> part).toList();
         double earlyMillis = costs.millis(official) > LONG_RUN_MILLIS ? EARLY_SHARE * costs.millis(official) : 0;
         return new SwarmPlan(official, tests, countWithin(earlyMillis, tests, costs));
     }

@@ -32,7 +32,7 @@ class HangingTest {
         assertEquals("requests without an answer", run.outcome().warning());
         Story story = new Stories("broadcast", run.outcome().history(), journal -> replay(events, journal))
                 .tell(run.outcome().advice()).getFirst();
-        assertTrue(story.text().contains("At the end, n0 no longer answered."), story.toString());
+        assertTrue(story.text().toString().contains("which got no answer in time"), story.toString());
         assertTrue(story.hint().getFirst().startsWith("n0 sent its last reply at ")
                 && story.hint().getFirst().contains("no request of any kind"), story.hint().toString());
 

@@ -1,10 +1,13 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
+import bench.check.Verdict;
+import bench.check.Violation;
+import bench.check.liveness.LivenessChecker;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.OpError;
-import bench.run.result.Caveats;
+import bench.run.TestOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,11 +27,14 @@ class ErrorRepliesTest {
             int process = Integer.parseInt(words[0]);
             OpError error = words.length == 4 ? new OpError.Reply(Integer.parseInt(words[2]), words[3])
                     : words.length == 3 ? OpError.of(words[2]) : null;
-            recorder.add(0, Op.Type.INVOKE, process, words[1], null, null, List.of());
-            recorder.add(1, error == null ? Op.Type.OK : Op.Type.INFO, process, words[1], null, error, List.of());
+            Object value = workload.equals("broadcast") ? null : List.of();
+            recorder.add(0, Op.Type.INVOKE, process, words[1], value, null, List.of());
+            recorder.add(1, error == null ? Op.Type.OK : Op.Type.INFO, process, words[1], value, error, List.of());
         }
-        assertEquals(List.of(said), Caveats.errorReplies(recorder.history(), Scripts.parse("any",
-                List.of("-w", workload, "--node-count", "2", "--concurrency", "2n"), 1)));
+        TestOptions test = Scripts.parse("any", List.of("-w", workload, "--node-count", "2", "--concurrency", "2n"), 1);
+        List<Violation> warnings = new LivenessChecker(recorder.history(), op -> test.settings().nodeOf(op.process()),
+                test.newWorkload().coordination()).warnings();
+        assertEquals(List.of(said), Verdict.of(Map.of(), warnings).complaints());
     }
 
     /** Process 6 is again n0's client, after an unknown outcome. */
@@ -40,8 +46,8 @@ class ErrorRepliesTest {
                 6 broadcast 13 want int, got 4.5
                 1 read
                 1 read 20 no such key
-                """, "n0 answered 2 broadcasts with error 13: want int, got 3.5",
-                "n1 answered 1 read with error 20: no such key");
+                """, "n0 answered 2 broadcast requests with error 13: want int, got 3.5",
+                "n1 answered 1 read request with error 20: no such key");
     }
 
     /** But a field that is missing is no value, nor is the place of a mistake. */
@@ -57,9 +63,9 @@ class ErrorRepliesTest {
                 0 send 13 no field 'key'
                 0 send 13 a.go:7: nil
                 0 send 13 a.go:9: nil
-                """, "n0 answered 2 sends with error 13: no key k7 in {1: [2, 3]}",
-                "n0 answered 2 sends with error 13: no log \"8\" for n0",
-                "n0 answered 1 send with error 13: no field 'msg'");
+                """, "n0 answered 2 send requests with error 13: no key k7 in {1: [2, 3]}",
+                "n0 answered 2 send requests with error 13: no log \"8\" for n0",
+                "n0 answered 1 send request with error 13: no field 'msg'");
     }
 
     @Test
@@ -78,8 +84,8 @@ class ErrorRepliesTest {
     @Test
     void anAnswerThatWaitedInVainIsNewsOnlyWithoutFaults() {
         String ends = "0 add\n0 add 13 deadline exceeded\n";
-        assertSaid("g-counter", ends, "n0 answered 1 add with error 13: deadline exceeded");
-        assertSaid("g-counter", ends + Op.NEMESIS + " start-partition");
+        assertSaid("g-counter", ends, "n0 answered 1 add request with error 13: deadline exceeded");
+        assertSaid("g-counter", ends + Op.NEMESIS + " start-kill");
     }
 
     @Test

@@ -68,33 +68,6 @@ class CaveatsTest {
     }
 
     @Test
-    void aRunInWhichHardlyAnythingSucceededSaysSo() {
-        Scripts.Run run = FakeNode.run(TXN + "--node-count 1", () -> (node, message) -> {
-            String txn = message.at("/body/txn").toString();
-            if (FakeNode.type(message).equals("txn")) {
-                boolean refused = txn.contains("\"w\"");
-                node.reply(message, refused ? "{'type': 'error', 'code': 30, 'text': 'no'}"
-                        : "{'type': 'txn_ok', 'txn': " + txn + "}");
-            }
-        });
-        assertTrue(run.outcome().notes().getLast().matches("\\d+ % of \\d+ operations succeeded; never: w"),
-                run.outcome().notes().toString());
-    }
-
-    @Test
-    void aCounterThatIsSilentAtTheEndWasNotChecked() {
-        AtomicInteger reads = new AtomicInteger();
-        List<String> notes = notes("-w g-counter --node-count 1 --time-limit 10 --rate 10", (node, message) -> {
-            if (FakeNode.type(message).equals("add")) {
-                node.reply(message, "{'type': 'add_ok'}");
-            } else if (FakeNode.type(message).equals("read") && reads.incrementAndGet() <= 3) {
-                node.reply(message, "{'type': 'read_ok', 'value': 0}");
-            }
-        });
-        assertTrue(notes.stream().anyMatch(note -> note.startsWith("no final read succeeded, ")), notes.toString());
-    }
-
-    @Test
     void aRunWithoutFailuresHasNothingToNote() {
         assertEquals(List.of(), notes(TXN + "--node-count 1", CaveatsTest::echo));
     }

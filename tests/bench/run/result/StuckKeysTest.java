@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class StuckKeysTest {
 
     private static final String TEST = "-w txn-rw-register --consistency-models read-uncommitted --node-count 1 "
-            + "--time-limit 30 --rate 20 --key-count 4";
+            + "--time-limit 30 --rate 20 --key-count 4 --max-writes-per-key 1000";
 
     private static List<String> notes(Predicate<String> isRefused) {
         return FakeNode.run(TEST, () -> (node, message) -> {
@@ -17,16 +17,16 @@ class StuckKeysTest {
                 node.reply(message, isRefused.test(txn) ? "{'type': 'error', 'code': 30, 'text': 'locked'}"
                         : "{'type': 'txn_ok', 'txn': " + txn + "}");
             }
-        }).outcome().notes().stream().filter(note -> note.contains("releases a lock")).toList();
+        }).outcome().advice().values().stream().flatMap(verdict -> verdict.complaints().stream())
+                .filter(note -> note.contains(" on key ")).toList();
     }
 
     @Test
     void aLockThatNobodyReleases() {
         List<String> notes = notes(txn -> txn.matches(".*\\[\"\\w\",1,.*"));
         assertEquals(1, notes.size());
-        assertTrue(notes.getFirst().startsWith("on key 1 no transaction ever succeeded: "), notes.getFirst());
-        assertTrue(notes.getFirst().contains(" failed, mostly with error 30, locked, one of them at "),
-                notes.getFirst());
+        assertTrue(notes.getFirst().contains(" transactions on key 1 all failed."), notes.getFirst());
+        assertTrue(notes.getFirst().contains("which got error 30: locked"), notes.getFirst());
     }
 
     @Test

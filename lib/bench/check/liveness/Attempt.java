@@ -1,0 +1,93 @@
+package bench.check.liveness;
+
+import module java.base;
+import bench.check.Phrases;
+import bench.check.Violation;
+import bench.check.elle.Mop;
+import bench.check.linear.RegisterCall;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.OpError;
+
+/** A request of a client to its node, from its invocation to its completion. */
+record Attempt(String node, Op begin, Op end) {
+
+    private static final int TIMEOUT = 0;
+    private static final int UNAVAILABLE = 11;
+    private static final int NO_SUCH_KEY = 20;
+    private static final int PRECONDITION_FAILED = 22;
+
+    /** Temporarily unavailable, abort, and transaction conflict. */
+    private static final Set<Integer> REFUSALS = Set.of(UNAVAILABLE, 14, 30);
+
+    /** A key is missing, exists already, or has another value. Nodes pass these on from a service. */
+    private static final Set<Integer> KEY_ERRORS = Set.of(NO_SUCH_KEY, 21, PRECONDITION_FAILED);
+
+    /** In the order of their completions. A Kafka client crashes, and seeks to the beginning, without a request. */
+    static List<Attempt> in(History history, Function<Op, String> nodeOf) {
+        return history.clientOps().filter(op -> !op.isInvoke() && !op.f().equals("crash") && !op.seeksToBeginning())
+                .map(end -> new Attempt(nodeOf.apply(end), history.invocationOf(end), end)).toList();
+    }
+
+    /** The time from the invocation of the first to the completion of the last. */
+    static long spanNanos(List<Attempt> attempts) {
+        return attempts.isEmpty() ? 0 : attempts.getLast().end.time() - attempts.getFirst().begin.time();
+    }
+
+    /** Those that came after the last one that was served. */
+    static List<Attempt> trailingFailures(List<Attempt> attempts) {
+        return attempts.reversed().stream().takeWhile(attempt -> !attempt.isServed()).toList().reversed();
+    }
+
+    /** Groups attempts, and keeps their order. */
+    static Collection<List<Attempt>> grouped(Stream<Attempt> attempts, Function<Attempt, Object> key) {
+        return attempts.collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList())).values();
+    }
+
+    /** The kind of request, as a noun. A node that commits only read-only transactions serves only one of two kinds. */
+    String kind() {
+        return switch (begin.f()) {
+            case "txn" -> Mop.all(begin.value()).stream().allMatch(Mop::isRead) ? "read-only transaction"
+                    : "writing transaction";
+            case "assign" -> "list_committed_offsets request";
+            default -> begin.f() + " request";
+        };
+    }
+
+    /** Whether the client got its answer. For a register, a missing key and a failed comparison are answers. */
+    boolean isServed() {
+        return end.isOk() || RegisterCall.isOne(begin) && (hasCode(NO_SUCH_KEY) && !begin.f().equals("write")
+                || hasCode(PRECONDITION_FAILED) && begin.f().equals("cas"));
+    }
+
+    boolean isSilent() {
+        return end.error() instanceof OpError.Timeout;
+    }
+
+    /** Whether the node said that it cannot serve now, as a follower does. */
+    boolean isUnavailable() {
+        return hasCode(UNAVAILABLE);
+    }
+
+    /** Whether the error is one that a conflict with another request can cause. */
+    boolean mayBeConflict() {
+        return end.error() instanceof OpError.Reply(int code, _)
+                && (REFUSALS.contains(code) || KEY_ERRORS.contains(code));
+    }
+
+    /** Whether the node sent an error that nodes do not send on purpose, such as that of a handler which throws. */
+    boolean isUnintendedError() {
+        return !isServed() && end.error() instanceof OpError.Reply(int code, _) && code != TIMEOUT
+                && !REFUSALS.contains(code);
+    }
+
+    /** A violation of which this failed attempt is the first case. */
+    Violation asFirstOf(String anomaly, String claim) {
+        return new Violation(anomaly, List.of(), List.of(end), clients -> List.of(claim,
+                "The first came from %s%s.".formatted(clients.at(begin), Phrases.because(end))));
+    }
+
+    private boolean hasCode(int expected) {
+        return end.error() instanceof OpError.Reply(int code, _) && code == expected;
+    }
+}

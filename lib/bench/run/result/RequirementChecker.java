@@ -1,0 +1,154 @@
+package bench.run.result;
+
+import module java.base;
+import bench.base.text.Nouns;
+import bench.check.DurabilityChecker;
+import bench.check.ReadChecker;
+import bench.check.Requirement;
+import bench.check.Verdict;
+import bench.check.Violation;
+import bench.check.kafka.CommittedOffsetsChecker;
+import bench.check.kafka.FirstPollChecker;
+import bench.check.linear.FailedCasChecker;
+import bench.check.liveness.LivenessChecker;
+import bench.check.liveness.MajorityChecker;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.OpError;
+import bench.net.nemesis.Fates.Mishap;
+import bench.run.TestOptions;
+import bench.run.TestRun;
+
+/**
+ * Checks a run of any engine for what upstream Maelstrom accepts, although the node does not work. The violations of a
+ * {@link Requirement} are verdicts if the test has it, and advice otherwise.
+ */
+public final class RequirementChecker {
+
+    static final String DEAF_NODE = "deaf-node";
+
+    private final TestOptions options;
+    private final History history;
+    private final List<String> deafNodes;
+    private final CommittedOffsetsChecker commits;
+    private final List<Violation> audited;
+    private final Map<Requirement, List<Violation>> violations = new ConcurrentHashMap<>();
+
+    /**
+     * @param deafNodes the nodes that Maelstrom stopped listening to
+     * @param commits   has read the run's journal
+     * @param audited   the violations of safety that a closing audit has found; upstream Maelstrom has no audit
+     */
+    public RequirementChecker(TestOptions options, History history, Collection<String> deafNodes,
+                              CommittedOffsetsChecker commits, List<Violation> audited) {
+        this.options = options;
+        this.history = history;
+        this.deafNodes = deafNodes.stream().distinct().toList();
+        this.commits = commits;
+        this.audited = audited;
+    }
+
+    /** A verdict for each requirement of the test, by its name. */
+    public Map<String, Verdict> verdicts() {
+        Map<String, Verdict> verdicts = new LinkedHashMap<>();
+        options.required().stream().sorted().forEach(each ->
+                verdicts.put(each.toString(), Judge.check(_ -> Verdict.of(Map.of(), violations(each)), history)));
+        return verdicts;
+    }
+
+    /** The violations of all other requirements, and the mistakes that never fail a test. */
+    public Map<String, Verdict> advice() {
+        Map<String, Verdict> advice = new LinkedHashMap<>();
+        Stream.of(Requirement.values()).filter(each -> !options.required().contains(each))
+                .forEach(each -> advice.put(each.toString(), Verdict.of(Map.of(), violations(each))));
+        if (violations(Requirement.SAFETY).isEmpty() && !hasOwnRequests()) {
+            advice.put("replies", Verdict.of(Map.of(), oddReply().stream().toList()));
+        }
+        if (violations(Requirement.LIVENESS).isEmpty()) {
+            advice.put("answers", Verdict.of(Map.of(), liveness().map(LivenessChecker::warnings).orElse(List.of())));
+        }
+        advice.values().removeIf(verdict -> verdict.violations().isEmpty());
+        return advice;
+    }
+
+    private List<Violation> violations(Requirement requirement) {
+        return violations.computeIfAbsent(requirement, _ -> switch (requirement) {
+            case LIVENESS -> deafness().or(() -> liveness().flatMap(checker -> checker.violation(options.stress())))
+                    .stream().toList();
+            case SAFETY -> hasOwnRequests() ? List.of() : Stream.concat(audited.stream(), wrongReads()).toList();
+            case MAJORITY -> stalledMajority().stream().toList();
+        });
+    }
+
+    /** A scenario's own requests may change anything, and may expect errors. */
+    private boolean hasOwnRequests() {
+        return options.plan() != null && options.plan().hasOwnRequests();
+    }
+
+    /** Whether requests failed, and the history has all faults. It lacks the single messages that a scenario loses. */
+    private boolean hasFailuresToCheck() {
+        return history.clientOps().anyMatch(op -> op.error() != null) && !hasOwnRequests() && (options.plan() == null
+                || options.plan().mishaps().stream().noneMatch(Mishap.Loss.class::isInstance));
+    }
+
+    private Optional<LivenessChecker> liveness() {
+        return hasFailuresToCheck()
+                ? Optional.of(new LivenessChecker(history, this::nodeOf, options.newWorkload().coordination()))
+                : Optional.empty();
+    }
+
+    /** Other workloads commonly have a fixed owner for each key, which is no reason for a warning. */
+    private Optional<Violation> stalledMajority() {
+        boolean applies = options.required().contains(Requirement.MAJORITY) || options.workload().equals("lin-kv");
+        return applies && hasFailuresToCheck() ? MajorityChecker.in(history, options.settings().nodes(), this::nodeOf)
+                : Optional.empty();
+    }
+
+    private Optional<Violation> deafness() {
+        if (deafNodes.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Op> unanswered = history.clientOps()
+                .filter(op -> op.error() instanceof OpError.Timeout && deafNodes.contains(nodeOf(op)))
+                .limit(1).toList();
+        return Optional.of(new Violation(DEAF_NODE, List.of(), unanswered,
+                _ -> List.of("Maelstrom stopped listening to " + Nouns.list(deafNodes) + ".")));
+    }
+
+    private Stream<Violation> wrongReads() {
+        return switch (options.workload()) {
+            case "broadcast", "g-set" -> unwritten().stream();
+            case "g-counter", "pn-counter" ->
+                    DurabilityChecker.leftOver(history).or(() -> ReadChecker.impossibleTotal(history)).stream();
+            case "kafka" -> unwritten().map(Stream::of).orElseGet(() -> commits.violations().stream());
+            case "lin-kv" -> unwritten().or(() -> DurabilityChecker.forgotten(history))
+                    .or(() -> FailedCasChecker.in(history)).stream();
+            case "txn-rw-register", "txn-list-append" -> unwritten().or(this::nothingRead).stream();
+            default -> Stream.empty();
+        };
+    }
+
+    /** More values than clients wrote point to an earlier run, which says more than one of these values does. */
+    private Optional<Violation> unwritten() {
+        return ReadChecker.unwrittenValue(history).map(found -> DurabilityChecker.leftOver(history).orElse(found));
+    }
+
+    /** Weak consistency models let a write appear late, so a short run proves nothing. */
+    private Optional<Violation> nothingRead() {
+        boolean isLong = !history.ops().isEmpty()
+                && history.ops().getLast().time() - history.ops().getFirst().time() >= TestRun.RECOVERY_NANOS;
+        return isLong && audited.isEmpty() ? DurabilityChecker.nothingRead(history) : Optional.empty();
+    }
+
+    private Optional<Violation> oddReply() {
+        return switch (options.workload()) {
+            case "broadcast", "g-set" -> ReadChecker.repeatedElement(history);
+            case "kafka" -> FirstPollChecker.skippedStart(history);
+            default -> Optional.empty();
+        };
+    }
+
+    private String nodeOf(Op op) {
+        return options.settings().nodeOf(op.process());
+    }
+}

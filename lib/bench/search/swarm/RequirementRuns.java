@@ -1,0 +1,53 @@
+package bench.search.swarm;
+
+import module java.base;
+import bench.check.Requirement;
+import bench.run.TestOptions;
+import bench.workload.StressConfiguration;
+
+/**
+ * The runs that a search adds for the requirements of a test. Liveness shows only in long periods without a change of
+ * faults, which neither the short randomized runs nor an official run with faults need have.
+ */
+final class RequirementRuns {
+
+    /** Ten seconds for an election, and then the time for four timeouts of a client. */
+    private static final int HEALTHY_SECONDS = 30;
+
+    /** An official run without faults is enough if it lasts this long. */
+    private static final int ENOUGH_SECONDS = 20;
+
+    /** With these times, many runs have a long period after recovery. */
+    private static final int RECOVERY_SECONDS = 40;
+    private static final int RECOVERY_INTERVAL_SECONDS = 20;
+    private static final int RECOVERY_RUNS = 4;
+
+    /** Two of nine partitions isolate a given one of three nodes, so fewer than 1 % of searches never do. */
+    private static final int MAJORITY_RUNS = 20;
+
+    /** Operations a second: every node gets dozens of requests of each kind. */
+    private static final int RATE = 20;
+
+    private RequirementRuns() {
+    }
+
+    static List<TestOptions> of(TestOptions official) {
+        List<TestOptions> runs = new ArrayList<>();
+        boolean hasFaults = !official.nemesis().isEmpty();
+        double rate = Math.min(official.rate(), RATE);
+        if (official.required().contains(Requirement.LIVENESS) && official.availability() == null) {
+            if (hasFaults || official.timeLimitSeconds() < ENOUGH_SECONDS) {
+                runs.add(official.withoutFaults().stressed(HEALTHY_SECONDS, rate, TestOptions.NEMESIS_INTERVAL));
+            }
+            if (hasFaults && official.newWorkload().finalGenerator() == null) { // or final reads show the recovery
+                runs.addAll(Collections.nCopies(RECOVERY_RUNS,
+                        official.stressed(RECOVERY_SECONDS, rate, RECOVERY_INTERVAL_SECONDS)));
+            }
+        }
+        if (official.required().contains(Requirement.MAJORITY) && hasFaults) {
+            runs.addAll(Collections.nCopies(MAJORITY_RUNS,
+                    official.stressed(ENOUGH_SECONDS, rate, StressConfiguration.UNBROKEN)));
+        }
+        return runs;
+    }
+}
