@@ -9,7 +9,6 @@ import bench.engine.replay.StackReplay;
 import bench.engine.sim.Player;
 import bench.history.Event;
 import bench.history.Journal;
-import bench.net.Message;
 import bench.node.LaunchSpec;
 import bench.node.NodeFactory;
 import bench.node.NodeFailure;
@@ -22,14 +21,9 @@ import bench.report.explain.log.CrashExplainer;
 import bench.report.explain.source.RecordedStacks;
 import bench.report.explain.source.SourceAnnotator;
 import bench.report.explain.source.SourceFiles;
-import bench.run.Simulator;
 
 /** Finds the source lines behind the explanations of a simulated run, by a {@link StackReplay} of that run. */
 public record SourceLocator(SimEngine engine, Request request) {
-
-    /** A flood has this many server messages beyond 30 per operation, which is the highest limit of any level. */
-    private static final int FLOOD_MESSAGES = 1_000;
-    private static final int MESSAGES_PER_CLIENT_MESSAGE = 15;
 
     /** The original run has shown that a node loops, so the replay stops it after this much processor time. */
     private static final Duration LOOP_PATIENCE = Duration.ofMillis(200);
@@ -69,15 +63,16 @@ public record SourceLocator(SimEngine engine, Request request) {
             return Located.unchanged(List.of(story.withSource(crash)));
         } else if (CrashExplainer.hasExited(broken)) { // without a stack trace, as after Go's log.Fatal
             return locate(stories, events);
+        } else if (broken.kind().isRunaway() || broken.kind() == NodeFailure.Kind.OVERLOAD) {
+            return locate(stories, events, Optional.of(broken),
+                    annotator -> List.of(story.withSource(sourceOfTraffic(story, broken, annotator))));
         }
-        Optional<String> turn = Simulator.loopingTurn(broken);
+        Optional<String> turn = broken.loopingTurn();
         if (!engine.sharesJvm(request) && (turn.isPresent() ? !engine.programs().hasClockInside(request)
                 : isDeaf(broken.node(), events))) {
             return locate(stories, events, Optional.of(broken), annotator -> annotator.annotate(stories));
         }
-        return turn.isPresent() || !isFlooded(events) ? Located.unchanged(stories)
-                : locate(stories, events, Optional.of(broken),
-                        annotator -> List.of(story.withSource(annotator.busiestSender())));
+        return Located.unchanged(stories);
     }
 
     private static boolean isDeaf(String node, Consumer<Journal> events) {
@@ -90,14 +85,13 @@ public record SourceLocator(SimEngine engine, Request request) {
         return deaf.contains(node);
     }
 
-    private static boolean isFlooded(Consumer<Journal> events) {
-        LongAdder excess = new LongAdder();
-        events.accept((_, event) -> {
-            if (event instanceof Event.Send send) {
-                excess.add(Message.isBetweenServers(send.src(), send.dest()) ? 1 : -MESSAGES_PER_CLIENT_MESSAGE);
-            }
-        });
-        return excess.sum() > FLOOD_MESSAGES;
+    /** The excerpt for a single message also names the caller, which for a timer is often where it was started. */
+    private static List<SourceExcerpt> sourceOfTraffic(Story story, NodeFailure broken, SourceAnnotator annotator) {
+        List<SourceExcerpt> busiest = annotator.busiestSender();
+        List<SourceExcerpt> ofExample = annotator.annotate(List.of(story)).getFirst().clues().source().stream()
+                .filter(excerpt -> broken.kind().isRunaway() && !excerpt.messages().isEmpty()).toList();
+        return (broken.kind() == NodeFailure.Kind.TIMER_LEAK ? Stream.of(ofExample, busiest)
+                : Stream.of(busiest, ofExample)).flatMap(List::stream).limit(1).toList();
     }
 
     private Located locate(List<Story> stories, Consumer<Journal> events, Optional<NodeFailure> broken,
@@ -111,7 +105,7 @@ public record SourceLocator(SimEngine engine, Request request) {
                     + "debug information)");
         }
         ReplayPlan plan = new ReplayPlan(events, stories, broken.map(NodeFailure::node), CostModel.of(engine, request));
-        Optional<String> loopingTurn = broken.flatMap(Simulator::loopingTurn);
+        Optional<String> loopingTurn = broken.flatMap(NodeFailure::loopingTurn);
         RecordedStacks stacks = new RecordedStacks();
         Duration patience = loopingTurn.isPresent() ? LOOP_PATIENCE : context().patience();
         Predicate<NodeFactory> play = nodes ->

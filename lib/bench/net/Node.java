@@ -46,7 +46,7 @@ public interface Node extends Network.Receiver {
     /** Why the node ended although nobody killed it, or null while it runs. */
     String crash();
 
-    /** When the node ended although nobody killed it. Only virtual time tells that exactly. */
+    /** By when the node had ended although nobody killed it. Only virtual time tells the exact moment. */
     default OptionalLong crashNanos() {
         return OptionalLong.empty();
     }

@@ -18,6 +18,7 @@ public abstract class SimulatedNode implements Node {
     private final Deque<Arrival> inbox = new ArrayDeque<>();
     private long unreadCharacters;
     private long alarmNanos = Long.MAX_VALUE;
+    private Runnable onWakeUp = () -> { };
     private boolean paused;
     private long pausedNanos;
     private volatile boolean killed;
@@ -38,6 +39,11 @@ public abstract class SimulatedNode implements Node {
     }
 
     public abstract void start();
+
+    /** Sets what runs before each turn that a timer gives the node. */
+    public final void onWakeUp(Runnable listener) {
+        onWakeUp = listener;
+    }
 
     /** Lets the node run until it waits. Returns until when it waits at most, by its own clock. */
     protected abstract long run();
@@ -142,6 +148,7 @@ public abstract class SimulatedNode implements Node {
             loop.at(clock.loopNanos(nanos), () -> {
                 if (alarmNanos == nanos) {
                     alarmNanos = Long.MAX_VALUE;
+                    onWakeUp.run();
                     takeTurn();
                 }
             });

@@ -9,8 +9,12 @@ public final class SimulationAbortedException extends RuntimeException {
 
     /** @param reader how to start the process that reads the node's messages; null if that is not known */
     public SimulationAbortedException(String node, String why, LaunchSpec reader) {
-        super(why);
-        this.failure = new NodeFailure(node, why, true, Optional.ofNullable(reader));
+        this(new NodeFailure(NodeFailure.Kind.NOT_SIMULATABLE, node, why).withReader(Optional.ofNullable(reader)));
+    }
+
+    public SimulationAbortedException(NodeFailure failure) {
+        super(failure.reason());
+        this.failure = failure;
     }
 
     public NodeFailure failure() {

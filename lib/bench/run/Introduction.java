@@ -18,6 +18,8 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Supp
 
     private static final long INIT_TIMEOUT_MILLIS = 10_000;
     private static final String NO_ANSWER = ": what it printed was not an answer";
+    private static final int NOT_SUPPORTED = 10;
+    private static final String MUST_ANSWER = ". It must answer %1$s with %1$s_ok, even if it does not use it";
     private static final Set<String> SETUP_REPLY_FIELDS = Set.of("type", "in_reply_to", "msg_id");
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -96,7 +98,8 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Supp
             case RpcClient.Reply(ObjectNode body) -> abort.accept(asked.id,
                     "answered %s with %s, whose type is not \"%s_ok\"".formatted(type, body, type));
             case RpcClient.Failure(int code, String text) -> abort.accept(asked.id,
-                    "answered %s with error %d: %s".formatted(type, code, JSON.writeValueAsString(text)));
+                    "answered %s with error %d: %s".formatted(type, code, JSON.writeValueAsString(text))
+                            + (code == NOT_SUPPORTED ? MUST_ANSWER.formatted(type) : ""));
             case RpcClient.Silence _ when cluster.node(asked.id) != asked.node -> { } // it was killed in the meantime
             case RpcClient.Silence _ when asked.node.crash() != null -> { } // which will end the test
             case RpcClient.Silence(boolean isExcused, _) when isExcused && !cluster.isDeaf(asked.id) -> // it was paused

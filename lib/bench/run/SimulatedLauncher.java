@@ -10,6 +10,7 @@ import bench.net.nemesis.WallClocks;
 import bench.node.NodeContext;
 import bench.node.NodeFactory;
 import bench.node.SimulatedNode;
+import bench.run.budget.RunBudget;
 import bench.run.stress.Stress;
 
 /** Starts the nodes of one simulation, and gives each its virtual time, its random numbers and its disk. */
@@ -19,6 +20,7 @@ public final class SimulatedLauncher implements Node.Launcher {
     public final WallClocks wallClocks = new WallClocks();
     final NodeFactory factory;
     final Duration patience;
+    final RunBudget budget;
     /** The latest node of each name. The watchdog reads it on another thread. */
     final Map<String, SimulatedNode> nodes = new ConcurrentHashMap<>();
 
@@ -39,6 +41,7 @@ public final class SimulatedLauncher implements Node.Launcher {
         this.disks = disks;
         this.logs = logs;
         this.patience = patience;
+        this.budget = new RunBudget(loop, options.settings().nodes().size());
         if (options.plan() != null && options.plan().fork() != null) {
             long newSeed = options.plan().fork().seed();
             loop.at(options.plan().fork().nanos(), () ->
@@ -52,6 +55,7 @@ public final class SimulatedLauncher implements Node.Launcher {
                 line -> logs.record(loop.now(), new Event.Log(id, line)), nextDice(id), () -> disks.apply(id),
                 () -> wallClocks.lagNanos(id), Stress.of(options).stallsGoroutines(), patience));
         nodes.put(id, node);
+        node.onWakeUp(() -> budget.noteWakeUp(id));
         node.start();
         return node;
     }

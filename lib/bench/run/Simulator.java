@@ -21,7 +21,6 @@ public final class Simulator {
 
     /** Several times the initial capacity of a queue in the scheduler of virtual threads. */
     private static final int MOST_QUEUED_TASKS = 1_024;
-    private static final String LOOPS = "without a break";
 
     /** The carriers that the JVM began with, plus the reserved ones; 0 until the first reservation. */
     private static int carriers;
@@ -68,8 +67,9 @@ public final class Simulator {
     public static TestRun.Outcome run(TestOptions options, NodeFactory nodes, Function<String, Path> disks,
                                       Journal journal, TestRun.Observer observer, Duration patience) {
         SimulatedLauncher launcher = new SimulatedLauncher(options, nodes, disks, journal, patience);
-        TestRun test = new TestRun(options, launcher.loop, launcher, launcher.wallClocks, true, journal, observer);
-        return watch(launcher, observer, test::run, test::abandon);
+        TestRun test = new TestRun(options, launcher.loop, launcher, launcher.wallClocks, true,
+                Journal.all(List.of(journal, launcher.budget)), observer);
+        return watch(launcher, observer, test::run, failure -> test.abandon(launcher.budget.diagnose(failure)));
     }
 
     /**
@@ -92,12 +92,6 @@ public final class Simulator {
             cancel(simulator);
             throw new CancellationException("interrupted");
         }
-    }
-
-    /** If a run ended because a node loops: that node, and the message that it was handling. */
-    public static Optional<String> loopingTurn(NodeFailure failure) {
-        int start = failure.reason().indexOf(LOOPS);
-        return start < 0 ? Optional.empty() : Optional.of(failure.node() + failure.reason().substring(start));
     }
 
     /** Waits until the nodes are gone, unless one is stuck: those of the next run may need their files or ports. */
@@ -194,7 +188,7 @@ public final class Simulator {
                 if (now == null || !now.continues(first)) {
                     first = now;
                 } else if (now.time.minus(first.time).compareTo(patience) >= 0) {
-                    return Optional.of(new NodeFailure(now.node, reason(now, stop(now.node)), true, Optional.empty()));
+                    return Optional.of(failure(now, stop(now.node)));
                 }
                 long before = second;
                 second = TimeUnit.NANOSECONDS.toSeconds(loop.now());
@@ -226,15 +220,18 @@ public final class Simulator {
             }
         }
 
-        private String reason(Sight sight, List<Frame> stack) {
+        private NodeFailure failure(Sight sight, List<Frame> stack) {
             SimulatedNode.Activity activity = sight.activity;
             String what = stack.isEmpty() ? activity.what() : stack.stream().limit(SHOWN_FRAMES)
                     .map(frame -> Path.of(frame.file()).getFileName() + ":" + frame.line())
                     .collect(Collectors.joining(", called from ", "at ", ", " + activity.what()));
-            return activity.waits()
-                    ? "waits for something that never comes, " + what + ": " + nodes.get(sight.node).placesToWait()
-                    : "has computed for more than %d s of processor time %s, %s: does it loop?"
-                            .formatted(patience.toSeconds(), LOOPS, what);
+            if (activity.waits()) {
+                return new NodeFailure(NodeFailure.Kind.STUCK, sight.node,
+                        "waits for something that never comes, " + what + ": " + nodes.get(sight.node).placesToWait());
+            }
+            return new NodeFailure(NodeFailure.Kind.LOOP, sight.node,
+                    "has computed for more than %d s of processor time without a break, %s: does it loop?"
+                            .formatted(patience.toSeconds(), what)).withLoopingTurn(sight.node + " " + what);
         }
     }
 }

@@ -9,6 +9,7 @@ import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.Engines;
 import bench.engine.sim.SimulationProbe;
+import bench.node.NodeFailure;
 import bench.run.result.Figures;
 import bench.run.result.RunResult;
 
@@ -43,6 +44,10 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
             return new Outcome(request, other, its, search);
         }
 
+        private Optional<NodeFailure> failure() {
+            return result.checked().map(run -> run.outcome().broken());
+        }
+
         private boolean isValid() {
             return result.ending() == Status.VALID;
         }
@@ -70,12 +75,20 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
     private Outcome runWithFallback(Request request, Engine engine, boolean isLast)
             throws IOException, InterruptedException {
         Outcome outcome = runOnce(request, engine, isLast);
-        if (rules.isEngineFixed()) {
+        if (rules.isGraded()) {
+            outcome = withCauseOfOverload(outcome);
+        }
+        Optional<NodeFailure> runaway = outcome.failure().filter(failure -> failure.kind().isRunaway());
+        if (runaway.isPresent() && rules.isGraded()) {
+            new SwarmPrinter(out).lastWord(Status.INVALID);
+            return outcome.decidedBy(outcome.engine(),
+                    outcome.result().refuted(runaway.get().node() + " " + runaway.get().reason()));
+        } else if (rules.isEngineFixed()) {
             return outcome;
         } else if (outcome.result().gaveUp() && rules.isLevel()
                 && outcome.result().checked().filter(RunResult::hasExhaustedMessageLimit).isPresent()) {
             return failByMessageLimit(outcome);
-        } else if (outcome.result().gaveUp()) {
+        } else if (outcome.result().gaveUp() || runaway.isPresent()) { // upstream accepts any amount of traffic
             out.println("\nThe simulator gave up. The test restarts in real time.\n");
             return Outcome.ofSingleRun(request, engine == engines.jepsen() ? engine
                     : engines.liveBecause(whyGivenUp(outcome.result())));
@@ -83,6 +96,24 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
             return runOnce(request, engines.quickest(request), isLast);
         }
         return outcome;
+    }
+
+    /** During a fault, leaked timers look like the retries of a correct node. A run without faults tells them apart. */
+    private Outcome withCauseOfOverload(Outcome outcome) throws IOException {
+        Request request = outcome.request();
+        if (request.options().nemesis().isEmpty()
+                || outcome.failure().filter(failure -> failure.kind() == NodeFailure.Kind.OVERLOAD).isEmpty()) {
+            return outcome;
+        }
+        ByteArrayOutputStream held = new ByteArrayOutputStream();
+        Outcome healthy = outcome.decidedBy(engines.sim(),
+                engines.sim().show(request.withOptions(request.options().withoutFaults()), held));
+        if (healthy.failure().filter(failure -> failure.kind().isRunaway()).isEmpty()) {
+            return outcome;
+        }
+        out.println("\nThe same run without faults shows the cause.");
+        held.writeTo(out);
+        return healthy;
     }
 
     /** In real time, such a flood overloads the machine, and the result would be about the load. */

@@ -39,7 +39,7 @@ public final class StackReplay {
     /**
      * Returns whether no node behaved differently.
      *
-     * @param loopingTurn the {@linkplain Simulator#loopingTurn turn} in which the run was given up, if it was
+     * @param loopingTurn the {@linkplain NodeFailure#loopingTurn turn} in which the run was given up, if it was
      */
     public static boolean play(ReplayPlan plan, TestOptions options, Player player, RecordedStacks stacks,
                                Optional<String> loopingTurn) {
@@ -49,7 +49,7 @@ public final class StackReplay {
             StackReplay replay = new StackReplay(plan,
                     new SimulatedLauncher(options, recording, disks::of, Journal.NOBODY, player.patience()));
             boolean endsAlike = Simulator.watch(replay.launcher, TestRun.Observer.NOBODY, replay::run, Optional::of)
-                    .flatMap(Simulator::loopingTurn).equals(loopingTurn);
+                    .flatMap(NodeFailure::loopingTurn).equals(loopingTurn);
             replay.nodes.forEach((id, node) -> {
                 stacks.confirm(node.repeated());
                 if (!endsAlike || !node.isSame() || !plan.reachesEnd(id)) {

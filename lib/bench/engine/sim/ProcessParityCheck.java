@@ -109,9 +109,10 @@ public final class ProcessParityCheck implements AutoCloseable {
     /** The outcome of the simulation, or a broken one if the process behaves differently. */
     public TestRun.Outcome confirm(TestRun.Outcome outcome) {
         Optional<NodeFailure> difference = difference();
-        NodeFailure stuck = outcome.broken(); // the simulator gave up, and rightly so
-        return difference.map(outcome::brokenBy).orElseGet(() -> stuck == null || !stuck.isSimulators() ? outcome
-                : outcome.brokenBy(new NodeFailure(stuck.node(), stuck.reason())));
+        Optional<NodeFailure> confirmed = Optional.ofNullable(outcome.broken())
+                .filter(broken -> broken.kind() != NodeFailure.Kind.OVERLOAD) // one process says nothing about load
+                .map(NodeFailure::confirmed);
+        return difference.or(() -> confirmed).map(outcome::brokenBy).orElse(outcome);
     }
 
     /** Whether the process behaves differently, and prints how: for a verdict that has not waited for the process. */
@@ -140,8 +141,9 @@ public final class ProcessParityCheck implements AutoCloseable {
             return Optional.empty();
         }
         String first = differences.values().iterator().next();
-        return Optional.of(new NodeFailure("n0", "behaves differently as a process, as upstream Maelstrom runs it: it "
-                + first + LoggedMistakes.cause(first).map(". "::concat).orElse(""), true, Optional.empty()));
+        return Optional.of(new NodeFailure(NodeFailure.Kind.NOT_SIMULATABLE, "n0",
+                "behaves differently as a process, as upstream Maelstrom runs it: it "
+                + first + LoggedMistakes.cause(first).map(". "::concat).orElse("")));
     }
 
     private void notePassed() {

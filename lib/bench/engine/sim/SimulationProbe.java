@@ -4,7 +4,9 @@ import module java.base;
 import bench.base.io.LenientText;
 import bench.base.term.WaitNotice;
 import bench.engine.Engine.Request;
+import bench.history.Event;
 import bench.history.Journal;
+import bench.net.Message;
 import bench.node.LaunchSpec;
 import bench.node.NodeContext;
 import bench.node.NodeDisks;
@@ -225,7 +227,7 @@ public final class SimulationProbe {
     /** Tries a program with a clock inside. */
     private Fit fitWithClock(LaunchSpec built, Program.GoPackage source, TestOptions options) {
         return remember(built, launch -> {
-            NodeFailure broken = new Trial(launch, null).run(options, 1).broken();
+            NodeFailure broken = new Trial(launch, null).failure(options, 1);
             return new Fit(launch, null, silence(broken, launch, null, options), null, source, launch);
         });
     }
@@ -234,7 +236,7 @@ public final class SimulationProbe {
     private String silence(NodeFailure broken, LaunchSpec launch, Path library, TestOptions options) {
         int nodes = options.settings().nodes().size();
         boolean answers = broken == null || nodes > 1 && !broken.isSimulators()
-                && new Trial(launch, library).run(options, nodes).broken() == null;
+                && new Trial(launch, library).failure(options, nodes) == null;
         return answers ? null : broken.reason();
     }
 
@@ -260,12 +262,12 @@ public final class SimulationProbe {
             }
             boolean loops = whyUnpatched != null && whyUnpatched.startsWith(LOOPS_WITH_CLOCK);
             Trial trial = new Trial(launch, library, loops);
-            NodeFailure broken = trial.run(options, 1).broken();
+            NodeFailure broken = trial.failure(options, 1);
             if (broken == null) {
                 LaunchSpec direct = trial.answering.orElse(launch);
                 boolean isSame = direct.words().equals(launch.words());
                 boolean isSlower = isSame || isOwnScript(launch)
-                        || new Trial(direct, library).run(options, 1).broken() != null;
+                        || new Trial(direct, library).failure(options, 1) != null;
                 return new Fit(isSlower ? launch : direct, library, null,
                         isSame ? whyUnpatched : whyStartedIsUnpatched(direct, whyUnpatched), null, direct);
             } else if (!broken.isSimulators()) {
@@ -394,11 +396,25 @@ public final class SimulationProbe {
                     : "waiting for a first answer of the node";
         }
 
-        private TestRun.Outcome run(TestOptions options, int nodes) {
+        /**
+         * Why the program may not work in virtual time; null if it does. Nodes get the workload's setup only after all
+         * have answered init, so a mistake from then on is their own, and the test will show it.
+         */
+        private NodeFailure failure(TestOptions options, int nodes) {
+            LongAdder requests = new LongAdder();
+            NodeFailure broken = run(options, nodes, (_, event) -> {
+                if (event instanceof Event.Send send && Message.isClient(send.src())) {
+                    requests.increment();
+                }
+            }).broken();
+            return broken != null && (broken.isSimulators() || requests.sum() <= nodes) ? broken : null;
+        }
+
+        private TestRun.Outcome run(TestOptions options, int nodes, Journal journal) {
             TestOptions idle = options.withNodes(options.settings().nodes().subList(0, nodes)).withPlan(NOTHING);
             try (NodeDisks disks = NodeDisks.temporary();
                     WaitNotice _ = WaitNotice.of(builder.context().err(), activity)) {
-                return Simulator.run(idle, factory.madeBy(this::overheard), disks::of, Journal.NOBODY,
+                return Simulator.run(idle, factory.madeBy(this::overheard), disks::of, journal,
                         TestRun.Observer.NOBODY, patience);
             }
         }

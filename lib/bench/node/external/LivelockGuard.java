@@ -5,6 +5,7 @@ import bench.base.os.CpuActivityProbe;
 import bench.net.EventLoop;
 import bench.net.Message;
 import bench.net.Service;
+import bench.node.NodeFailure;
 import bench.node.SimulationAbortedException;
 
 /**
@@ -39,6 +40,10 @@ final class LivelockGuard {
         this.loop = loop;
     }
 
+    private SimulationAbortedException overload(String reason) {
+        return new SimulationAbortedException(new NodeFailure(NodeFailure.Kind.OVERLOAD, node, reason));
+    }
+
     /** Counts what the node gets from others within a second of the simulation. */
     void note(Message message) {
         if (message.involvesClient()) {
@@ -53,9 +58,8 @@ final class LivelockGuard {
             messages = Math.min(0, messages);
         }
         if (++messages > MOST_MESSAGES_A_SECOND) {
-            throw new SimulationAbortedException(node, "got more than " + MOST_MESSAGES_A_SECOND
-                    + " messages from other nodes within a second, which takes the simulator minutes. Do nodes answer "
-                    + "each answer, forward what they have forwarded, or repeat a message without a pause?", null);
+            throw overload("got more than " + MOST_MESSAGES_A_SECOND
+                    + " messages from other nodes within a second, which takes the simulator minutes");
         }
     }
 
@@ -74,9 +78,9 @@ final class LivelockGuard {
             Duration now = new CpuActivityProbe().processorTime(program.get());
             computed = computed == null ? now : computed;
             if (now.minus(computed).compareTo(patience) >= 0) {
-                throw new SimulationAbortedException(node, "has computed for more than %d s of processor time "
+                throw overload("has computed for more than %d s of processor time "
                         .formatted(patience.toSeconds()) + "within one second of the simulation: does a "
-                        + "loop try again and again without a pause?", null);
+                        + "loop try again and again without a pause?");
             }
         }
     }

@@ -133,6 +133,11 @@ public final class ProcessNode implements Node {
     }
 
     @Override
+    public OptionalLong crashNanos() {
+        return crash() == null ? OptionalLong.empty() : OptionalLong.of(loop.now());
+    }
+
+    @Override
     public String crash() {
         return process.isAlive() || Children.ending() ? null : ending(process.exitValue(), hasSpoken);
     }

@@ -91,7 +91,7 @@ public final class Traffic {
     }
 
     /** Reads no further than to the type, because a body may be long, and there may be many. */
-    private static String typeOf(String body) {
+    public static String typeOf(String body) {
         try (JsonParser parser = JsonMapper.shared().createParser(body)) {
             parser.nextToken();
             while (parser.nextToken() == JsonToken.PROPERTY_NAME) {

@@ -410,7 +410,7 @@ class SimulationProbeTest {
         List<String> echo = List.of("-w", "echo", "--node-count", "2", "--time-limit", "3");
         Shell.Result result = test("python3 chatty.py", echo);
         assertEquals(1, result.status(), result::out);
-        assertTrue(result.out().contains("got more than 3000 messages from other nodes within a second"), result::out);
+        assertTrue(result.out().contains("is in a message storm"), result::out);
         assertTrue(result.out().contains("The test restarts in real time."), result::out);
         assertFalse(result.out().contains("maelstrom why"), "only the simulator can: " + result.out());
     }

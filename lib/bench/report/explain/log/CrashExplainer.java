@@ -18,9 +18,6 @@ public final class CrashExplainer implements Journal {
     /** What the simulator says of a script that threw an exception. */
     private static final Pattern WITH_CAUSE = Pattern.compile("exited with status \\d+: (.+)", Pattern.DOTALL);
 
-    /** The journal also has a crash for a node that the simulator gave up on and killed, but the reason differs. */
-    private static final Pattern ENDING = Pattern.compile("exited with status|ended by itself");
-
     /** How a program reports an error that is no exception, as Rust does when main returns one. */
     private static final Pattern ERROR = Pattern.compile("\\S+ s {2}((?i:error|fatal): .*)");
 
@@ -44,7 +41,8 @@ public final class CrashExplainer implements Journal {
 
     /** @param log the last lines of the node's log */
     public static Story tell(NodeFailure broken, Run run, List<String> log) {
-        return new CrashExplainer(broken, run).tell(log);
+        return broken.kind().isRunaway() ? RunawayExplainer.explain(broken, run)
+                : new CrashExplainer(broken, run).tell(log);
     }
 
     /** The line of an explanation that quotes the last message before a crash; empty if the node did not crash. */
@@ -59,7 +57,7 @@ public final class CrashExplainer implements Journal {
 
     /** Whether the node has ended by itself. */
     public static boolean hasExited(NodeFailure broken) {
-        return ENDING.matcher(broken.reason()).lookingAt();
+        return broken.kind() == NodeFailure.Kind.CRASH;
     }
 
     @Override

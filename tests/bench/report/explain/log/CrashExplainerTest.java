@@ -5,6 +5,7 @@ import module java.base;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.node.NodeFailure;
+import bench.node.NodeFailure.Kind;
 import bench.report.explain.Stories;
 import bench.report.explain.Story;
 import org.junit.jupiter.api.Test;
@@ -18,9 +19,9 @@ class CrashExplainerTest {
     private static final List<String> LOG = List.of("0.002 s  KeyError: 'value'");
 
     /** n1 gets a message at 1 ms, and another one before anybody sees that it has ended. */
-    private static Story story(String reason, String... logged) {
+    private static Story story(Kind kind, String reason, String... logged) {
         return new Stories("broadcast", Histories.of(), journal -> play(journal, logged))
-                .tell(new NodeFailure("n1", reason), LOG);
+                .tell(new NodeFailure(kind, "n1", reason), LOG);
     }
 
     private static void play(Journal journal, String... logged) {
@@ -40,7 +41,7 @@ class CrashExplainerTest {
 
     @Test
     void theExceptionIsTheTitleAndTheLastMessageBeforeItIsMarked() {
-        Story story = story("exited with status 1", "Traceback (most recent call last):",
+        Story story = story(Kind.CRASH, "exited with status 1", "Traceback (most recent call last):",
                 "  File \"node.py\", line 20, in <module>", "KeyError: 'value'");
         assertEquals(List.of("n1 crashed: KeyError: 'value'", "It exited with status 1 at 0.002 s.",
                 "The last message before the crash came from n0 at 0.001 s: {\"type\":\"news\"}",
@@ -52,13 +53,14 @@ class CrashExplainerTest {
     void aReasonThatHasTheExceptionIsToldInTheSameWay() {
         assertEquals(List.of("n1 crashed: IllegalStateException: boom at node.java:9",
                 "It exited with status 1 at 0.005 s."),
-                story("exited with status 1: IllegalStateException: boom at node.java:9").text().subList(0, 2));
+                story(Kind.CRASH, "exited with status 1: IllegalStateException: boom at node.java:9")
+                        .text().subList(0, 2));
     }
 
     @Test
     void withoutAnExceptionTheLastLineOfTheLogIsInTheTitle() {
         Stories stories = new Stories("kafka", Histories.of(), CrashExplainerTest::play);
-        NodeFailure exit = new NodeFailure("n1", "exited with status 1");
+        NodeFailure exit = new NodeFailure(Kind.CRASH, "n1", "exited with status 1");
         assertEquals("n1 exited with status 1 after it logged: token too long",
                 stories.tell(exit, List.of("0.002 s  2033/05/18 03:33:50 token too long")).title());
         assertEquals("n1 exited with status 1",
@@ -67,7 +69,8 @@ class CrashExplainerTest {
 
     @Test
     void aNodeThatWasKilledForAFloodDidNotCrash() {
-        Story story = story("got too many messages", "Traceback (most recent call last):", "KeyError: 'value'");
+        Story story = story(Kind.OVERLOAD, "got too many messages",
+                "Traceback (most recent call last):", "KeyError: 'value'");
         assertEquals(List.of("n1 got too many messages", "It had logged: KeyError: 'value'",
                 "The last message that it received came from n0 at 0.001 s: {\"type\":\"news\"}"), story.text());
     }
@@ -88,7 +91,7 @@ class CrashExplainerTest {
         "no at node.pl line 20."})
     void theNextStepIsTheLineThatTheLogNames(String log) {
         Story story = new Stories("broadcast", Histories.of(), journal -> play(journal))
-                .tell(new NodeFailure("n1", "exited with status 1"), log.lines().toList());
+                .tell(new NodeFailure(Kind.CRASH, "n1", "exited with status 1"), log.lines().toList());
         assertTrue(story.hint().getLast().matches("Begin with line 20 of node\\.\\S+: that is where it failed\\."),
                 story.hint().toString());
     }
@@ -96,12 +99,13 @@ class CrashExplainerTest {
     @Test
     void anErrorThatIsNoExceptionIsTheTitleToo() {
         assertEquals("n1 crashed: Error: bad input", new Stories("broadcast", Histories.of(), journal -> play(journal))
-                .tell(new NodeFailure("n1", "exited with status 1"), List.of("0.002 s  Error: bad input")).title());
+                .tell(new NodeFailure(Kind.CRASH, "n1", "exited with status 1"),
+                        List.of("0.002 s  Error: bad input")).title());
     }
 
     @Test
     void aNodeThatSaysNothingIsToldByItsEnd() {
         assertEquals("n1 exited with status 3", new Stories("broadcast", Histories.of(), CrashExplainerTest::play)
-                .tell(new NodeFailure("n1", "exited with status 3"), List.of()).brief());
+                .tell(new NodeFailure(Kind.CRASH, "n1", "exited with status 3"), List.of()).brief());
     }
 }

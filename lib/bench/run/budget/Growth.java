@@ -1,0 +1,29 @@
+package bench.run.budget;
+
+/** Tells a quantity that keeps growing from one that is only high, by counting how often it reaches a new peak. */
+final class Growth {
+
+    /** A smaller rise may be noise. */
+    private static final double MIN_FACTOR = 1.1;
+    /** A quantity that jumps once rises in at most two samples. */
+    private static final int RISES_OF_A_JUMP = 2;
+    private static final int SUSTAINED_RISES = 6;
+
+    private long peak;
+    private int rises;
+
+    void sample(long value) {
+        if (value > MIN_FACTOR * peak) {
+            peak = value;
+            rises++;
+        }
+    }
+
+    boolean hasBegun() {
+        return rises > RISES_OF_A_JUMP;
+    }
+
+    boolean isSustained() {
+        return rises >= SUSTAINED_RISES;
+    }
+}

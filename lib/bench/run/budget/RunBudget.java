@@ -1,0 +1,199 @@
+package bench.run.budget;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.net.EventLoop;
+import bench.net.Message;
+import bench.net.Service;
+import bench.node.NodeFailure;
+import bench.node.NodeFailure.Kind;
+import bench.node.SimulationAbortedException;
+import bench.run.budget.ChainAccount.Chain;
+
+/**
+ * The work budget of one simulated run, in messages, timers and bytes. It sees only the run's events and virtual time,
+ * so a run ends at the same event on every machine.
+ *
+ * <p>A node takes one turn per event of the loop. So a message was caused by the message or the timer that began the
+ * turn, in any language, and is charged to the {@link ChainAccount} or to the {@link TimerAccount}.
+ */
+public final class RunBudget implements Journal {
+
+    static final int WINDOWS_PER_SECOND = 2;
+    private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(1) / WINDOWS_PER_SECOND;
+
+    /** Five nodes need longer than a client's timeout to receive them. It is below the limit that protects the heap. */
+    private static final int MAX_IN_FLIGHT = 99_000;
+    /** More messages in flight than handlers have that wait for each reply. */
+    private static final int CONGESTED_IN_FLIGHT = 100;
+    /** A message may have this length, plus a few copies per node of all that clients have sent. */
+    private static final int FREE_CHARACTERS = 100_000;
+    private static final int COPIES_PER_NODE = 4;
+
+    private final EventLoop loop;
+    private final int nodes;
+    private final ChainAccount chains;
+    private final TimerAccount timers;
+    private final Growth messageLength = new Growth();
+    /** The messages between servers that are in flight, by id. */
+    private final Map<Long, Chain> inFlight = new HashMap<>();
+    private final Set<String> clientsBeingServed = new HashSet<>();
+    private final Set<String> activeFaults = new HashSet<>();
+    private final Set<String> nodesDown = new HashSet<>();
+    private final Map<String, Long> workByNode = new TreeMap<>();
+    private long requestCharacters;
+    private long windowEndNanos = WINDOW_NANOS;
+    private long faultUntilNanos = -1;
+    /** The numbers of the loop's latest events in which a timer fired, and in which a node got a peer's message. */
+    private long timerTurn = -1;
+    private long chainTurn = -1;
+    private Chain chain = new Chain();
+    private boolean hasEnded;
+
+    public RunBudget(EventLoop loop, int nodes) {
+        this.loop = loop;
+        this.nodes = nodes;
+        this.chains = new ChainAccount(nodes);
+        this.timers = new TimerAccount(nodes);
+    }
+
+    /** Notes that a timer gives this node a turn. */
+    public void noteWakeUp(String node) {
+        endPastWindows();
+        timerTurn = loop.handled();
+        if (!isWorkForClient()) {
+            workByNode.merge(node, 1L, Long::sum);
+            timers.noteWakeUp();
+        }
+    }
+
+    @Override
+    public void record(long nanos, Event event) {
+        endPastWindows();
+        switch (event) {
+            case Event.Send send when Message.isClient(send.src()) -> noteRequest(send);
+            case Event.Send send when Message.isClient(send.dest()) -> clientsBeingServed.remove(send.dest());
+            case Event.Send send when !Service.NAMES.contains(send.src()) -> charge(send);
+            case Event.Recv recv when Message.isClient(recv.src()) -> clientsBeingServed.add(recv.src());
+            case Event.Recv recv when inFlight.containsKey(recv.id()) -> {
+                chain = inFlight.remove(recv.id());
+                chainTurn = loop.handled();
+            }
+            case Event.Operation end when !end.op().isInvoke() -> clientsBeingServed.remove(end.client());
+            case Event.Lost lost when inFlight.containsKey(lost.id()) -> noteLoss(lost);
+            case Event.Late(_, _, _, long untilNanos) -> noteFaultUntil(untilNanos);
+            case Event.Fault fault when fault.begins() -> activeFaults.add(fault.fault());
+            case Event.Fault fault -> activeFaults.remove(fault.fault());
+            case Event.NodeChange(String node, Event.State state, _)
+                    when state == Event.State.STARTED || state == Event.State.RESUMED -> nodesDown.remove(node);
+            case Event.NodeChange change -> nodesDown.add(change.node());
+            default -> { }
+        }
+    }
+
+    /** Replaces an overload by its cause, if an account was already on its way to being exhausted. */
+    public NodeFailure diagnose(NodeFailure failure) {
+        if (failure.kind() != Kind.OVERLOAD) {
+            return failure;
+        }
+        return chains.isSuspect() ? storm() : timers.isSuspect() ? timerLeak() : failure;
+    }
+
+    private void noteRequest(Event.Send request) {
+        requestCharacters += request.body().length();
+        chains.noteRequest();
+        timers.noteRequest();
+        timers.expectTimeout();
+    }
+
+    private void noteLoss(Event.Lost lost) {
+        inFlight.remove(lost.id());
+        chains.noteLoss();
+        timers.noteLoss();
+        noteFaultUntil(loop.now());
+    }
+
+    private void noteFaultUntil(long nanos) {
+        faultUntilNanos = Math.max(faultUntilNanos, nanos);
+    }
+
+    private void charge(Event.Send send) {
+        boolean isInChain = chainTurn == loop.handled() && !Service.NAMES.contains(send.dest());
+        inFlight.put(send.id(), isInChain ? chain : new Chain());
+        workByNode.merge(send.src(), 1L, Long::sum);
+        if (timerTurn == loop.handled() && !isWorkForClient()) {
+            timers.noteSend();
+        } else {
+            timers.expectTimeout();
+        }
+        if (isInChain && !isWorkForClient()) {
+            chains.extend(chain);
+        }
+        int length = send.body().length();
+        messageLength.sample(length);
+
+        if (chains.isExhausted()) {
+            end(this::storm);
+        } else if (messageLength.isSustained()
+                && length > FREE_CHARACTERS + requestCharacters * COPIES_PER_NODE * nodes) {
+            end(() -> failure(Kind.MESSAGE_GROWTH, send.src(), "sends messages that keep growing: the last has %,d "
+                    + "characters, and all requests of clients together have %,d", length, requestCharacters));
+        } else if (inFlight.size() > MAX_IN_FLIGHT) {
+            end(() -> failure(Kind.OVERLOAD, busiestNode(),
+                    "sends faster than the simulated network delivers: %,d messages are in flight", inFlight.size()));
+        }
+    }
+
+    /** A handler may poll, or fetch a log entry by entry, while its client waits. The client's timeout limits that. */
+    private boolean isWorkForClient() {
+        return !clientsBeingServed.isEmpty() && !isCongested();
+    }
+
+    private boolean isCongested() {
+        return inFlight.size() > CONGESTED_IN_FLIGHT;
+    }
+
+    private void endPastWindows() {
+        while (loop.now() >= windowEndNanos) {
+            boolean hadFault = !activeFaults.isEmpty() || !nodesDown.isEmpty()
+                    || faultUntilNanos >= windowEndNanos - WINDOW_NANOS;
+            chains.endWindow();
+            timers.endWindow(hadFault, isCongested());
+            if (timers.isExhausted()) {
+                end(this::timerLeak);
+            }
+            windowEndNanos += WINDOW_NANOS;
+        }
+    }
+
+    private NodeFailure storm() {
+        return failure(Kind.STORM, busiestNode(),
+                "is in a message storm: one message has led to %,d others, and they do not stop", chains.longest());
+    }
+
+    private NodeFailure timerLeak() {
+        return failure(Kind.TIMER_LEAK, busiestNode(), "does more and more work in timers: those of all nodes now "
+                + "fire %,d times and send %,d messages per second", timers.wakeUpsPerSecond(),
+                timers.messagesPerSecond());
+    }
+
+    private static NodeFailure failure(Kind kind, String node, String format, Object... numbers) {
+        return new NodeFailure(kind, node, String.format(Locale.ROOT, format, numbers));
+    }
+
+    private String busiestNode() {
+        return Collections.max(workByNode.entrySet(), Map.Entry.comparingByValue()).getKey();
+    }
+
+    /** Ends the run after this turn. A script sends on its own thread, and would catch an exception there. */
+    private void end(Supplier<NodeFailure> failure) {
+        if (!hasEnded) {
+            hasEnded = true;
+            SimulationAbortedException aborted = new SimulationAbortedException(failure.get());
+            loop.soon(() -> {
+                throw aborted;
+            });
+        }
+    }
+}
