@@ -5,7 +5,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.IntNode;
 import tools.jackson.databind.node.LongNode;
-import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
@@ -44,8 +43,8 @@ public final class MessageText {
                 append(field.getValue(), out.append(':'));
             }
             out.append('}');
-        } else {
-            out.append(json instanceof NullNode ? "null" : json.toString());
+        } else { // a missing value is empty on its own, but null inside a body
+            out.append(json.isNull() || json.isMissingNode() ? "null" : json.toString());
         }
     }
 
