@@ -123,8 +123,8 @@ public record LinKv(Settings settings) implements Workload {
         // What a time-out leaves open shows later: clients wait for a second, and then read.
         return official.faults().contains("kill")
                 ? List.of(StressConfiguration.of(5, 100, 0.3), StressConfiguration.of(5, 50, 0.5))
-                : List.of(StressConfiguration.of(2, 100, 1), StressConfiguration.of(5, 50, 1),
-                        StressConfiguration.of(10, 50, 2));
+                : Stream.concat(Stream.of(StressConfiguration.of(2, 100, 1), StressConfiguration.of(5, 50, 1),
+                        StressConfiguration.of(10, 50, 2)), official.reordered().stream()).toList();
     }
 
     @Override

@@ -10,11 +10,14 @@ import module java.base;
  * @param rate      operations a second
  * @param faults    the names of the faults; randomized runs have no others
  * @param hasLimits whether fly.io's limits on messages or latency apply
+ * @param hasPeers  whether there are several nodes
  */
-public record OfficialTest(double rate, Set<String> faults, boolean hasLimits) {
+public record OfficialTest(double rate, Set<String> faults, boolean hasLimits, boolean hasPeers) {
 
     /** The most operations a second in a brief run. */
     private static final int BRIEF_RATE = 100;
+    /** Enough to keep several messages on one link, and so few that a slow node can read them all at the end. */
+    private static final int MAX_REORDERED_RATE = 300;
 
     /**
      * A workload's brief configurations, and those that this test's faults and rate call for. A node may give up after
@@ -29,12 +32,18 @@ public record OfficialTest(double rate, Set<String> faults, boolean hasLimits) {
             mix.add(1, StressConfiguration.of(20, Math.min(rate, 10), UNBROKEN));
             mix.add(3, StressConfiguration.of(100, 0.3, UNBROKEN));
         }
+        mix.addAll(reordered());
         if (rate > BRIEF_RATE) {
             List<StressConfiguration> narrow = Stream.of(brief).map(StressConfiguration::withOneKey).toList();
             Collections.nCopies(2, narrow).forEach(mix::addAll); // first, because the rest takes a slow node seconds
             mix.addAll(busy());
         }
         return mix;
+    }
+
+    /** The runs in which messages between two nodes overtake each other. */
+    List<StressConfiguration> reordered() {
+        return hasPeers ? List.of(new StressConfiguration.Reordered(Math.min(rate, MAX_REORDERED_RATE))) : List.of();
     }
 
     /**

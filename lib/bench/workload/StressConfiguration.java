@@ -1,6 +1,7 @@
 package bench.workload;
 
 import module java.base;
+import bench.net.nemesis.Fates.Latency;
 
 /**
  * One kind of randomized run that a workload asks for. All options that it does not name are those of the official
@@ -27,6 +28,26 @@ public sealed interface StressConfiguration {
 
         Stressed withoutFaults() {
             return new Stressed(seconds, rate, faultIntervalSeconds, hasOneKey, false);
+        }
+    }
+
+    /**
+     * A second of stress on one key, without faults, in which each message has a latency of its own. Only then does a
+     * message overtake an earlier one from the same sender.
+     */
+    record Reordered(double rate) implements StressConfiguration {
+
+        /** Several times as long as a delivery, and too short for any timeout. */
+        public static final Latency LATENCY = new Latency(Latency.Distribution.EXPONENTIAL, 2);
+
+        @Override
+        public boolean hasOneKey() {
+            return true;
+        }
+
+        @Override
+        public Reordered withOneKey() {
+            return this;
         }
     }
 

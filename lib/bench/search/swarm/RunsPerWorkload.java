@@ -38,7 +38,8 @@ public record RunsPerWorkload(List<TestOptions> tests, int fewestFailures, Optio
         if (shortIds.isPresent()) {
             return new RunsPerWorkload(apply(UniqueIds.forShortIds(), test), 1, shortIds);
         }
-        OfficialTest official = new OfficialTest(test.rate(), test.nemesis(), !test.limits().none());
+        OfficialTest official = new OfficialTest(test.rate(), test.nemesis(), !test.limits().none(),
+                test.settings().nodes().size() > 1);
         return new RunsPerWorkload(apply(workload.stressConfigurations(official), test), hasIds ? 2 : 1);
     }
 
@@ -49,9 +50,19 @@ public record RunsPerWorkload(List<TestOptions> tests, int fewestFailures, Optio
     private static TestOptions apply(StressConfiguration configuration, TestOptions official) {
         TestOptions test = switch (configuration) {
             case StressConfiguration.Shortened shortened -> official.shortened(shortened.seconds());
+            case StressConfiguration.Reordered reordered -> withRandomLatency(official.withoutFaults())
+                    .stressed(1, reordered.rate(), official.nemesisIntervalSeconds());
             case StressConfiguration.Stressed stressed -> (stressed.hasFaults() ? official : official.withoutFaults())
                     .stressed(stressed.seconds(), stressed.rate(), stressed.faultIntervalSeconds());
         };
         return configuration.hasOneKey() ? test.withKeys(1) : test;
+    }
+
+    private static TestOptions withRandomLatency(TestOptions test) {
+        Workload.Settings settings = test.settings().with(test.settings().nodes(), test.settings().concurrency(),
+                StressConfiguration.Reordered.LATENCY);
+        return new TestOptions(test.workload(), settings, test.timeLimitSeconds(), test.rate(), test.nemesis(),
+                test.nemesisIntervalSeconds(), test.availability(), test.limits(), test.seed(), test.stress(),
+                test.stallAt(), test.without(), test.required(), test.plan());
     }
 }
