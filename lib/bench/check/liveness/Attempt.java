@@ -2,6 +2,7 @@ package bench.check.liveness;
 
 import module java.base;
 import bench.check.Phrases;
+import bench.check.Stats;
 import bench.check.Violation;
 import bench.check.elle.Mop;
 import bench.check.linear.RegisterCall;
@@ -23,9 +24,13 @@ record Attempt(String node, Op begin, Op end) {
     /** A key is missing, exists already, or has another value. Nodes pass these on from a service. */
     private static final Set<Integer> KEY_ERRORS = Set.of(NO_SUCH_KEY, 21, PRECONDITION_FAILED);
 
-    /** In the order of their completions. A Kafka client crashes, and seeks to the beginning, without a request. */
+    /**
+     * In the order of their completions. A kind of operation that never succeeded is left to {@link Stats}, and a Kafka
+     * client seeks to the beginning without a request.
+     */
     static List<Attempt> in(History history, Function<Op, String> nodeOf) {
-        return history.clientOps().filter(op -> !op.isInvoke() && !op.f().equals("crash") && !op.seeksToBeginning())
+        Set<String> succeeded = history.clientOps().filter(Op::isOk).map(Op::f).collect(Collectors.toSet());
+        return history.clientOps().filter(op -> !op.isInvoke() && succeeded.contains(op.f()) && !op.seeksToBeginning())
                 .map(end -> new Attempt(nodeOf.apply(end), history.invocationOf(end), end)).toList();
     }
 

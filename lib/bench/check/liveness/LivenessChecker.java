@@ -10,7 +10,7 @@ import bench.history.Op;
 
 /**
  * Finds nodes that keep failing requests although no fault hinders them. Upstream Maelstrom asks only that each kind of
- * operation succeeds once in the whole cluster. A kind that never succeeded is left to that check.
+ * operation succeeds once in the whole cluster.
  */
 public final class LivenessChecker {
 
@@ -47,9 +47,7 @@ public final class LivenessChecker {
         this.history = history;
         this.coordination = coordination;
         this.faults = FaultPeriod.in(history);
-        Set<String> succeeded = history.clientOps().filter(Op::isOk).map(Op::f).collect(Collectors.toSet());
-        this.attempts = Attempt.in(history, nodeOf).stream().filter(each -> succeeded.contains(each.end().f()))
-                .toList();
+        this.attempts = Attempt.in(history, nodeOf);
         List<Attempt> recovered = attempts.stream().filter(this::isAfterRecovery).toList();
         this.due = coordination == Coordination.CONSENSUS ? withoutElections(recovered) : recovered;
     }

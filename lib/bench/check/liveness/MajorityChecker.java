@@ -12,6 +12,9 @@ public final class MajorityChecker {
 
     public static final String STALLED_MAJORITY = "stalled-majority";
 
+    /** For each node. Fewer requests may all lose to each other. */
+    private static final int MIN_REQUESTS = 5;
+
     private MajorityChecker() {
     }
 
@@ -33,6 +36,7 @@ public final class MajorityChecker {
                 && each.begin().time() >= partition.start().time() + LivenessChecker.RECOVERY_NANOS
                 && each.end().time() <= partition.endNanos()).toList();
         long askedNodes = Attempt.grouped(due.stream(), Attempt::node).stream()
+                .filter(ofNode -> ofNode.size() >= MIN_REQUESTS)
                 .filter(ofNode -> Attempt.spanNanos(ofNode) >= LivenessChecker.OUTAGE_NANOS).count();
         if (askedNodes < majority.size() || due.stream().anyMatch(Attempt::isServed)) {
             return Optional.empty();

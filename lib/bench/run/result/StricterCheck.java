@@ -46,7 +46,7 @@ public enum StricterCheck {
     /** The note on requirements speaks of the whole run, so it is true only if no other check has failed. */
     private boolean concerns(Reason run) {
         return !Collections.disjoint(run.anomalies(), anomalies)
-                && (this != REQUIREMENTS || anomalies.containsAll(run.anomalies()));
+                && (this != REQUIREMENTS || anomalies.containsAll(run.essential().anomalies()));
     }
 
     private Optional<String> note(List<Reason> runs) {
