@@ -13,13 +13,12 @@ import bench.history.OpError;
 /** A request of a client to its node, from its invocation to its completion. */
 record Attempt(String node, Op begin, Op end) {
 
-    private static final int TIMEOUT = 0;
     private static final int UNAVAILABLE = 11;
     private static final int NO_SUCH_KEY = 20;
     private static final int PRECONDITION_FAILED = 22;
 
-    /** Temporarily unavailable, abort, and transaction conflict. */
-    private static final Set<Integer> REFUSALS = Set.of(UNAVAILABLE, 14, 30);
+    /** Timeout (which is also an abort with an unknown outcome), temporarily unavailable, abort, and conflict. */
+    private static final Set<Integer> REFUSALS = Set.of(0, UNAVAILABLE, 14, 30);
 
     /** A key is missing, exists already, or has another value. Nodes pass these on from a service. */
     private static final Set<Integer> KEY_ERRORS = Set.of(NO_SUCH_KEY, 21, PRECONDITION_FAILED);
@@ -82,8 +81,7 @@ record Attempt(String node, Op begin, Op end) {
 
     /** Whether the node sent an error that nodes do not send on purpose, such as that of a handler which throws. */
     boolean isUnintendedError() {
-        return !isServed() && end.error() instanceof OpError.Reply(int code, _) && code != TIMEOUT
-                && !REFUSALS.contains(code);
+        return !isServed() && end.error() instanceof OpError.Reply(int code, _) && !REFUSALS.contains(code);
     }
 
     /** A violation of which this failed attempt is the first case. */

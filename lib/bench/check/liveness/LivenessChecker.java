@@ -74,13 +74,13 @@ public final class LivenessChecker {
     /**
      * Finds a node that keeps failing one kind of request, or fails its final read.
      *
-     * @param isRandomized whether this is one of the many runs of a search
+     * @param isStressed whether this is one of the many runs of a search, whose clients send requests in bursts
      */
-    public Optional<Violation> violation(boolean isRandomized) {
+    public Optional<Violation> violation(boolean isStressed) {
         return Attempt.grouped(due.stream(), each -> List.of(each.node(), each.kind())).stream()
-                .flatMap(same -> frequentFailures(same).or(() -> outage(same)).stream())
+                .flatMap(same -> frequentFailures(same, isStressed).or(() -> outage(same)).stream())
                 .min(Comparator.comparingInt(found -> found.operations().getFirst().index()))
-                .or(() -> failedFinalRead(isRandomized));
+                .or(() -> failedFinalRead(isStressed));
     }
 
     /** Failures that are too rare for a {@link #violation}, but point to a bug. */
@@ -96,10 +96,14 @@ public final class LivenessChecker {
         return warnings;
     }
 
-    /** Silence counts twice: it blocks a client for seconds, so a run has room for only a few such requests. */
-    private Optional<Violation> frequentFailures(List<Attempt> same) {
+    /**
+     * Silence counts twice: it blocks a client for seconds, so a run has room for only a few such requests. In bursts,
+     * most requests conflict, and a correct node may run out of retries or of time.
+     */
+    private Optional<Violation> frequentFailures(List<Attempt> same, boolean isStressed) {
         List<Attempt> failed = same.stream().filter(each -> !each.isServed()).toList();
-        List<Attempt> errors = failed.stream().filter(each -> !isLawful(each)).toList();
+        List<Attempt> errors = isStressed && coordination != Coordination.NONE ? List.of()
+                : failed.stream().filter(each -> !isLawful(each)).toList();
         boolean hasManyErrors = errors.size() + errors.stream().filter(Attempt::isSilent).count()
                 >= RARE_COUNT + RARE_SHARE * same.size();
         if (!hasManyErrors && !(isLasting(failed) && same.size() - failed.size() < MIN_SERVED_SHARE * same.size())) {
@@ -132,13 +136,13 @@ public final class LivenessChecker {
     }
 
     /** Final reads are concurrent, so they may conflict. Then one of them still wins. */
-    private Optional<Violation> failedFinalRead(boolean isRandomized) {
+    private Optional<Violation> failedFinalRead(boolean isStressed) {
         List<Attempt> finals = due.stream().filter(each -> each.end().isFinal()).toList();
         boolean hasWinner = finals.stream().anyMatch(Attempt::isServed);
         return Attempt.grouped(attempts.stream().filter(each -> each.end().f().equals("read")), Attempt::node).stream()
                 .map(Attempt::trailingFailures)
                 .filter(failed -> !failed.isEmpty() && finals.contains(failed.getLast()))
-                .filter(failed -> !isRandomized || failed.size() >= MIN_FAILED_READS || failed.getLast().isSilent())
+                .filter(failed -> !isStressed || failed.size() >= MIN_FAILED_READS || failed.getLast().isSilent())
                 .map(List::getLast).filter(read -> !(hasWinner && isLawful(read))).findFirst()
                 .map(read -> new Violation(anomaly(read), List.of(), List.of(read.end()), _ -> List.of(
                         "%s failed its final read at %s%s.".formatted(read.node(), Times.seconds(read.begin().time()),

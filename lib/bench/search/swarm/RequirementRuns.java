@@ -11,11 +11,8 @@ import bench.workload.StressConfiguration;
  */
 final class RequirementRuns {
 
-    /** Ten seconds for an election, and then the time for four timeouts of a client. */
-    private static final int HEALTHY_SECONDS = 30;
-
-    /** An official run without faults is enough if it lasts this long. */
-    private static final int ENOUGH_SECONDS = 20;
+    /** Ten seconds for an election, and ten in which nodes must serve. */
+    private static final int STEADY_SECONDS = 20;
 
     /** With these times, many runs have a long period after recovery. */
     private static final int RECOVERY_SECONDS = 40;
@@ -36,8 +33,8 @@ final class RequirementRuns {
         boolean hasFaults = !official.nemesis().isEmpty();
         double rate = Math.min(official.rate(), RATE);
         if (official.required().contains(Requirement.LIVENESS) && official.availability() == null) {
-            if (hasFaults || official.timeLimitSeconds() < ENOUGH_SECONDS) {
-                runs.add(official.withoutFaults().stressed(HEALTHY_SECONDS, rate, TestOptions.NEMESIS_INTERVAL));
+            if (hasFaults || official.timeLimitSeconds() < STEADY_SECONDS) {
+                runs.add(official.withoutFaults().shortened(STEADY_SECONDS));
             }
             if (hasFaults && official.newWorkload().finalGenerator() == null) { // or final reads show the recovery
                 runs.addAll(Collections.nCopies(RECOVERY_RUNS,
@@ -46,7 +43,7 @@ final class RequirementRuns {
         }
         if (official.required().contains(Requirement.MAJORITY) && hasFaults) {
             runs.addAll(Collections.nCopies(MAJORITY_RUNS,
-                    official.stressed(ENOUGH_SECONDS, rate, StressConfiguration.UNBROKEN)));
+                    official.stressed(STEADY_SECONDS, rate, StressConfiguration.UNBROKEN)));
         }
         return runs;
     }

@@ -26,7 +26,7 @@ class RequirementCheckerTest {
     enum Habit {
         NONE, THROWS_MOSTLY, THROWS_RARELY, REFUSES_HALF, N1_REFUSES, FOLLOWERS_REFUSE, REFUSES_LATER, SILENT_LATER,
         N1_IGNORES_READS, N1_GOES_DEAF, ABORTS_HALF, ABORTS_WRITES, INVENTS, REPEATS, STORES_NOTHING, KEEPS_FIRST,
-        DROPS_COMMITS, LISTING_THROWS, N1_FINDS_NO_KEY, N1_FAILS_CAS
+        DROPS_COMMITS, LISTING_THROWS, N1_FINDS_NO_KEY, N1_FAILS_CAS, GIVES_UP_HALF
     }
 
     /** The nodes of any workload. They share their memory, so they are correct except for their habit. */
@@ -57,32 +57,33 @@ class RequirementCheckerTest {
             } else if (!(habit == Habit.SILENT_LATER && requests > 10
                     || habit == Habit.N1_IGNORES_READS && isN1 && type.equals("read"))) {
                 int code = errorCode(type, isN1, message.get("body"));
-                node.reply(message, code != 0 ? "{'type': 'error', 'code': " + code + ", 'text': 'no'}"
+                node.reply(message, code >= 0 ? "{'type': 'error', 'code': " + code + ", 'text': 'no'}"
                         : serve(type, message.get("body")).put("type", type + "_ok").toString());
             }
         }
 
-        /** 0 if the request is served. */
+        /** -1 if the request is served. */
         private int errorCode(String type, boolean isN1, JsonNode body) {
             int code = switch (habit) {
-                case THROWS_MOSTLY -> requests % 4 != 0 ? 13 : 0;
-                case THROWS_RARELY -> requests == 7 ? 13 : 0;
-                case REFUSES_HALF -> requests % 2 == 0 ? 11 : 0;
-                case N1_REFUSES -> isN1 ? 11 : 0;
-                case FOLLOWERS_REFUSE -> isN1 ? 0 : 11;
-                case REFUSES_LATER -> requests > 300 ? 11 : 0;
-                case ABORTS_HALF -> requests % 2 == 0 ? 30 : 0;
-                case ABORTS_WRITES -> requests > 50 && body.toString().contains("append") ? 30 : 0;
-                case LISTING_THROWS -> type.equals("list_committed_offsets") ? 13 : 0;
-                case N1_FINDS_NO_KEY -> isN1 && type.equals("read") ? 20 : 0;
-                case N1_FAILS_CAS -> isN1 && type.equals("cas") ? 22 : 0;
-                default -> 0;
+                case THROWS_MOSTLY -> requests % 4 != 0 ? 13 : -1;
+                case THROWS_RARELY -> requests == 7 ? 13 : -1;
+                case REFUSES_HALF -> requests % 2 == 0 ? 11 : -1;
+                case N1_REFUSES -> isN1 ? 11 : -1;
+                case FOLLOWERS_REFUSE -> isN1 ? -1 : 11;
+                case REFUSES_LATER -> requests > 300 ? 11 : -1;
+                case ABORTS_HALF -> requests % 2 == 0 ? 30 : -1;
+                case ABORTS_WRITES -> requests > 50 && body.toString().contains("append") ? 30 : -1;
+                case LISTING_THROWS -> type.equals("list_committed_offsets") ? 13 : -1;
+                case N1_FINDS_NO_KEY -> isN1 && type.equals("read") ? 20 : -1;
+                case N1_FAILS_CAS -> isN1 && type.equals("cas") ? 22 : -1;
+                case GIVES_UP_HALF -> requests % 2 == 0 ? 0 : -1;
+                default -> -1;
             };
-            if (code != 0 || !workload.equals("lin-kv") || type.equals("write")) {
+            if (code >= 0 || !workload.equals("lin-kv") || type.equals("write")) {
                 return code;
             }
             JsonNode current = registers.get(body.get("key").asString());
-            return current == null ? 20 : type.equals("cas") && !current.equals(body.get("from")) ? 22 : 0;
+            return current == null ? 20 : type.equals("cas") && !current.equals(body.get("from")) ? 22 : -1;
         }
 
         private ObjectNode serve(String type, JsonNode body) {
@@ -151,7 +152,7 @@ class RequirementCheckerTest {
     private static Scripts.Run run(String level, Habit habit, boolean isRequired) {
         Catalogue.Challenge challenge = Catalogue.named(level).orElseThrow();
         String options = String.join(" ", challenge.options()).replaceAll(" --nemesis \\S+", "")
-                .replace("--rate 1000", "--rate 200").replace("--time-limit 10", "--time-limit 30");
+                .replace("--rate 1000", "--rate 200").replace("--time-limit 10", "--time-limit 20");
         LazyCluster cluster = new LazyCluster(challenge.workload(), habit);
         return FakeNode.run(options + (isRequired ? " " + String.join(" ", challenge.requireOption()) : ""),
                 () -> cluster);
@@ -208,6 +209,7 @@ class RequirementCheckerTest {
             4,  ABORTS_HALF,
             5b, NONE,
             6c, NONE,
+            7c, GIVES_UP_HALF,
             7b, FOLLOWERS_REFUSE,
             9,  ABORTS_HALF,
             9,  FOLLOWERS_REFUSE,
