@@ -25,6 +25,10 @@ public record Hint(Optional<String> name, List<String> lines) {
         return new Hint(Optional.empty(), lines);
     }
 
+    Hint and(List<String> more) {
+        return new Hint(name, Stream.concat(lines.stream(), more.stream()).toList());
+    }
+
     public boolean is(String entry) {
         return name.equals(Optional.of(entry));
     }

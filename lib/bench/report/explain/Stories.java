@@ -237,7 +237,9 @@ public final class Stories {
     /** Adds what the run tells beyond the words of the checker and of {@link Anomaly}, which are the usual ones. */
     private Story withRun(Story usual, Violation violation) {
         if (isOfFailedRequests(violation)) {
-            return usual.withHint(Hints.ofFailure(violation.operations().getFirst(), run, workload));
+            Hint how = Hints.ofFailure(violation.operations().getFirst(), run, workload);
+            boolean hasNoRemedy = how.is("own-error") || how.is("silence"); // then the broken rule says what to do
+            return usual.withHint(hasNoRemedy ? how.and(usual.hint().stream().limit(1).toList()) : how);
         }
         return switch (violation.anomaly()) {
             case "lost" -> new LostValue(violation, run).tell(usual);

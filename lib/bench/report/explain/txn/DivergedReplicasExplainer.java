@@ -134,9 +134,9 @@ public final class DivergedReplicasExplainer {
                 .filter(copy -> run.faults.kill(node, copy.received(), Long.MAX_VALUE).isEmpty()).map(copy -> {
                     String got = "%s got %s from %s at %s (%s), but does not return it.".formatted(node,
                             version.describe(), copy.src(), Times.seconds(copy.received()), copy.type());
+                    String asString = "In that message the key is the string \"%s\".".formatted(key);
                     return run.copies.hasKeyAsString(copy, version)
-                            ? new RootCause(List.of(got, "In that message the key is the string \"%s\".".formatted(key)),
-                                    List.of(copy.id()), "string-key")
+                            ? new RootCause(List.of(got, asString), List.of(copy.id()), "string-key")
                             : new RootCause(List.of(got), List.of(copy.id()), null);
                 });
     }
