@@ -373,6 +373,20 @@ class SimulationProbeTest {
 
     /** As when a node retries everything after a partition. */
     @Test
+    void aMissingHandlerForTopologyIsNotBlamedOnVirtualTime() throws IOException {
+        Files.writeString(folder.resolve("bare.py"), """
+                import json, sys
+                for message in map(json.loads, sys.stdin):
+                    body = {"type": "init_ok"} if "node_id" in message["body"] else {"type": "error", "code": 10}
+                    body["in_reply_to"] = message["body"]["msg_id"]
+                    print(json.dumps({"src": "n0", "dest": message["src"], "body": body}), flush=True)
+                """);
+        Shell.Result result = test("python3 bare.py", List.of("-w", "broadcast", "--node-count", "1"));
+        assertTrue(result.out().contains("must answer topology with topology_ok"), result::out);
+        assertFalse(result.out().contains("real time"), result::out);
+    }
+
+    @Test
     void aBurstThatEarlierRequestsAccountForIsSimulated() throws IOException {
         Files.writeString(folder.resolve("burst.py"), """
                 import json, sys

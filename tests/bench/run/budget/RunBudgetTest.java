@@ -1,0 +1,81 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.report.explain.SourceExcerpt;
+import bench.report.explain.Story;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Work that never ends fails a level and shows its line, and wasteful but correct nodes pass. */
+class RunBudgetTest {
+
+    @TempDir
+    private Path folder;
+
+    private Shell.Result run(String command, String extension, String mode) {
+        Path node = Shell.home().resolve("tests/benchmarks/nodes/traffic." + extension);
+        return MaelstromCommand.run(folder, Stream.concat(Stream.of(command.split(" ")),
+                Stream.of("--seed", "1", "--bin", node.toString(), "--", mode)).toArray(String[]::new));
+    }
+
+    private Story story() throws IOException {
+        return Story.read(folder.resolve("store/latest")).getFirst();
+    }
+
+    private void assertFails(Shell.Result result, String hint, String comment) throws IOException {
+        assertEquals(1, result.status(), result::toString);
+        assertFalse(result.out().contains("real time"), result::out);
+        assertTrue(story().hint().getFirst().startsWith(hint), story().toString());
+        SourceExcerpt source = story().clues().source().getFirst();
+        assertTrue(source.code().get(source.line() - source.firstLine()).endsWith(comment), result::out);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            3b | storm    | Forward only new values  | forwards
+            3c | pingpong | The handler needs a case | returns
+            3b | append   | A message needs each     | ticks
+            4  | leak     | Start a repeating timer  | ticks
+            """)
+    void aScriptFailsItsLevel(String level, String mode, String hint, String comment) throws IOException {
+        assertFails(run("challenge " + level, "java", mode), hint, comment);
+    }
+
+    @ParameterizedTest
+    @EnabledOnOs(OS.LINUX)
+    @CsvSource(delimiter = '|', textBlock = """
+            python3 | py | 3b | storm | Forward only new values | forwards
+            go      | go | 3b | storm | Forward only new values | forwards
+            go      | go | 4  | leak  | Start a repeating timer | ticks
+            """)
+    void aProcessFailsItsLevel(String tool, String extension, String level, String mode, String hint, String comment)
+            throws IOException {
+        Shell.assumeThereIs(tool);
+        assertFails(run("challenge " + level, extension, mode), hint, comment);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            chatty | --node-count 5 --time-limit 5 --rate 10
+            flood  | --node-count 25 --time-limit 2 --rate 30 --latency 100
+            retry  | --node-count 5 --time-limit 10 --rate 100 --nemesis partition --nemesis-interval 20 --stress
+            """)
+    void aWastefulNodePasses(String mode, String options) {
+        Shell.Result result = run("test --engine sim -w broadcast " + options, "java", mode);
+        assertEquals(0, result.status(), result::toString);
+    }
+
+    @Test
+    void aSeedStopsAtTheSameEvent() throws IOException {
+        run("challenge 3b", "java", "storm");
+        Story first = story();
+        run("challenge 3b", "java", "storm");
+        assertEquals(first, story());
+    }
+}
