@@ -1,11 +1,14 @@
 package bench.net;
 
+import module java.base;
 import bench.history.format.Json;
 
 /** A message with its number. */
 public record Message(long id, String src, String dest, Body body) {
 
     private static final int ENVELOPE_LENGTH = 64;
+    private static final Pattern IDS = Pattern.compile(
+            ",\"(?:msg_id|in_reply_to)\":\\d+|\"(?:msg_id|in_reply_to)\":\\d+,?");
 
     /** Whether this is the name of a client. As in Maelstrom, the first letter decides. */
     public static boolean isClient(String id) {
@@ -15,6 +18,15 @@ public record Message(long id, String src, String dest, Body body) {
     /** Whether neither of these is the name of a client: nodes and services are what Maelstrom calls servers. */
     public static boolean isBetweenServers(String src, String dest) {
         return !isClient(src) && !isClient(dest);
+    }
+
+    public static boolean isReply(String body) {
+        return body.contains("\"in_reply_to\":");
+    }
+
+    /** A body without {@code msg_id} and {@code in_reply_to}, which differ each time that it is sent. */
+    public static String withoutIds(String body) {
+        return IDS.matcher(body).replaceAll("");
     }
 
     /** The body as JSON. */

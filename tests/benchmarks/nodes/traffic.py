@@ -1,3 +1,4 @@
+#!/usr/bin/env python3
 """A broadcast or counter node whose argument says how it replicates. See traffic.java."""
 import itertools
 import json

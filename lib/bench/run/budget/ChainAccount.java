@@ -1,5 +1,9 @@
 package bench.run.budget;
 
+import module java.base;
+import bench.history.Event;
+import bench.net.Message;
+
 /**
  * Accounts for chain reactions: the messages that nodes send at once when they receive one from another node. A chain
  * may be long enough to flood the cluster. Longer ones, as when each acknowledgement releases the next entry of a
@@ -22,6 +26,7 @@ final class ChainAccount {
 
     /** The messages that follow from one first message. */
     static final class Chain {
+        private final Set<Integer> contentHashes = new HashSet<>();
         private long length;
     }
 
@@ -30,10 +35,13 @@ final class ChainAccount {
         this.floodMessages = 2L * nodes * nodes;
     }
 
-    void extend(Chain chain) {
+    /** A message that the chain has had before costs more, because it makes no progress. Replies often look alike. */
+    void extend(Chain chain, Event.Send send) {
         longest = Math.max(longest, ++chain.length);
         if (chain.length > FREE_LENGTH + floodMessages) {
-            debt++;
+            boolean isRepeated = !Message.isReply(send.body())
+                    && !chain.contentHashes.add(Objects.hash(send.src(), send.dest(), Message.withoutIds(send.body())));
+            debt += isRepeated ? nodes : 1;
         }
     }
 

@@ -8,6 +8,8 @@ final class Growth {
     /** A quantity that jumps once rises in at most two samples. */
     private static final int RISES_OF_A_JUMP = 2;
     private static final int SUSTAINED_RISES = 6;
+    /** Above the share of its peak at which sustained growth began. */
+    private static final double NEAR_PEAK = 0.7;
 
     private long peak;
     private int rises;
@@ -17,6 +19,10 @@ final class Growth {
             peak = value;
             rises++;
         }
+    }
+
+    boolean isNearPeak(long value) {
+        return value >= NEAR_PEAK * peak;
     }
 
     boolean hasBegun() {

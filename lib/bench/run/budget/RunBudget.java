@@ -128,7 +128,7 @@ public final class RunBudget implements Journal {
             timers.expectTimeout();
         }
         if (isInChain && !isWorkForClient()) {
-            chains.extend(chain);
+            chains.extend(chain, send);
         }
         int length = send.body().length();
         messageLength.sample(length);

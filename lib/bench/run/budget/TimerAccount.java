@@ -7,16 +7,18 @@ package bench.run.budget;
  */
 final class TimerAccount {
 
-    /** A timer every 2 ms. */
-    private static final int WORK_PER_NODE_SECOND = 500;
-    /** A message to each node every 10 ms. */
-    private static final int WORK_PER_LINK_SECOND = 100;
+    /** A timer every 4 ms. */
+    private static final int WORK_PER_NODE_SECOND = 250;
+    /** A message to each node every 20 ms. */
+    private static final int WORK_PER_LINK_SECOND = 50;
     /** Retries have three seconds to end after a fault. */
     private static final int MAX_EXCESSIVE_WINDOWS = 3 * RunBudget.WINDOWS_PER_SECOND;
 
     private final long links;
     private final long idleAllowance;
-    private final Growth growth = new Growth();
+    private final Growth total = new Growth();
+    /** The part that retries during a fault do not explain. It also rises when a partition heals. */
+    private final Growth unexplained = new Growth();
     private Window window = new Window();
     private Window previous = new Window();
     private long expectedTimeouts;
@@ -64,23 +66,28 @@ final class TimerAccount {
     }
 
     void endWindow(boolean hadFault, boolean isCongested) {
-        long work = window.sent + (hadFault ? -window.lost : window.wakeUps - window.timeouts);
+        long work = window.sent + window.wakeUps - window.timeouts;
         long allowance = idleAllowance + window.requests * links;
         isCatchingUp = hadFault || isCatchingUp && isCongested;
-        if (!(isCatchingUp && isCongested) && work > allowance / 2) { // small numbers rise by chance
-            growth.sample(work);
+        long unexplainedWork = hadFault ? window.sent - window.lost : work;
+        long noise = allowance / 2; // small numbers rise by chance
+        if (work > noise) {
+            total.sample(work);
         }
-        excessiveWindows = !hadFault && work > allowance ? excessiveWindows + 1 : 0;
+        if (unexplainedWork > noise && !(isCatchingUp && isCongested)) {
+            unexplained.sample(unexplainedWork);
+        }
+        excessiveWindows = !hadFault && work > allowance && total.isNearPeak(work) ? excessiveWindows + 1 : 0;
         previous = window;
         window = new Window();
     }
 
     boolean isSuspect() {
-        return growth.hasBegun() && excessiveWindows > 0 && !isCatchingUp;
+        return total.hasBegun() && unexplained.hasBegun() && excessiveWindows > 0 && !isCatchingUp;
     }
 
     boolean isExhausted() {
-        return growth.isSustained() && excessiveWindows >= MAX_EXCESSIVE_WINDOWS;
+        return total.isSustained() && excessiveWindows >= MAX_EXCESSIVE_WINDOWS && unexplained.isSustained();
     }
 
     long wakeUpsPerSecond() {

@@ -14,8 +14,6 @@ import bench.report.explain.Traffic;
 /** Explains a run that has exhausted its work budget, by what the busiest node sent most. */
 final class RunawayExplainer implements Journal {
 
-    private static final Pattern IDS = Pattern.compile(
-            ",\"(?:msg_id|in_reply_to)\":\\d+|\"(?:msg_id|in_reply_to)\":\\d+,?");
     /** The example of a type is late enough to be typical, and early enough for the replay that records stacks. */
     private static final int EXAMPLE_NUMBER = 20;
     /** A correct node may forward a body again after a retry, but not this often to the same peer. */
@@ -64,26 +62,18 @@ final class RunawayExplainer implements Journal {
 
     private void count(Event.Send send, boolean isReaction) {
         sent++;
-        if (isReply(send.body())) {
-            if (!isReaction || !isReply(received)) {
+        if (Message.isReply(send.body())) {
+            if (!isReaction || !Message.isReply(received)) {
                 return; // an ordinary reply is a consequence, and not the cause
             }
             repliesToReplies++;
-        } else if (isReaction && withoutIds(send.body()).equals(withoutIds(received))) {
-            forwards.merge(new Forward(send.dest(), withoutIds(received)), 1, Integer::sum);
+        } else if (isReaction && Message.withoutIds(send.body()).equals(Message.withoutIds(received))) {
+            forwards.merge(new Forward(send.dest(), Message.withoutIds(received)), 1, Integer::sum);
         }
         String type = Traffic.typeOf(send.body());
         if (countsByType.merge(type, 1, Integer::sum) <= EXAMPLE_NUMBER) {
             examplesByType.put(type, send);
         }
-    }
-
-    private static boolean isReply(String body) {
-        return body.contains("\"in_reply_to\":");
-    }
-
-    private static String withoutIds(String body) {
-        return IDS.matcher(body).replaceAll("");
     }
 
     private Story story() {
