@@ -33,6 +33,21 @@ public sealed interface FaultTarget permits Partition, Skew, ClockStep, FaultTar
         };
     }
 
+    /** This target after nodes got other names. */
+    default FaultTarget renamed(UnaryOperator<String> newName) {
+        return switch (this) {
+            case Nodes(List<String> nodes) -> new Nodes(nodes.stream().map(newName).toList());
+            case Skew(String node, long leapMillis, int percent) -> new Skew(newName.apply(node), leapMillis, percent);
+            case ClockStep(String node, long backMillis) -> new ClockStep(newName.apply(node), backMillis);
+            case Partition partition -> {
+                Map<String, Set<String>> drops = new LinkedHashMap<>();
+                partition.drops().forEach((dest, sources) -> drops.put(newName.apply(dest),
+                        new LinkedHashSet<>(sources.stream().map(newName).toList())));
+                yield new Partition(partition.shape(), drops);
+            }
+        };
+    }
+
     /** The same in the notation of the history. */
     Object value();
 

@@ -40,6 +40,24 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
         return calls.stream().filter(Call::isFinal).mapToLong(Call::nanos).min().orElse(Long.MAX_VALUE);
     }
 
+    public boolean endsWithFinalRead() {
+        return !calls.isEmpty() && calls.getLast().isFinal();
+    }
+
+    /** When faults begin or end, and when the operations begin that are not final. */
+    public LongStream workAndFaultNanos() {
+        return LongStream.concat(calls.stream().filter(call -> !call.isFinal()).mapToLong(Call::nanos),
+                faults.stream().mapToLong(FaultChange::nanos));
+    }
+
+    /** The names of the faults that are active at this time. */
+    public List<String> faultsAt(long nanos) {
+        Map<String, Boolean> isActive = new LinkedHashMap<>();
+        faults.stream().filter(change -> change.nanos <= nanos)
+                .forEach(change -> isActive.put(change.fault, change.begins));
+        return isActive.keySet().stream().filter(isActive::get).toList();
+    }
+
     /** Whether clients also ask what no workload does. */
     public boolean hasOwnRequests() {
         return calls.stream().anyMatch(call -> call.invocation().f().equals(RequestExpectation.REQUEST));
@@ -49,6 +67,18 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
     public Plan withLaterEnd(long nanos) {
         return withCalls(calls.stream().map(call -> call.isFinal()
                 ? new Call(call.nanos + nanos, call.node, call.worker, call.invocation) : call).toList());
+    }
+
+    /** This plan after nodes got other names. */
+    public Plan renamed(UnaryOperator<String> newName) {
+        return new Plan(
+                calls.stream().map(call ->
+                        new Call(call.nanos, newName.apply(call.node), call.worker, call.invocation)).toList(),
+                faults.stream().map(change -> new FaultChange(change.nanos, change.fault, change.begins,
+                        change.target.renamed(newName))).toList(),
+                mishaps.stream().map(mishap ->
+                        mishap.between(newName.apply(mishap.src()), newName.apply(mishap.dest()))).toList(),
+                fork);
     }
 
     public Plan withCalls(List<Call> others) {

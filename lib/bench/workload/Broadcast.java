@@ -36,7 +36,7 @@ public record Broadcast(Settings settings) implements Workload {
 
     @Override
     public Generator finalGenerator() {
-        return Generator.once(settings.concurrency(), new Invocation("read", null, List.of("final?")));
+        return Generator.once(settings.concurrency(), Invocation.FINAL_READ);
     }
 
     @Override

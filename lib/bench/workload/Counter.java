@@ -37,7 +37,7 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
 
     @Override
     public Generator finalGenerator() {
-        return Generator.once(settings.concurrency(), new Invocation("read", null, List.of("final?")));
+        return Generator.once(settings.concurrency(), Invocation.FINAL_READ);
     }
 
     @Override

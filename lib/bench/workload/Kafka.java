@@ -62,6 +62,24 @@ public final class Kafka implements Workload {
         return new FinalPolls();
     }
 
+    /** A client without assigned keys polls all logs. A correct node may return one message of each key at a time. */
+    @Override
+    public List<Invocation> finalOperations(List<Invocation> work) {
+        Map<Object, Integer> sends = new LinkedHashMap<>();
+        work.stream().filter(operation -> operation.f().equals("send"))
+                .forEach(send -> sends.merge(Mop.all(send.value()).getFirst().key(), 1, Integer::sum));
+        if (sends.isEmpty()) {
+            return List.of();
+        }
+        List<Invocation> operations = new ArrayList<>();
+        if (work.stream().anyMatch(operation -> operation.f().equals("assign"))) {
+            operations.add(new Invocation("crash", null));
+        }
+        operations.add(new Invocation("assign", List.copyOf(sends.keySet()), List.of(SEEK_TO_BEGINNING)));
+        operations.addAll(Collections.nCopies(Collections.max(sends.values()), POLL));
+        return operations;
+    }
+
     @Override
     public Client client() {
         return new LogClient();

@@ -35,6 +35,11 @@ public interface Workload {
         return finalGenerator();
     }
 
+    /** The final phase of a scenario: what one client must do to see all that a correct node has kept of this work. */
+    default List<Invocation> finalOperations(List<Invocation> work) {
+        return finalGenerator() == null ? List.of() : List.of(Invocation.FINAL_READ);
+    }
+
     /** A new client. It serves one process until that process crashes. */
     Client client();
 
@@ -130,6 +135,8 @@ public interface Workload {
 
     /** An operation to invoke; the components are those of {@link Op}. */
     record Invocation(String f, Object value, List<String> flags) {
+
+        public static final Invocation FINAL_READ = new Invocation("read", null, List.of("final?"));
 
         public Invocation(String f, Object value) {
             this(f, value, List.of());

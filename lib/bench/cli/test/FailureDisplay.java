@@ -47,7 +47,8 @@ record FailureDisplay(Context context, SimEngine engine, Request request, String
         Optional<ShrinkResult> shrunk = search.quickly();
         shrunk.ifPresentOrElse(printer::shrunk, printer::endProgress);
         TestOptions small = shrunk.map(ShrinkResult::after).orElse(run.test());
-        boolean isCutShort = search.isOver() && (small.plan() == null || small.plan().calls().size() > FEW_OPERATIONS);
+        boolean isCutShort = search.isOver()
+                && shrunk.stream().allMatch(result -> result.shrinkableOperations() > FEW_OPERATIONS);
         return Optional.of(finish(run, small, engine.show(request.withOptions(small), context.out()), isCutShort));
     }
 

@@ -12,6 +12,7 @@ import bench.run.TestOptions;
 import bench.run.storage.Store;
 import bench.scenario.CommandWriter;
 import bench.scenario.Scenario;
+import bench.search.shrink.Fairness;
 import picocli.CommandLine.ParameterException;
 
 /**
@@ -67,11 +68,16 @@ public record FailureMemory(Context context, Path stem) {
         return stem.resolveSibling(stem.getFileName() + ".scenario");
     }
 
-    /** Empty if no failure is remembered. */
+    /**
+     * Empty if no failure is remembered. A scenario that a correct node may fail, as earlier releases stored some, is
+     * left out, and so is forgotten with its run.
+     */
     Optional<Failure> recall() throws IOException {
         Optional<TestOptions> run = Files.exists(commandFile()) ? Optional.of(readRun()) : Optional.empty();
         Optional<TestOptions> scenario = Files.exists(scenarioFile()) ? Optional.of(readScenario()) : Optional.empty();
-        return run.isEmpty() && scenario.isEmpty() ? Optional.empty() : Optional.of(new Failure(run, scenario));
+        Optional<TestOptions> fair = scenario
+                .filter(test -> Fairness.isFair(test, run.orElse(test).settings().nodes()));
+        return run.isEmpty() && scenario.isEmpty() ? Optional.empty() : Optional.of(new Failure(run, fair));
     }
 
     private TestOptions readRun() throws IOException {

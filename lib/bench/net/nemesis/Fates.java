@@ -180,6 +180,15 @@ public final class Fates {
 
         long number();
 
+        /** This mishap on another link. */
+        default Mishap between(String src, String dest) {
+            return switch (this) {
+                case Loss _ -> new Loss(src, dest, number());
+                case Duplication _ -> new Duplication(src, dest, number());
+                case Delay delay -> new Delay(src, dest, number(), delay.untilNanos());
+            };
+        }
+
         record Loss(String src, String dest, long number) implements Mishap {
         }
 

@@ -12,7 +12,11 @@ import bench.run.result.RunResult;
 import bench.search.Deadline;
 import bench.search.RecordedRun;
 
-/** Finds a small scenario that fails like a given run, within a budget. {@link Shrinker} proposes the candidates. */
+/**
+ * Finds a small scenario that fails like a given run, within a budget. {@link Shrinker} proposes the candidates,
+ * {@link Fairness} completes each to a test that a correct node passes, and {@link Symptoms} says whether it still
+ * shows the same bug.
+ */
 public final class CounterexampleSearch {
 
     /** However slow the nodes are, this many candidates are tried. */
@@ -24,6 +28,11 @@ public final class CounterexampleSearch {
     private final RecordedRun large;
     /** The large run as a scenario. */
     private final TestOptions whole;
+    /** False if somebody wrote a scenario that asks more than a run does. That is shrunk as it was written. */
+    private final boolean staysFair;
+    /** The steps that candidates are chosen from. */
+    private final TestOptions steps;
+    private final Symptoms symptoms;
     private final Player player;
     private final Listener listener;
     /** Whether each candidate fails as the large run does. */
@@ -70,6 +79,9 @@ public final class CounterexampleSearch {
     private CounterexampleSearch(RecordedRun large, Player player, Listener listener, Budget budget) {
         this.large = large;
         this.whole = large.scenario();
+        this.staysFair = large.test().plan() == null || Fairness.isFair(whole, whole.settings().nodes());
+        this.steps = staysFair ? Fairness.shrinkablePart(whole) : whole;
+        this.symptoms = Symptoms.of(large.result());
         this.player = player;
         this.listener = listener;
         this.budget = budget;
@@ -82,7 +94,7 @@ public final class CounterexampleSearch {
     public boolean failsAgain() {
         return large.result().cause().ending() == Status.INVALID && slices().anyMatch(this::fails)
                 || !budget.isExceededBy(Stream.concat(tried.keySet().stream(), Stream.of(large.test())))
-                && fails(large.test());
+                && showsSameBug(large.test());
     }
 
     /**
@@ -91,13 +103,22 @@ public final class CounterexampleSearch {
      */
     public Optional<ShrinkResult> quickly() {
         TestOptions small = new Shrinker(this::fails, this::isOver)
-                .shrink(slices().filter(this::fails).findFirst().orElse(whole));
-        return tried.getOrDefault(small, false) ? Optional.of(result(small)) : Optional.empty();
+                .shrink(slices().filter(this::fails).findFirst().orElse(steps));
+        return ifSeenToFail(small).map(this::result);
     }
 
     /** Shrinks the whole run. */
     public ShrinkResult thoroughly() {
-        return result(new Shrinker(this::fails, () -> budget.isExceededBy(tried.keySet().stream())).shrink(whole));
+        TestOptions small = new Shrinker(this::fails, () -> budget.isExceededBy(tried.keySet().stream())).shrink(steps);
+        return result(ifSeenToFail(small).orElse(whole));
+    }
+
+    private Optional<TestOptions> ifSeenToFail(TestOptions candidate) {
+        return Optional.of(completed(candidate)).filter(scenario -> tried.getOrDefault(scenario, false));
+    }
+
+    private TestOptions completed(TestOptions candidate) {
+        return staysFair ? Fairness.complete(candidate, whole.settings().nodes()) : candidate;
     }
 
     private ShrinkResult result(TestOptions small) {
@@ -106,8 +127,8 @@ public final class CounterexampleSearch {
 
     /** The slices that were tried, and as many more as the budget allows. */
     private Stream<TestOptions> slices() {
-        return WitnessSlices.of(whole, large.result().history(), witnesses(large.result()))
-                .takeWhile(slice -> tried.containsKey(slice) || !isOver());
+        return WitnessSlices.of(steps, large.result().history(), witnesses(large.result()))
+                .takeWhile(slice -> tried.containsKey(completed(slice)) || !isOver());
     }
 
     /** The operations that prove the failure. If a node has broken the run, that is the last one. */
@@ -123,13 +144,17 @@ public final class CounterexampleSearch {
         return tried.size() >= FIRST_GUESSES && budget.isExceededBy(tried.keySet().stream());
     }
 
-    private boolean fails(TestOptions test) {
+    private boolean fails(TestOptions candidate) {
+        return (!staysFair || Fairness.hasTimeToRecover(candidate.plan())) && showsSameBug(completed(candidate));
+    }
+
+    private boolean showsSameBug(TestOptions test) {
         return tried.computeIfAbsent(test, _ -> {
             listener.trying(test.plan() == null ? large.result().operations() : test.plan().calls().size(),
                     tried.size() + 1);
             RunResult result = player.play(test, Journal.NOBODY);
             budget.note(result);
-            return large.result().failsLike(result);
+            return large.result().failsLike(result) && symptoms.areKeptBy(Symptoms.of(result));
         });
     }
 }

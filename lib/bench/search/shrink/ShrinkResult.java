@@ -8,4 +8,9 @@ import bench.run.TestOptions;
  * @param runs how many candidates were tried
  */
 public record ShrinkResult(TestOptions before, TestOptions after, int runs) {
+
+    /** How many operations are left that more shrinking could remove. */
+    public int shrinkableOperations() {
+        return Fairness.shrinkablePart(after).plan().calls().size();
+    }
 }

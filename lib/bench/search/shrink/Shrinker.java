@@ -57,14 +57,13 @@ public record Shrinker(Predicate<TestOptions> fails, BooleanSupplier isTimeOver)
 
     private TestOptions fewerSteps(TestOptions scenario) {
         List<Plan> units = units(scenario.plan());
-        boolean hasFinal = scenario.plan().calls().stream().anyMatch(Plan.Call::isFinal); // then one must stay
+        boolean hasFinal = scenario.plan().endsWithFinalRead(); // then one must stay
         for (int size = units.size(); size >= 1; size /= 2) {
             for (int from = 0; from < units.size() && !isTimeOver.getAsBoolean();) {
                 List<Plan> rest = new ArrayList<>(units.subList(0, from));
                 rest.addAll(units.subList(Math.min(units.size(), from + size), units.size()));
                 Plan smaller = joined(rest);
-                if ((!hasFinal || smaller.calls().stream().anyMatch(Plan.Call::isFinal))
-                        && stillFails(scenario.withPlan(smaller))) {
+                if ((!hasFinal || smaller.endsWithFinalRead()) && stillFails(scenario.withPlan(smaller))) {
                     units = rest;
                 } else {
                     from += size;
@@ -165,12 +164,16 @@ public record Shrinker(Predicate<TestOptions> fails, BooleanSupplier isTimeOver)
                 times.add(delay.untilNanos());
             }
         });
+        Set<Long> reads = plan.calls().stream().filter(Plan.Call::isFinal).map(Plan.Call::nanos)
+                .collect(Collectors.toSet());
         Map<Long, Long> moved = new HashMap<>();
         long last = 0;
         long lastMoved = 0;
         for (long time : times) {
             long longest = Math.max(finals.contains(time) ? TestRun.RECOVERY_NANOS : 0, longestPauseNanos);
-            lastMoved += Math.ceilDiv(Math.min(time - last, longest), MILLI) * MILLI;
+            boolean endsRound = reads.contains(last) && !reads.contains(time); // nothing may disturb a slow final read
+            lastMoved += endsRound ? TestRun.RECOVERY_NANOS
+                    : Math.ceilDiv(Math.min(time - last, longest), MILLI) * MILLI;
             last = time;
             moved.put(time, lastMoved);
         }

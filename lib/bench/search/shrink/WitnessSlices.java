@@ -37,13 +37,17 @@ public final class WitnessSlices {
      * Smaller scenarios that may fail in the same way, the smallest first. No message is late or lost in them: a plan
      * knows a message by its number, which changes when operations before it are left out.
      *
-     * @param history of the run that the scenario repeats
+     * @param history of the run that the scenario repeats. If the scenario ends before all operations of the proof, its
+     *                last one stands for them.
      */
     public static Stream<TestOptions> of(TestOptions scenario, History history, List<Op> proof) {
         List<Op> begun = history.invocations().toList();
         List<Integer> places = proof.stream().map(history::invocationOf).map(begun::indexOf).distinct().sorted()
                 .toList();
-        return places.isEmpty() ? Stream.empty() : new WitnessSlices(scenario, places).all();
+        int size = scenario.plan().calls().size();
+        List<Integer> planned = places.stream().filter(place -> place < size).toList();
+        return places.isEmpty() ? Stream.empty()
+                : new WitnessSlices(scenario, planned.isEmpty() ? List.of(size - 1) : planned).all();
     }
 
     private Stream<TestOptions> all() {

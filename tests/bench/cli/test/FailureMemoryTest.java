@@ -46,6 +46,23 @@ class FailureMemoryTest {
         assertFalse(Files.exists(folder.resolve(".maelstrom-failures")));
     }
 
+    @Test
+    void aScenarioThatACorrectNodeFailsIsForgotten() throws IOException {
+        write("broadcast.java");
+        Path kept = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"));
+        Files.writeString(kept.resolve("3b.command"), "test -w broadcast --node-count 5 --time-limit 2 --seed 1\n");
+        Files.writeString(kept.resolve("3b.scenario"), """
+                test -w broadcast --nodes n0,n1 --seed 1
+                ----
+                0.1 s  cut n0 | n1
+                0.2 s  n0 broadcast 1
+                0.3 s  n1 read nil
+                """);
+        String out = run(0, "challenge 3b node.java --other-runs 1");
+        assertFalse(out.contains("still fails"), out);
+        assertFalse(Files.exists(kept));
+    }
+
     /** The node never ends its turn if it has a peer, so the simulator gives up on the remembered run alone. */
     @Test
     void aReplayWithoutAVerdictFixesNothing() throws IOException {

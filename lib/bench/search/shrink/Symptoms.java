@@ -1,0 +1,45 @@
+package bench.search.shrink;
+
+import module java.base;
+import bench.check.Phrases;
+import bench.history.Op;
+import bench.history.OpError;
+import bench.net.Cluster;
+import bench.run.result.RunResult;
+
+/**
+ * What nodes did wrong in a run, whatever the checkers made of it. A value may be lost because a handler throws, or
+ * because of a wrong address, so the anomaly alone does not say whether two runs show the same bug.
+ *
+ * @param mistakes     why nodes went deaf, and how their handlers failed
+ * @param consequences how else they let clients down, as by silence
+ */
+record Symptoms(Set<String> mistakes, Set<String> consequences) {
+
+    /** The error codes not-supported, malformed-request and crash, with which libraries report a failed handler. */
+    private static final Set<Integer> HANDLER_ERRORS = Set.of(10, 12, 13);
+    /** Clients are numbered as they appear, so the same one has another name in a smaller run. */
+    private static final Pattern CLIENT = Pattern.compile("'c\\d+'.*");
+
+    static Symptoms of(RunResult run) {
+        Stream<String> deafness = run.outcome().warnings().stream().map(Symptoms::deafness);
+        Stream<String> errors = run.history().clientOps().flatMap(op -> handlerError(op).stream());
+        return new Symptoms(Stream.concat(deafness, errors).collect(Collectors.toSet()),
+                run.outcome().misconduct().stream().map(each -> each.offence().name()).collect(Collectors.toSet()));
+    }
+
+    /** Whether a smaller run adds no symptom of its own, and keeps one of the mistakes if there are any. */
+    boolean areKeptBy(Symptoms smaller) {
+        return mistakes.containsAll(smaller.mistakes)
+                && (mistakes.isEmpty() ? consequences.containsAll(smaller.consequences) : !smaller.mistakes.isEmpty());
+    }
+
+    private static String deafness(Cluster.Warning warning) {
+        return CLIENT.matcher(warning.mistake()).replaceFirst("a client");
+    }
+
+    private static Optional<String> handlerError(Op op) {
+        return op.error() instanceof OpError.Reply(int code, String text) && HANDLER_ERRORS.contains(code)
+                ? Optional.of(op.f() + " " + code + " " + Phrases.withoutValues(text)) : Optional.empty();
+    }
+}
