@@ -5,6 +5,9 @@ import bench.check.Phrases;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.net.Cluster;
+import bench.node.NodeFailure;
+import bench.run.client.Conduct.Misconduct;
+import bench.run.client.Conduct.Offence;
 import bench.run.result.RunResult;
 
 /**
@@ -13,8 +16,9 @@ import bench.run.result.RunResult;
  *
  * @param mistakes     why nodes went deaf, and how their handlers failed
  * @param consequences how else they let clients down, as by silence
+ * @param failure      how a node ended the run early, if one did
  */
-record Symptoms(Set<String> mistakes, Set<String> consequences) {
+record Symptoms(Set<String> mistakes, Set<Offence> consequences, Optional<NodeFailure.Kind> failure) {
 
     /** The error codes not-supported, malformed-request and crash, with which libraries report a failed handler. */
     private static final Set<Integer> HANDLER_ERRORS = Set.of(10, 12, 13);
@@ -25,12 +29,13 @@ record Symptoms(Set<String> mistakes, Set<String> consequences) {
         Stream<String> deafness = run.outcome().warnings().stream().map(Symptoms::deafness);
         Stream<String> errors = run.history().clientOps().flatMap(op -> handlerError(op).stream());
         return new Symptoms(Stream.concat(deafness, errors).collect(Collectors.toSet()),
-                run.outcome().misconduct().stream().map(each -> each.offence().name()).collect(Collectors.toSet()));
+                run.outcome().misconduct().stream().map(Misconduct::offence).collect(Collectors.toSet()),
+                Optional.ofNullable(run.outcome().broken()).map(NodeFailure::kind));
     }
 
     /** Whether a smaller run adds no symptom of its own, and keeps one of the mistakes if there are any. */
     boolean areKeptBy(Symptoms smaller) {
-        return mistakes.containsAll(smaller.mistakes)
+        return failure.equals(smaller.failure) && mistakes.containsAll(smaller.mistakes)
                 && (mistakes.isEmpty() ? consequences.containsAll(smaller.consequences) : !smaller.mistakes.isEmpty());
     }
 

@@ -74,9 +74,17 @@ public final class WitnessSlices {
         List<Plan.Call> kept = Stream.of(suspects, others, finals).flatMap(List::stream).distinct().sorted()
                 .map(calls::get).toList();
         List<Plan> faults = Shrinker.units(scenario.plan()).stream()
-                .filter(unit -> !unit.faults().isEmpty() && kept.stream().anyMatch(call -> meets(call, unit.faults())))
+                .filter(unit -> !unit.faults().isEmpty())
+                .filter(unit -> kept.stream().anyMatch(call -> meets(call, unit.faults()))
+                        || isKillBetween(kept, unit.faults().getFirst()))
                 .toList();
         return scenario.withPlan(Shrinker.joined(faults).withCalls(kept));
+    }
+
+    /** A node still lacks what it has forgotten when it is up again. */
+    private static boolean isKillBetween(List<Plan.Call> calls, Plan.FaultChange begin) {
+        return begin.fault().equals("kill") && calls.getFirst().nanos() < begin.nanos()
+                && begin.nanos() < calls.getLast().nanos();
     }
 
     /** @param fault its beginning, and its end if it has one */

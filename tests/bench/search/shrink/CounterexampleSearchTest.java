@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.check.Status;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.history.Journal;
@@ -13,9 +14,11 @@ import bench.scenario.Scenario;
 import bench.search.RecordedRun;
 import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.Fairness;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A buggy node fails its shrunk scenario for the original reason, and a correct node passes it. */
@@ -45,8 +48,16 @@ class CounterexampleSearchTest {
             }
             """;
 
+    private static Player durable;
+
     @TempDir
     private Path folder;
+
+    @BeforeAll
+    static void compile(@TempDir Path classes) throws IOException {
+        durable = Scripts.compile(List.of(Shell.home().resolve("lib/examples/write_ahead.java")), classes)
+                .player("write_ahead");
+    }
 
     static List<Specimen> buggy() {
         return Specimen.in("broken");
@@ -56,24 +67,54 @@ class CounterexampleSearchTest {
     @MethodSource("buggy")
     void onlyTheBuggyNodeFails(Specimen buggy) {
         Player player = Specimen.compiled().player(buggy.name());
-        List<RecordedRun> failures = IntStream.rangeClosed(1, MAX_SEED)
-                .mapToObj(seed -> Scripts.parse(buggy.name(), buggy.options(), seed))
-                .map(test -> test.seed() % 2 == 0 ? test : test.stressed(2, test.rate(), 1))
+        List<String> options = Stream.concat(buggy.options().stream(), Stream.of("--require", "liveness")).toList();
+        TestOptions plain = Scripts.parse(buggy.name(), options, 1);
+        Stream<TestOptions> stressed = LongStream.range(1, FAILING_SEEDS)
+                .mapToObj(plain.stressed(1, plain.rate(), 1)::withSeed);
+        List<RecordedRun> failures = Stream
+                .concat(stressed, LongStream.rangeClosed(1, MAX_SEED).mapToObj(plain::withSeed))
                 .map(test -> RecordedRun.of(test, player)).filter(run -> fails(run.result()))
                 .limit(FAILING_SEEDS).toList();
-        List<RecordedRun> shrunk = new ArrayList<>();
+        assertFalse(failures.isEmpty());
+        long shrunk = 0;
         for (RecordedRun large : failures) {
-            shrink(large, player).ifPresent(stored -> {
-                shrunk.add(large);
-                TestOptions small = Scripts.parse(Scripts.scenario(stored));
-                assertTrue(Fairness.isFair(small, large.test().settings().nodes()), stored);
-                assertTrue(large.result().failsLike(player.play(small, Journal.NOBODY)), stored);
-                Player correct = Specimen.compiled().player(CORRECT.get(small.workload()));
-                RunResult fixed = correct.play(small, Journal.NOBODY);
-                assertFalse(fails(fixed), fixed.reason() + "\n" + stored);
-            });
+            Optional<String> stored = shrink(large, player);
+            stored.ifPresent(scenario -> assertOnlyFailedBy(player, large, scenario));
+            shrunk += stored.stream().count();
         }
-        assertFalse(shrunk.isEmpty());
+        // Where the workload's checker has no verdict, there is no anomaly to keep.
+        assertTrue(shrunk > 0 || failures.getFirst().result().cause().ending() == Status.UNKNOWN);
+    }
+
+    private static void assertOnlyFailedBy(Player buggy, RecordedRun large, String stored) {
+        TestOptions small = Scripts.parse(Scripts.scenario(stored));
+        assertTrue(Fairness.isFair(small, large.test().settings().nodes()), stored);
+        assertTrue(large.result().failsLike(buggy.play(small, Journal.NOBODY)), stored);
+        Player correct = small.workload().equals("broadcast") && large.test().nemesis().contains("kill") ? durable
+                : Specimen.compiled().player(CORRECT.get(small.workload()));
+        RunResult fixed = correct.play(small, Journal.NOBODY);
+        assertFalse(fails(fixed), fixed.reason() + "\n" + stored);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"throw new IllegalStateException(), failed-requests", "return null, no-answers"})
+    void aViolationOfLivenessStays(String failure, String anomaly) throws IOException {
+        Player player = Scripts.compile("tiring", """
+                record Generate() {}
+                record GenerateOk(int id) {}
+                int count;
+                void main() {
+                    Maelstrom.serve(node -> node.on(Generate.class, _ -> {
+                        if (++count > 3) %s;
+                        return new GenerateOk(count);
+                    }));
+                }
+                """.formatted(failure), folder).player("tiring");
+        RecordedRun large = RecordedRun.of(Scripts.parse("tiring",
+                List.of("-w", "unique-ids", "--node-count", "1", "--time-limit", "20", "--require", "liveness"), 1),
+                player);
+        assertEquals(List.of(anomaly), large.result().cause().anomalies());
+        assertOnlyFailedBy(player, large, shrink(large, player).orElseThrow());
     }
 
     @Test

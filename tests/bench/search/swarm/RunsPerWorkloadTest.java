@@ -55,6 +55,34 @@ class RunsPerWorkloadTest {
         }
     }
 
+    /** The node sends numbered messages to its peer, which fails all requests once they have come out of order. */
+    @Test
+    void messagesOfOneSenderOvertakeEachOther(@TempDir Path folder) throws IOException, InterruptedException {
+        Scripts ordered = Scripts.compile("ordered", """
+                record Echo(String echo) {}
+                record EchoOk(String echo) {}
+                record Copy(int number) {}
+                int sent;
+                int received;
+                boolean isConfused;
+                void main() {
+                    Maelstrom.serve(node -> {
+                        node.hear(Copy.class, (copy, _) -> isConfused |= copy.number() != received++);
+                        node.on(Echo.class, request -> {
+                            node.send(node.id().equals("n0") ? "n1" : "n0", new Copy(sent++));
+                            return new EchoOk(isConfused ? "" : request.echo());
+                        });
+                    });
+                }
+                """, folder);
+        TestOptions official = Scripts.parse("ordered", List.of("-w", "echo", "--node-count", "2", "--rate", "100"), 1);
+        SwarmSearch search = new SwarmSearch(official, RunsPerWorkload.of(official, ordered.player("ordered")),
+                CostModel.IN_JVM);
+        try (SimulationPool pool = new SimulationPool(1, () -> ordered.player("ordered"))) {
+            assertTrue(search.playUntil(search.plan().size(), pool, (_, _) -> { }).showsBug());
+        }
+    }
+
     /** The first run fails, and the others would take hours. */
     @Test
     void runsAfterAFailureAreCanceled() throws InterruptedException {
