@@ -10,6 +10,8 @@ import bench.history.format.JournalFile;
 import bench.history.format.Keyword;
 import bench.report.FinishedRun;
 import bench.report.explain.Story;
+import bench.report.finding.Finding;
+import bench.report.finding.Findings;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -88,9 +90,9 @@ final class ReportSample {
 
     /** A story with this title, whose lines point to the broadcast and to n2's read. */
     static FinishedRun run(String title) {
-        return new FinishedRun("broadcast", results(), List.of(new Story(
+        return new FinishedRun("broadcast", results(), Findings.of(Finding.error(Finding.Kind.VIOLATION, new Story(
                 List.of(title, "n0 acknowledged it at 0.20 s.", "n2's read at 0.70 s misses it."),
-                List.of("Send it again."), List.of(1, 5))));
+                List.of("Send it again."), List.of(1, 5)))));
     }
 
     static EdnMap results() {

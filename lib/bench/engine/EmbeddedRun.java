@@ -6,27 +6,32 @@ import bench.base.os.BackgroundTask;
 import bench.base.os.ShutdownHook;
 import bench.base.term.TerminalStream;
 import bench.base.term.WaitNotice;
-import bench.check.Status;
-import bench.check.Verdict;
 import bench.engine.Engine.Request;
-import bench.history.History;
 import bench.history.Journal;
-import bench.history.OpError;
 import bench.history.Recording;
 import bench.history.format.EdnMap;
 import bench.node.NodeDisks;
 import bench.node.NodeFailure;
+import bench.program.Program;
 import bench.report.FinishedRun;
 import bench.report.StoredRun;
 import bench.report.console.Console;
 import bench.report.console.Summary;
+import bench.report.explain.Hint;
 import bench.report.explain.Stories;
 import bench.report.explain.Story;
 import bench.report.explain.log.LastWords;
+import bench.report.finding.Diagnosis;
+import bench.report.finding.ExceptionExplainer;
+import bench.report.finding.Finding.Kind;
+import bench.report.finding.Finding;
+import bench.report.finding.Findings;
+import bench.report.finding.Incident;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.result.Judge;
 import bench.run.result.RunResult;
+import bench.run.result.StricterCheck;
 import bench.run.storage.RunLogs.LogLimit;
 import bench.run.storage.RunLogs.NetLog;
 import bench.run.storage.RunLogs.NodeLogs;
@@ -98,39 +103,49 @@ final class EmbeddedRun {
             result = RunResult.of(options, outcome);
             stories = explainer.await();
         }
-        if (outcome.broken() != null) {
-            String log = LastWords.end(Store.nodeLog(store.folder(), outcome.broken().node()));
-            Story story = withSource(stories.tell(outcome.broken(), LastWords.of(log)), outcome.broken());
-            FinishedRun run = new FinishedRun(options.workload(), test, EdnMap.NONE, List.of(story));
-            report(run, stories);
-            console.broken(outcome, story, log, stories.faults(), store.folder(), request.file());
-            store.trouble().ifPresent(summary::note);
-            return new Engine.Result(Status.BROKEN, Optional.of(run), Optional.of(store.folder()), Optional.of(result),
-                    outcome.broken().isSimulators(), "", Optional.empty());
-        }
-        Map<String, Verdict> verdicts = result.verdicts();
-        EdnMap results = Judge.results(verdicts, outcome.advice());
-        String warning = Judge.overall(verdicts) == Status.VALID ? outcome.warning() : "";
-        if (!warning.isEmpty()) {
-            results = results.with(FinishedRun.WARNING, warning);
-        }
-        store.writeResults(results, Summary.lastWord(Judge.overall(verdicts)));
-        console.endLine();
         Optional<String> trouble = store.trouble();
-        trouble.ifPresent(summary::note);
-        Stories.incompleteness(recording).map(Story::title).ifPresent(summary::note);
-        List<Story> violations = stories.tell(verdicts);
-        List<Story> all = withSource(violations, stories.tell(outcome.advice()), outcome.history());
-        FinishedRun run = new FinishedRun(options.workload(), test, results, all.subList(0, violations.size()));
-        summary.print(result, new Summary.Findings(run, stories, all.subList(violations.size(), all.size()),
-                stories.mistakes(), store.folder()), request.prints().goesOn());
+        Findings findings = diagnose(result, stories).and(StoredRun.incompleteness(recording))
+                .and(Stream.of(trouble.stream().toList(), outcome.notes(), StricterCheck.notes(result.reason()))
+                        .flatMap(List::stream).map(Finding::note).toList());
+        FinishedRun run = new FinishedRun(options.workload(), test, storeResults(result, findings), findings);
+        console.endLine();
+        summary.print(result, new Summary.Shown(run, stories, stories.run.log, store.folder()));
         out.close(); // from now on, an interrupted run has a verdict
         report(run, stories); // last, so that the verdict does not wait for it
         if (trouble.isEmpty()) {
             store.trouble().ifPresent(new Summary(terminal)::note);
         }
-        return new Engine.Result(run.ending(), Optional.of(run), Optional.of(store.folder()), Optional.of(result),
-                false, warning, Optional.empty());
+        return new Engine.Result(result.reason().ending(), Optional.of(run), Optional.of(store.folder()),
+                Optional.of(result), result.gaveUp(), findings, Optional.empty());
+    }
+
+    private Findings diagnose(RunResult result, Stories stories) {
+        TestRun.Outcome outcome = result.outcome();
+        Diagnosis diagnosis = new Diagnosis(options, stories, Stream.of(
+                new ExceptionExplainer(options, stories.run, () -> request.sourceFiles(terminal))
+                        .explain(stories.run.log),
+                Incident.ofDeafNodes(outcome.warnings()), Incident.ofMisconduct(outcome.misconduct()))
+                .flatMap(List::stream).toList());
+        if (outcome.broken() == null) {
+            return withSource(diagnosis.ofChecked(result.verdicts(), outcome.advice()));
+        }
+        String log = LastWords.end(Store.nodeLog(store.folder(), outcome.broken().node()));
+        Story story = withSource(stories.tell(outcome.broken(), LastWords.of(log)), outcome.broken());
+        return diagnosis.ofBroken(Program.whyNotHere(request.file(), terminal)
+                .map(why -> story.withHint(Hint.of(List.of(why)))).orElse(story));
+    }
+
+    /** Writes {@code results.edn}, which a broken run does not have, and returns its content. */
+    private EdnMap storeResults(RunResult result, Findings findings) throws IOException {
+        if (result.verdicts().isEmpty()) {
+            return EdnMap.NONE;
+        }
+        EdnMap results = Judge.results(result.verdicts(), result.outcome().advice());
+        if (result.reason().isValid() && !findings.warning().isEmpty()) {
+            results = results.with(FinishedRun.WARNING, findings.warning());
+        }
+        store.writeResults(results, Summary.lastWord(result.reason().ending()));
+        return results;
     }
 
     /** Does all that needs no verdict, while the checkers run on another thread. */
@@ -142,17 +157,19 @@ final class EmbeddedRun {
         return stories;
     }
 
-    /** Adds source lines to explanations and advice. A valid run is replayed only if it left requests unanswered. */
-    private List<Story> withSource(List<Story> violations, List<Story> advice, History history) {
-        List<Story> all = Stream.concat(violations.stream(), advice.stream()).toList();
-        boolean hasUnanswered = advice.stream().flatMap(story -> story.operations().stream())
-                .anyMatch(index -> history.ops().get(index).error() instanceof OpError.Timeout);
-        if (!(engine instanceof Engines.SimEngine sim) || violations.isEmpty() && !hasUnanswered) {
-            return all;
+    /** Adds the source lines that take a replay to find. */
+    private Findings withSource(Findings findings) {
+        List<Finding> wanted = findings.problems().stream()
+                .filter(each -> Set.of(Kind.DEAF_NODE, Kind.HANG, Kind.VIOLATION).contains(each.kind())).toList();
+        if (!(engine instanceof Engines.SimEngine sim) || wanted.isEmpty()) {
+            return findings;
         }
-        SourceLocator.Located located = new SourceLocator(sim, request).locate(all, recording::replay);
-        located.note().ifPresent(summary::note);
-        return located.stories();
+        SourceLocator.Located located = new SourceLocator(sim, request)
+                .locate(wanted.stream().map(Finding::evidence).toList(), recording::replay);
+        boolean hasLine = findings.problems().getFirst().location().isPresent();
+        return new Findings(findings.ranked().stream().map(each ->
+                wanted.contains(each) ? each.with(located.stories().get(wanted.indexOf(each))) : each).toList())
+                .and(located.note().filter(_ -> !hasLine).map(Finding::note).stream().toList());
     }
 
     /** Adds the line at which a node loops, or floods the network. */

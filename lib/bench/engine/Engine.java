@@ -9,7 +9,11 @@ import bench.program.ExecDiagnostics;
 import bench.program.Program;
 import bench.program.ShellWords;
 import bench.program.java.Build;
+import bench.program.java.Sources;
 import bench.report.FinishedRun;
+import bench.report.explain.source.SourceFiles;
+import bench.report.finding.Finding;
+import bench.report.finding.Findings;
 import bench.run.TestOptions;
 import bench.run.result.Figures;
 import bench.run.result.RunResult;
@@ -36,24 +40,24 @@ public interface Engine {
      * @param store    its folder
      * @param checked  the same run in memory, if the bench itself has checked it
      * @param gaveUp   whether the simulator could not go on, and another engine may
-     * @param warning  what a valid run leaves open, in a few words, or why a valid run does not count; mostly empty
+     * @param findings those of that run, and of the search around it
      * @param official the official run, if randomized runs decided the verdict. Only its figures count
      */
     record Result(Status ending, Optional<FinishedRun> run, Optional<Path> store, Optional<RunResult> checked,
-                  boolean gaveUp, String warning, Optional<Result> official) {
+                  boolean gaveUp, Findings findings, Optional<Result> official) {
 
-        public Result(Status ending, Optional<FinishedRun> run, Optional<Path> store, String warning) {
-            this(ending, run, store, Optional.empty(), false, ending == Status.VALID ? warning : "", Optional.empty());
+        public Result(Status ending, Optional<FinishedRun> run, Optional<Path> store, Findings findings) {
+            this(ending, run, store, Optional.empty(), false, findings, Optional.empty());
         }
 
         /** That of a test without a run that could be shown. */
         public Result(Status ending) {
-            this(ending, Optional.empty(), Optional.empty(), "");
+            this(ending, Optional.empty(), Optional.empty(), Findings.NONE);
         }
 
         /** The same verdict for a test whose official run was another one. */
         public Result after(Result other) {
-            return new Result(ending, run, store, checked, gaveUp, warning, Optional.of(other));
+            return new Result(ending, run, store, checked, gaveUp, findings, Optional.of(other));
         }
 
         /** The official run: this one, unless it came after it. */
@@ -63,17 +67,18 @@ public interface Engine {
 
         /** The same run, whose verdict does not count, because the simulator cannot run this node. */
         Result givenUp() {
-            return new Result(Status.BROKEN, run, store, Optional.empty(), true, "", official);
+            return new Result(Status.BROKEN, run, store, Optional.empty(), true, Findings.NONE, official);
         }
 
-        /** The same verdict, which leaves this open. */
-        public Result withWarning(String other) {
-            return new Result(ending, run, store, checked, gaveUp, other, official);
+        /** This verdict with more findings. */
+        public Result with(List<Finding> more) {
+            return new Result(ending, run, store, checked, gaveUp, findings.and(more), official);
         }
 
-        /** The verdict on a node that is wrong although this run does not show it. */
-        public Result refuted(String why) {
-            return new Result(Status.INVALID, run, store, checked, false, why, official);
+        /** The verdict on a node that is buggy although this run does not show it. */
+        public Result refuted(Finding why) {
+            return new Result(Status.INVALID, run, store, checked, false, Findings.of(why).and(findings.ranked()),
+                    official);
         }
 
         /** Whether all is right, but a limit is exceeded. */
@@ -201,6 +206,12 @@ public interface Engine {
                             new Scenario("", options, separate, "").write()).toString(), "--bin", bin));
             store.writeTest(test);
             return test;
+        }
+
+        /** The program's own source files. */
+        public SourceFiles sourceFiles(Context context) {
+            return new SourceFiles(program instanceof Program.JavaFile ? Sources.mentionedBy(file(), context)
+                    : program.files(), context.absoluteFolder());
         }
 
         /** Whether the program is a script on lib/Maelstrom.java. */

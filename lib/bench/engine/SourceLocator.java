@@ -13,14 +13,11 @@ import bench.node.LaunchSpec;
 import bench.node.NodeFactory;
 import bench.node.NodeFailure;
 import bench.node.preload.hook.StackHook;
-import bench.program.Program;
-import bench.program.java.Sources;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.Story;
 import bench.report.explain.log.CrashExplainer;
 import bench.report.explain.source.RecordedStacks;
 import bench.report.explain.source.SourceAnnotator;
-import bench.report.explain.source.SourceFiles;
 
 /** Finds the source lines behind the explanations of a simulated run, by a {@link StackReplay} of that run. */
 public record SourceLocator(SimEngine engine, Request request) {
@@ -45,7 +42,7 @@ public record SourceLocator(SimEngine engine, Request request) {
     public Located locate(List<Story> stories, Consumer<Journal> events) {
         boolean pointsIntoRun = stories.stream()
                 .anyMatch(story -> !story.operations().isEmpty() || !story.clues().messages().isEmpty());
-        if (!pointsIntoRun) {
+        if (!pointsIntoRun && deafNodes(events).isEmpty()) {
             return Located.unchanged(stories);
         }
         return locate(stories, events, Optional.empty(), annotator -> annotator.annotate(stories));
@@ -58,7 +55,7 @@ public record SourceLocator(SimEngine engine, Request request) {
     Located locateBroken(Story story, NodeFailure broken, Consumer<Journal> events) {
         List<Story> stories = List.of(story);
         List<SourceExcerpt> crash = SourceAnnotator.ofLoggedStack(CrashExplainer.loggedStack(story, broken),
-                sourceFiles());
+                request.sourceFiles(context()));
         if (!crash.isEmpty()) {
             return Located.unchanged(List.of(story.withSource(crash)));
         } else if (CrashExplainer.hasExited(broken)) { // without a stack trace, as after Go's log.Fatal
@@ -69,20 +66,20 @@ public record SourceLocator(SimEngine engine, Request request) {
         }
         Optional<String> turn = broken.loopingTurn();
         if (!engine.sharesJvm(request) && (turn.isPresent() ? !engine.programs().hasClockInside(request)
-                : isDeaf(broken.node(), events))) {
+                : deafNodes(events).contains(broken.node()))) {
             return locate(stories, events, Optional.of(broken), annotator -> annotator.annotate(stories));
         }
         return Located.unchanged(stories);
     }
 
-    private static boolean isDeaf(String node, Consumer<Journal> events) {
+    private static Set<String> deafNodes(Consumer<Journal> events) {
         Set<String> deaf = new HashSet<>();
         events.accept((_, event) -> {
             if (event instanceof Event.NodeChange change && change.state() == Event.State.DEAF) {
                 deaf.add(change.node());
             }
         });
-        return deaf.contains(node);
+        return deaf;
     }
 
     /** The excerpt for a single message also names the caller, which for a timer is often where it was started. */
@@ -117,7 +114,7 @@ public record SourceLocator(SimEngine engine, Request request) {
         } catch (IOException | UncheckedIOException e) {
             return without(stories, "stacks could not be recorded: " + e.getMessage());
         }
-        SourceAnnotator annotator = new SourceAnnotator(plan::events, stacks, sourceFiles());
+        SourceAnnotator annotator = new SourceAnnotator(plan::events, stacks, request.sourceFiles(context()));
         List<Story> annotated = annotation.apply(annotator);
         if (!annotated.equals(stories)) {
             return new Located(annotated, isSame ? Optional.empty()
@@ -138,12 +135,6 @@ public record SourceLocator(SimEngine engine, Request request) {
 
     private static Located without(List<Story> stories, String reason) {
         return new Located(stories, Optional.of("No source lines are shown, because " + reason + "."));
-    }
-
-    private SourceFiles sourceFiles() {
-        Program program = request.program();
-        return new SourceFiles(program instanceof Program.JavaFile ? Sources.mentionedBy(program.file(), context())
-                : program.files(), context().absoluteFolder());
     }
 
     private Context context() {

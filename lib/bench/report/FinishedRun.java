@@ -4,6 +4,8 @@ import module java.base;
 import bench.check.Status;
 import bench.history.format.EdnMap;
 import bench.report.explain.Story;
+import bench.report.finding.Finding;
+import bench.report.finding.Findings;
 import bench.run.result.Figures;
 import bench.run.result.Judge;
 import bench.run.storage.Store.StoredCommand;
@@ -14,9 +16,8 @@ import bench.run.storage.Store.StoredCommand;
  *
  * @param command what was run; empty if that is not known
  * @param results the entries of its {@code results.edn}; none if the test broke
- * @param stories what went wrong
  */
-public record FinishedRun(String workload, Optional<StoredCommand> command, EdnMap results, List<Story> stories) {
+public record FinishedRun(String workload, Optional<StoredCommand> command, EdnMap results, Findings findings) {
 
     /** The field of {@code results.edn} that says what a valid run leaves open. */
     public static final String WARNING = "warning";
@@ -27,12 +28,17 @@ public record FinishedRun(String workload, Optional<StoredCommand> command, EdnM
     public record Fact(String name, String value) {
     }
 
-    public FinishedRun(String workload, EdnMap results, List<Story> stories) {
-        this(workload, Optional.empty(), results, stories);
+    public FinishedRun(String workload, EdnMap results, Findings findings) {
+        this(workload, Optional.empty(), results, findings);
     }
 
     FinishedRun of(Optional<StoredCommand> known) {
-        return new FinishedRun(workload, known, results, stories);
+        return new FinishedRun(workload, known, results, findings);
+    }
+
+    /** The explanations of what went wrong. */
+    public List<Story> stories() {
+        return findings.explanations();
     }
 
     public Status ending() {
@@ -85,6 +91,7 @@ public record FinishedRun(String workload, Optional<StoredCommand> command, EdnM
                         + Figures.digits(limit, "reached")));
             }
         }
+        findings.with(Finding.Severity.NOTE).forEach(note -> facts.add(new Fact("note", note.evidence().title())));
         return facts;
     }
 

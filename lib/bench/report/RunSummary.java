@@ -5,6 +5,7 @@ import bench.check.Status;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
 import bench.report.explain.Story;
+import bench.report.finding.Findings;
 import bench.run.result.Figures;
 import bench.run.storage.Store.StoredCommand;
 import bench.run.storage.Store;
@@ -117,7 +118,7 @@ public final class RunSummary {
         }
         return new StoredRun(folder).before().stream().limit(MOST_BEFORE).map(RunSummary::new)
                 .filter(run -> run.subject.equals(subject))
-                .map(run -> new FinishedRun(now.workload(), run.results(), List.of())).filter(FinishedRun::isRight)
+                .map(run -> new FinishedRun(now.workload(), run.results(), Findings.NONE)).filter(FinishedRun::isRight)
                 .findFirst().map(run -> run.figures().msgsPerOp());
     }
 
@@ -150,7 +151,7 @@ public final class RunSummary {
                 "script", subject.map(each -> shown(each.script(), store.getParent())).orElse(null),
                 "engine", command.map(StoredCommand::engine).orElse(null),
                 "verdict", verdict,
-                "story", read("stories.edn", () -> story(Story.read(run.folder()), results), null),
+                "story", read(Findings.FILE, () -> story(Findings.read(run.folder()).explanations(), results), null),
                 "messages", figures.msgsPerOp(),
                 "median", figures.medianMillis(),
                 "max", figures.maxMillis(),

@@ -7,6 +7,8 @@ import bench.history.Recording;
 import bench.history.format.EdnMap;
 import bench.report.explain.Stories;
 import bench.report.explain.Story;
+import bench.report.finding.Finding;
+import bench.report.finding.Findings;
 import bench.report.html.Report;
 import bench.run.storage.Store.StoredCommand;
 import bench.run.storage.Store;
@@ -81,11 +83,17 @@ public record StoredRun(Path folder) {
     /** Writes down what went wrong in a run that has just ended, and makes its report. */
     public void report(Context.Installation bench, FinishedRun run, Recording recording, Stories stories)
             throws IOException {
-        List<Story> all = Stream.concat(run.stories().stream(), Stories.incompleteness(recording).stream()).toList();
-        Story.write(folder, all);
+        Findings all = run.findings().and(incompleteness(recording));
+        all.write(folder);
         Report.write(bench.build(), folder, new FinishedRun(run.workload(), run.command(), run.results(), all),
-                stories.run,
-                recording);
+                stories.run, recording);
+    }
+
+    /** A note if not all events of a run could be kept. */
+    public static List<Finding> incompleteness(Recording recording) {
+        return recording.failure().stream().map(failure -> Finding.note("The journal is incomplete: the report may "
+                + "lack messages, and explanations may miss them. It could not be written: " + Store.reason(failure)
+                + ".")).toList();
     }
 
     /** Makes its {@code report.html} again. */
@@ -95,19 +103,21 @@ public record StoredRun(Path folder) {
 
     /** Reads how the run ended, and why, but not what was run. If that cannot be told, its story says so. */
     public FinishedRun read() throws IOException {
-        List<Story> stories = Story.read(folder);
+        Findings findings = Findings.read(folder);
         if (has("results.edn") && ending().filter(Status.BROKEN::equals).isEmpty()) {
             EdnMap results = results();
-            return new FinishedRun(workload(), results, has(Story.FILE) ? stories : Story.among(results));
+            return new FinishedRun(workload(), results,
+                    has(Findings.FILE) ? findings : Findings.ofMaps(results.get("stories"))); // as in an old run
         }
-        return new FinishedRun(workload(), EdnMap.NONE, !stories.isEmpty() ? stories
-                : List.of(Story.broken(has("results.edn") ? "Its results.edn is damaged." : "It has no results.edn.")));
+        Story unreadable = Story.broken(has("results.edn") ? "Its results.edn is damaged." : "It has no results.edn.");
+        return new FinishedRun(workload(), EdnMap.NONE, !findings.explanations().isEmpty() ? findings
+                : Findings.of(Finding.error(Finding.Kind.BREAKDOWN, unreadable)));
     }
 
     /** The same without a word on what is missing. A full disk leaves half a file, and the verdict may be known. */
     public FinishedRun asFarAsItIsReadable() {
         return new FinishedRun(workload(), orElse(EdnMap.NONE, this::results),
-                orElse(List.of(), () -> Story.read(folder)));
+                orElse(Findings.NONE, () -> Findings.read(folder)));
     }
 
     private static <T> T orElse(T otherwise, Callable<? extends T> reader) {

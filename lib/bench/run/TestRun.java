@@ -117,10 +117,6 @@ public final class TestRun {
 
         Observer NOBODY = new Observer() { };
 
-        /** A node went deaf, and the test goes on without it. */
-        default void warning(Cluster.Warning warning) {
-        }
-
         /**
          * Called once a second of the test's own time, and more often if clients are busy. It is told how many
          * operations have begun or ended so far.
@@ -161,10 +157,8 @@ public final class TestRun {
             }
         };
         this.network = new Network(loop, fates, deliveryCost, stress.watchNetwork(this.journal, this::hurryClients));
-        this.cluster = new Cluster(loop, network, conduct.overhear(launcher, loop), journal, warning -> {
-            warnings.add(warning);
-            observer.warning(warning);
-        }, this::abort);
+        this.cluster = new Cluster(loop, network, conduct.overhear(launcher, loop), journal, warnings::add,
+                this::abort);
         this.serviceDice = new Fates.Dice(seeds.nextLong());
         this.services = Service.all(serviceDice, stress.lagsSeqKv());
         services.forEach(this::addService);
@@ -325,9 +319,6 @@ public final class TestRun {
         stats = network.stats();
         loop.after(WATCH_NANOS, () -> {
             cluster.crashes().forEach(this::crashed);
-            if (options.nemesis().contains("partition") && options.plan() == null) {
-                notes.add(Caveats.partitions(recorder.history()));
-            }
             next.run();
         });
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
-import bench.report.explain.Story;
+import bench.report.finding.Findings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -89,7 +89,7 @@ class SourceLinesTest {
         assertNames(out, "n1 would have handled \"news\" at", script, "node.hear(News.class");
 
         Path run = folder.resolve("store/latest");
-        assertEquals(2, Story.read(run).getFirst().clues().source().size());
+        assertEquals(2, Findings.read(run).explanations().getFirst().clues().source().size());
         Files.delete(run.resolve("report.html"));
         MaelstromCommand.run(folder, "report");
         assertTrue(Files.readString(run.resolve("report.html")).contains("node.hear(News.class"));
@@ -146,7 +146,7 @@ class SourceLinesTest {
         Python.assumeInstalled();
         Path program = Files.writeString(folder.resolve("node.py"), Python.ECHO.replace("    print(",
                 "    if 'echo' in body: json.loads(body['echo'])\n    print("));
-        assertNames(run(TWO_ECHOES, "python3 node.py"), "The end of the log points to", program, "if 'echo' in body");
+        assertNames(run(TWO_ECHOES, "python3 node.py"), "The log points to", program, "if 'echo' in body");
     }
 
     @Test

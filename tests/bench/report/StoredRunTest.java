@@ -4,6 +4,8 @@ import module java.base;
 import bench.check.Status;
 import bench.report.StoredRun;
 import bench.report.explain.Story;
+import bench.report.finding.Finding;
+import bench.report.finding.Findings;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +30,7 @@ class StoredRunTest {
     @Test
     void whatWentWrongIsStillKnownWhereTheResultsAreMaelstromsOwn() throws IOException {
         Files.writeString(folder.resolve("results.edn"), "{:workload {:valid? false}, :valid? false}");
-        Story.write(folder, List.of(LOST));
+        Findings.of(Finding.error(Finding.Kind.VIOLATION, LOST)).write(folder);
         assertEquals(List.of(LOST), new StoredRun(folder).read().stories());
         assertEquals(Status.INVALID, new StoredRun(folder).read().ending());
     }
@@ -36,7 +38,7 @@ class StoredRunTest {
     @Test
     void whyATestBrokeIsStillKnown() throws IOException {
         Story broke = new Story(List.of("The test broke", "n0 did not answer init"), List.of(), List.of());
-        Story.write(folder, List.of(broke));
+        Findings.of(Finding.error(Finding.Kind.BREAKDOWN, broke)).write(folder);
         assertEquals(List.of(broke), new StoredRun(folder).read().stories());
         assertEquals(Status.BROKEN, new StoredRun(folder).read().ending());
     }

@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.base.Version;
 import bench.base.io.AtomicFile;
 import bench.base.io.LenientText;
+import bench.base.term.Printable;
 import bench.check.Status;
 import bench.engine.Engine;
 import bench.run.result.Figures;
@@ -123,12 +124,13 @@ public record Progress(Map<String, Pass> passed, Map<String, Integer> hints, Str
             return;
         }
         Figures figures = result.figures();
+        String warnings = result.findings().warning();
         progress.passed.put(level, new Pass(context.shown(script).toString(),
                 LocalDateTime.now().truncatedTo(ChronoUnit.SECONDS).toString(), engine, figures.msgsPerOp(),
-                figures.medianMillis(), figures.maxMillis(), result.warning().isEmpty() ? null : result.warning()));
+                figures.medianMillis(), figures.maxMillis(), warnings.isEmpty() ? null : warnings));
         progress.keepIn(context);
         List<Catalogue.Challenge> levels = Catalogue.levels();
-        String warning = result.warning().isEmpty() ? "" : ", with a warning: " + result.warning();
+        String warning = warnings.isEmpty() ? "" : ", with a warning: " + Printable.text(warnings);
         context.out().println("Level " + level + " is passed" + warning + ". "
                 + levels.stream().dropWhile(each -> !each.level().equals(level)).skip(1).findFirst()
                         .map(next -> (level.equals(Catalogue.LAST_OF_FLY_IO) ? "It was fly.io's last one. " : "")

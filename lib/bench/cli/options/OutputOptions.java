@@ -12,6 +12,7 @@ import bench.cli.print.TestResult;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The options on what a test prints of its nodes, and on who gets its result: a browser, a pipeline, a command. */
 public final class OutputOptions {
@@ -69,8 +70,8 @@ public final class OutputOptions {
     public void handOn(Context context, Engine engine, Engine.Result result, List<String> notes,
                        Optional<TestResult.Search> search, Supplier<TestResult> forFiles) throws IOException {
         result.report().filter(_ -> open).ifPresent(report -> Browser.open(context, report.toUri().toString()));
-        if (storeTo != null && (result.store().isPresent() || !result.warning().isEmpty())) {
-            Files.write(storeTo, List.of(engine.name(), result.warning(),
+        if (storeTo != null && (result.store().isPresent() || !result.findings().problems().isEmpty())) {
+            Files.write(storeTo, List.of(engine.name(), JsonMapper.shared().writeValueAsString(result.findings()),
                     result.ofOfficial().store().map(Path::toString).orElse(""),
                     result.store().map(Path::toString).orElse(""),
                     search.map(ran -> ran.seed() + " " + ran.runs()).orElse(""), String.join("\n", notes)));

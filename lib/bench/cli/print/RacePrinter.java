@@ -31,7 +31,7 @@ public record RacePrinter(Context context) {
             return;
         }
         if (!result.isFatal()) {
-            out.println(out.doubtful("!!! Warning: Go's race detector found " + Nouns.count(all.size(), "data race")));
+            out.println(out.doubtful("! Warning: Go's race detector found " + Nouns.count(all.size(), "data race")));
         }
         print(result, result.isFatal() ? "Go ends the process when such accesses to a map coincide."
                 : "A race can lose an update, but no run has shown that it does, so the verdict stands.");

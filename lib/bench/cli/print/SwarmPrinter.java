@@ -3,8 +3,7 @@ package bench.cli.print;
 import module java.base;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
-import bench.check.Status;
-import bench.report.console.Summary;
+import bench.report.finding.Finding;
 import bench.search.swarm.IdEntropyEstimator;
 import bench.search.swarm.SwarmResult;
 
@@ -35,7 +34,7 @@ public record SwarmPrinter(TerminalStream out) {
     public void passed(SwarmResult result, boolean afterOfficialRun) {
         evidence(result).ifPresentOrElse(
                 why -> out.println(out.doubtful(
-                        (afterOfficialRun ? "!!! Passed the official run, but may have a bug: " : "!!! ") + why)),
+                        (afterOfficialRun ? "! Passed the official run, but may have a bug: " : "! ") + why)),
                 () -> out.println(out.good(afterOfficialRun
                         ? "✓ Valid, also in " + Nouns.count(result.valid(), "randomized run")
                         : "✓ Valid in " + Nouns.count(result.valid(), "simulated run"))));
@@ -54,32 +53,28 @@ public record SwarmPrinter(TerminalStream out) {
     }
 
     /** Returns the warning for the test's result. */
-    public String noVerdict(Path folder) {
+    public Finding noVerdict(Path folder) {
         String warning = "the replay of the remembered failure had no verdict";
-        out.println(out.doubtful("!!! Maybe not fixed: " + warning) + ". It stays in " + folder);
-        return warning;
+        out.println(out.doubtful("! Maybe not fixed: " + warning) + ". It stays in " + folder);
+        return Finding.warning(Finding.Kind.SEARCH, warning);
     }
 
     /** Returns the warning for the test's result. */
-    public String scenarioStillFails() {
+    public Finding scenarioStillFails() {
         String warning = "the remembered scenario still fails";
-        out.println(out.doubtful("!!! Passed the official run, but may have a bug: " + warning));
-        return warning;
+        out.println(out.doubtful("! Passed the official run, but may have a bug: " + warning));
+        return Finding.warning(Finding.Kind.SEARCH, warning);
     }
 
     /** Returns the warning for upstream Maelstrom's result. */
-    public String failsBeforeUpstream() {
+    public Finding failsBeforeUpstream() {
         String warning = "fails in simulated runs";
-        out.println(out.doubtful("\n!!! Warning: the node " + warning + ". Upstream Maelstrom may still accept it.\n"));
-        return warning;
+        out.println(out.doubtful("\n! Warning: the node " + warning + ". Upstream Maelstrom may still accept it.\n"));
+        return Finding.warning(Finding.Kind.SEARCH, warning);
     }
 
     public void fixed() {
         out.println(out.good("✓ The remembered failure is fixed"));
-    }
-
-    public void lastWord(Status status) {
-        out.println("\n" + Summary.lastWord(status));
     }
 
     public void beginsAgainAlone() {

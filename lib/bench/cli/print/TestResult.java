@@ -4,7 +4,9 @@ import module java.base;
 import bench.check.Status;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
-import bench.report.FinishedRun;
+import bench.report.explain.SourceExcerpt;
+import bench.report.finding.Finding;
+import bench.report.finding.Findings;
 import bench.run.result.Figures;
 import bench.run.storage.Store;
 
@@ -14,15 +16,13 @@ import bench.run.storage.Store;
  * @param test    a level such as 3c, or the options of a test
  * @param program what runs a node, as it is shown
  * @param engine  what judged it; empty if the test did not begin
- * @param story   what went wrong, in lines, the first of which says it in a sentence; of a valid test its warning,
- *                mostly empty
  * @param time    how long it took, in real time
  * @param store   the folder of the run that decided the verdict
  * @param results what its {@code results.edn} says; nothing if there is none
  * @param figures those of the official run
  * @param search  the randomized runs, if the test has any
  */
-public record TestResult(String test, String program, String engine, Status ending, List<String> story, Duration time,
+public record TestResult(String test, String program, String engine, Status ending, Findings findings, Duration time,
                          Optional<Path> store, EdnMap results, Figures figures, Optional<Search> search) {
 
     /** @param runs how many randomized runs have ended */
@@ -30,48 +30,35 @@ public record TestResult(String test, String program, String engine, Status endi
     }
 
     /** That of a test without a run. */
-    public TestResult(String test, String program, String engine, Status ending, List<String> story, Duration time) {
-        this(test, program, engine, ending, story, time, Optional.empty(), EdnMap.NONE, Figures.NONE, Optional.empty());
+    public TestResult(String test, String program, String engine, Status ending, Findings findings, Duration time) {
+        this(test, program, engine, ending, findings, time, Optional.empty(), EdnMap.NONE, Figures.NONE,
+                Optional.empty());
     }
 
-    /** Takes the stories of the run, or else the complaint: that of a valid run is its warning. */
-    public static TestResult of(String test, String program, String engine, Status ending, String complaint,
-                                Duration time, Optional<Path> store, Optional<FinishedRun> run) {
-        List<String> story = new ArrayList<>();
-        if (ending == Status.INVALID && run.filter(each -> each.ending() == Status.BROKEN).isPresent()) {
-            complaint.lines().forEach(story::add); // says why an unfinished run is invalid
+    /** The result of a test that has no run to show, and ended for this reason. */
+    public static TestResult unfinished(String test, String program, Status ending, String why, Duration time) {
+        return new TestResult(test, program, "", ending, Findings.of(Finding.error(Finding.Kind.BREAKDOWN, why)), time);
+    }
+
+    /** What went wrong, in lines, the first of which says it in a sentence. For a valid test, a line of warnings. */
+    public List<String> story() {
+        if (isValid()) {
+            return findings.warning().lines().toList();
         }
-        if (ending != Status.VALID) {
-            run.stream().flatMap(each -> each.stories().stream()).forEach(each -> {
-                story.addAll(each.text());
-                story.addAll(each.hint());
-            });
-        }
-        if (story.isEmpty()) {
-            complaint.lines().forEach(story::add);
-        }
-        if (story.isEmpty() && ending != Status.VALID) {
-            story.add("The test ended as " + ending + ".");
-        }
-        return new TestResult(test, program, engine, ending, story, time, store,
-                run.map(FinishedRun::results).orElse(EdnMap.NONE),
-                run.map(FinishedRun::figures).orElse(Figures.NONE), Optional.empty());
+        List<String> lines = findings.explanations().stream().flatMap(each -> Stream.of(each.text(), each.hint(),
+                each.clues().source().stream().map(SourceExcerpt::text).toList())).flatMap(List::stream).toList();
+        return lines.isEmpty() ? List.of("The test ended as " + ending + ".") : lines;
     }
 
     /** The result of a test that never began. */
     public static TestResult refused(String test, String program, Exception why) {
         String reason = why instanceof IOException e ? Store.reason(e) : Objects.toString(why.getMessage(), "" + why);
-        return new TestResult(test, program, "", Status.REFUSED, reason.lines().toList(), Duration.ZERO);
-    }
-
-    /** The same with these figures, and this search. */
-    public TestResult with(Figures others, Optional<Search> ran) {
-        return new TestResult(test, program, engine, ending, story, time, store, results, others, ran);
+        return unfinished(test, program, Status.REFUSED, reason, Duration.ZERO);
     }
 
     /** This result as that of another test, which need not run because it would end in the same way. */
     public TestResult as(String other) {
-        return new TestResult(other, program, engine, ending, story, Duration.ZERO, store, results, figures, search);
+        return new TestResult(other, program, engine, ending, findings, Duration.ZERO, store, results, figures, search);
     }
 
     /** For scripts. Figures that the test does not have are null. */
@@ -79,9 +66,9 @@ public record TestResult(String test, String program, String engine, Status endi
         Map<Keyword, Object> map = Keyword.map("test", test, "program", program, "engine", engine.isEmpty() ? null
                 : engine,
                 "verdict", ending, "exit-status", ending.status(), "seconds", time.toMillis() / 1e3,
-                "story", story, "msgs-per-op", figures.msgsPerOp(), "median-ms", figures.medianMillis(),
+                "story", story(), "msgs-per-op", figures.msgsPerOp(), "median-ms", figures.medianMillis(),
                 "max-ms", figures.maxMillis(), "ok-fraction", figures.okFraction(),
-                "store", store.map(Path::toString).orElse(null));
+                "store", store.map(Path::toString).orElse(null), "findings", findings.toMaps());
         search.ifPresent(ran -> map.putAll(Keyword.map("search-seed", ran.seed(), "randomized-runs", ran.runs())));
         return map;
     }

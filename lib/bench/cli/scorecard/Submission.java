@@ -30,8 +30,7 @@ public record Submission(String shown, Path file, List<String> words, List<Chall
 
     /** Its result at a level, if it cannot be run. */
     Optional<TestResult> refusedAt(Challenge level, String name) {
-        return refusal.map(why -> new TestResult(level.level(), name, "", Status.REFUSED, why.lines().toList(),
-                Duration.ZERO));
+        return refusal.map(why -> TestResult.unfinished(level.level(), name, Status.REFUSED, why, Duration.ZERO));
     }
 
     /** What to give {@code --bin} in the person's folder. */

@@ -8,8 +8,11 @@ import bench.cli.print.TestResult;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.Engines;
+import bench.engine.jepsen.JepsenEngine;
 import bench.engine.sim.SimulationProbe;
 import bench.node.NodeFailure;
+import bench.report.console.Summary;
+import bench.report.finding.Finding;
 import bench.run.result.Figures;
 import bench.run.result.RunResult;
 
@@ -36,10 +39,6 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
     /** The result of a test, and how it came about. */
     record Outcome(Request request, Engine engine, Engine.Result result, Optional<TestResult.Search> search) {
 
-        private static Outcome ofSingleRun(Request request, Engine engine) throws IOException, InterruptedException {
-            return new Outcome(request, engine, engine.run(request), Optional.empty());
-        }
-
         private Outcome decidedBy(Engine other, Engine.Result its) {
             return new Outcome(request, other, its, search);
         }
@@ -62,6 +61,7 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
         do {
             int offset = search.isPresent() ? count - 1 - ran : ran; // the last run has the seed of the search
             last = runWithFallback(request.withSeed(request.options().seed() + offset), engine, ran == count - 1);
+            printClosingLine(last);
             engine = last.engine();
             ran++;
         } while (ran < count && last.isValid());
@@ -69,6 +69,18 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
             out.printf("Runs        %d of %d ran, %d passed%n", ran, count, last.isValid() ? ran : ran - 1);
         }
         return last;
+    }
+
+    /** Upstream Maelstrom prints that line itself, and has none for a test that broke. */
+    private void printClosingLine(Outcome outcome) {
+        if (outcome.result().ending().isJudged()
+                && (outcome.engine() != engines.jepsen() || JepsenEngine.isQuiet(outcome.request()))) {
+            out.println("\n" + Summary.lastWord(outcome.result().ending()));
+        }
+    }
+
+    private Outcome singleRun(Request request, Engine engine) throws IOException, InterruptedException {
+        return new Outcome(request, engine, ConclusiveRun.of(request, engine, out), Optional.empty());
     }
 
     /** Real time takes over if the simulator gives up, and the bench if upstream Maelstrom refuses a level. */
@@ -80,9 +92,8 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
         }
         Optional<NodeFailure> runaway = outcome.failure().filter(failure -> failure.kind().isRunaway());
         if (runaway.isPresent() && rules.isGraded()) {
-            new SwarmPrinter(out).lastWord(Status.INVALID);
             return outcome.decidedBy(outcome.engine(),
-                    outcome.result().refuted(runaway.get().node() + " " + runaway.get().reason()));
+                    outcome.result().refuted(outcome.result().findings().ranked().getFirst()));
         } else if (rules.isEngineFixed()) {
             return outcome;
         } else if (outcome.result().gaveUp() && rules.isLevel()
@@ -90,7 +101,7 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
             return failByMessageLimit(outcome);
         } else if (outcome.result().gaveUp() || runaway.isPresent()) { // upstream accepts any amount of traffic
             out.println("\nThe simulator gave up. The test restarts in real time.\n");
-            return Outcome.ofSingleRun(request, engine == engines.jepsen() ? engine
+            return singleRun(request, engine == engines.jepsen() ? engine
                     : engines.liveBecause(whyGivenUp(outcome.result())));
         } else if (rules.isLevel() && outcome.result().ending() == Status.REFUSED) {
             return runOnce(request, engines.quickest(request), isLast);
@@ -124,8 +135,8 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
                 .formatted(Figures.digits(perOperation), Figures.digits(run.test().limits().maxMsgsPerOp()));
         out.println("\n" + out.bad("✗ " + why));
         out.println("The rest of the run cannot make up for that. To run it to its end, add --engine live.");
-        new SwarmPrinter(out).lastWord(Status.INVALID);
-        return flooded.decidedBy(flooded.engine(), flooded.result().refuted(why));
+        return flooded.decidedBy(flooded.engine(),
+                flooded.result().refuted(Finding.error(Finding.Kind.BREAKDOWN, why)));
     }
 
     /** A scorecard shows this without the output before it. */
@@ -141,7 +152,7 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
         boolean hasSearch = isLast && search.isPresent()
                 && (engine == engines.sim() || isUpstream && engines.canAddSimulatedRuns(request, out));
         if (!hasSearch) {
-            return Outcome.ofSingleRun(request, engine);
+            return singleRun(request, engine);
         }
         boolean searchDecides = !isUpstream || rules.isGraded() && !rules.isEngineFixed();
         SwarmPhase phase = search.get().apply(request);
@@ -153,27 +164,22 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
         } else if (!simulated.isValid()) {
             return simulated;
         }
-        Outcome last = isUpstream ? confirmUpstream(simulated) : simulated;
-        new SwarmPrinter(out).lastWord(last.result().ending());
-        return last;
+        return isUpstream ? confirmUpstream(simulated) : simulated;
     }
 
     /** Upstream's output and verdict stand, so a failure of the search is a warning. */
     private Outcome warnAndRunUpstream(Outcome simulated) throws IOException, InterruptedException {
-        String warning = simulated.isValid() ? simulated.result().warning()
-                : new SwarmPrinter(out).failsBeforeUpstream();
-        return simulated.decidedBy(engines.jepsen(), warned(engines.jepsen().run(simulated.request()), warning));
+        List<Finding> warnings = simulated.isValid() ? simulated.result().findings().problems()
+                : List.of(new SwarmPrinter(out).failsBeforeUpstream());
+        return simulated.decidedBy(engines.jepsen(),
+                ConclusiveRun.of(simulated.request(), engines.jepsen(), out).with(warnings));
     }
 
     /** If the installed Maelstrom lacks the test's faults, the simulator's verdict stands. */
     private Outcome confirmUpstream(Outcome simulated) throws IOException, InterruptedException {
         out.println();
-        Engine.Result result = engines.jepsen().confirm(simulated.request());
+        Engine.Result result = engines.jepsen().run(simulated.request());
         return result.ending() == Status.REFUSED ? simulated
-                : simulated.decidedBy(engines.jepsen(), warned(result, simulated.result().warning()));
-    }
-
-    private static Engine.Result warned(Engine.Result result, String warning) {
-        return result.ending() == Status.VALID && !warning.isEmpty() ? result.withWarning(warning) : result;
+                : simulated.decidedBy(engines.jepsen(), result.with(simulated.result().findings().problems()));
     }
 }

@@ -9,6 +9,7 @@ import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.Engines.SimEngine;
 import bench.program.ShellWords;
+import bench.report.finding.Finding;
 import bench.run.TestOptions;
 import bench.scenario.CommandWriter;
 import bench.search.RecordedRun;
@@ -83,7 +84,8 @@ record FailureDisplay(Context context, SimEngine engine, Request request, String
             printer.race();
         }
         printer.repeat(command(run.test()), test.plan() != null, mayBeSmaller);
-        return new Shown(test, shown.ending() != Status.VALID ? shown : shown.refuted(""));
+        return new Shown(test, shown.ending() != Status.VALID ? shown : shown.refuted(Finding.error(
+                Finding.Kind.SEARCH, "A run was %s, but its replay is valid.".formatted(run.result().cause()))));
     }
 
     /** The command that repeats a randomized run. */

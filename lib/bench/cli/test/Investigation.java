@@ -143,7 +143,7 @@ final class Investigation {
         WhyText.write(folder, answer, steps);
         keep(scenario, folder, SHRUNK);
         printer.report(new StoredRun(folder).report(context.installation()));
-        return new Engine.Result(cause.ending(), last.run(), last.store(), "");
+        return new Engine.Result(cause.ending(), last.run(), last.store(), last.findings());
     }
 
     private SimulationPool pool(int size) {

@@ -16,6 +16,7 @@ import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.Engines.SimEngine;
 import bench.program.go.GoSideEffects;
+import bench.report.finding.Finding;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.scenario.CommandWriter;
@@ -77,7 +78,7 @@ final class SwarmPhase {
     }
 
     /**
-     * Ends like the official run, or like the first failure. A valid result has no last word yet.
+     * Ends like the official run, or like the first failure.
      *
      * @param hasOfficialRun false if only upstream Maelstrom runs it
      */
@@ -146,11 +147,11 @@ final class SwarmPhase {
     private Engine.Result settle(Optional<TestOptions> scenario, Engine.Result valid) {
         FailureMemory kept = memory.orElseThrow();
         if (scenario.flatMap(this::failing).isPresent()) {
-            String warning = printer.scenarioStillFails();
+            Finding warning = printer.scenarioStillFails();
             new CounterexamplePrinter(context).stored(kept.scenarioFile(), display.bin());
-            return valid.withWarning(warning);
+            return valid.with(List.of(warning));
         } else if (isUndecided) {
-            return valid.withWarning(printer.noVerdict(context.shown(kept.folder())));
+            return valid.with(List.of(printer.noVerdict(context.shown(kept.folder()))));
         }
         printer.fixed();
         kept.forget();
@@ -198,7 +199,8 @@ final class SwarmPhase {
      * Gives idle cores to the randomized runs, if their nodes cannot disturb the official run through a file or a port.
      * Only a Go binary shows that.
      */
-    private Engine.Result runOfficialBeside(Part part, int count, boolean isRemembered) throws IOException {
+    private Engine.Result runOfficialBeside(Part part, int count, boolean isRemembered)
+            throws IOException, InterruptedException {
         if (cores == 1 || !engine.canStall(request)) {
             return runOfficial(isRemembered);
         }
@@ -214,13 +216,14 @@ final class SwarmPhase {
         }
     }
 
-    private Engine.Result runOfficial(boolean isRemembered) throws IOException {
-        Engine.Result result = engine.run(request.goingOn());
+    private Engine.Result runOfficial(boolean isRemembered) throws IOException, InterruptedException {
+        Engine.Result result = ConclusiveRun.of(request.goingOn(), engine, context.out());
         boolean fails = result.ending().isFailure() && !result.gaveUp();
         if (fails && isRemembered) {
             printStillFails();
         } else if (fails) {
-            memory.ifPresent(kept -> kept.keep(request.options(), request.options(), display.args()));
+            TestOptions failed = result.checked().orElseThrow().test();
+            memory.ifPresent(kept -> kept.keep(failed, failed, display.args()));
         } else if (isRemembered && result.ending() != Status.VALID) {
             printer.noVerdict(context.shown(memory.orElseThrow().folder()));
         }
@@ -280,16 +283,17 @@ final class SwarmPhase {
         if (races.filter(RaceResult::isFatal).isPresent()) {
             printer.failed(race.orElseThrow(), official.isPresent());
             racePrinter.print(races.get());
-            printer.lastWord(Status.INVALID);
             Engine.Result before = official.orElseGet(() -> new Engine.Result(Status.UNKNOWN));
-            return before.refuted(race.get()).after(before);
+            return before.refuted(Finding.error(Finding.Kind.DATA_RACE, race.get())).after(before);
         }
         others.suspect().ifPresent(suspect ->
                 new CounterexamplePrinter(context).repeat(display.command(suspect.run().test()), false, false));
         printer.passed(others, official.isPresent());
         races.ifPresent(racePrinter::print);
         Engine.Result valid = official.orElseGet(() -> new Engine.Result(Status.VALID));
-        return SwarmPrinter.evidence(others).or(() -> race).map(valid::withWarning).orElse(valid);
+        return valid.with(Stream.concat(
+                SwarmPrinter.evidence(others).map(why -> Finding.warning(Finding.Kind.SEARCH, why)).stream(),
+                race.map(where -> Finding.warning(Finding.Kind.DATA_RACE, where)).stream()).toList());
     }
 
     /** Prints the bug that the randomized runs show. Empty if it does not happen without other runs beside it. */
@@ -302,8 +306,7 @@ final class SwarmPhase {
         };
         if (others.failure().isEmpty()) {
             headline.run();
-            printer.lastWord(Status.INVALID);
-            return Optional.of(before.refuted(evidence.orElseThrow()).after(before));
+            return evidence.map(why -> before.refuted(Finding.error(Finding.Kind.SEARCH, why)).after(before));
         }
         return show(others.failure().get().run(), headline, cores == 1).map(shown -> shown.after(before));
     }

@@ -27,9 +27,12 @@ import bench.cli.watch.WatchLoop;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.Engines;
+import bench.history.format.EdnMap;
 import bench.program.Program;
 import bench.program.ShellWords;
 import bench.program.StaleBinary;
+import bench.report.FinishedRun;
+import bench.report.console.Summary;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.scenario.Scenario;
@@ -365,6 +368,9 @@ public class TestCommand extends Subcommand {
                 isGraded(), level != null);
         EngineSequence.Outcome last = new EngineSequence(cli.engines, context().out(), rules,
                 isFollowed() ? Optional.of(this::search) : Optional.empty()).run(request, chosen);
+        if (last.result().ending() == Status.VALID) {
+            new Summary(context()).warning(last.result().findings());
+        }
         if (level != null) {
             Progress.note(context(), level, request.file(), last.engine().name(), last.result());
         }
@@ -394,9 +400,10 @@ public class TestCommand extends Subcommand {
     /** Gives the result to whoever waits for it. */
     void handOn(Engine chosen, Engine.Result result, Optional<TestResult.Search> search, long beginNanos)
             throws IOException {
-        output.handOn(context(), chosen, result, cli.engines.fallbacks().notes(), search, () -> TestResult.of(name(),
-                bin, chosen.name(), result.ending(), result.warning(), Duration.ofNanos(System.nanoTime() - beginNanos),
-                result.store(), result.run()).with(result.figures(), search));
+        output.handOn(context(), chosen, result, cli.engines.fallbacks().notes(), search, () -> new TestResult(name(),
+                bin, chosen.name(), result.ending(), result.findings(),
+                Duration.ofNanos(System.nanoTime() - beginNanos), result.store(),
+                result.run().map(FinishedRun::results).orElse(EdnMap.NONE), result.figures(), search));
     }
 
     private void lookInto(Request request, Engine chosen, Engine.Result result) throws IOException {
@@ -409,10 +416,11 @@ public class TestCommand extends Subcommand {
             context().out().println(CounterexamplePrinter.LIMITS);
         } else if (result.ending() == Status.INVALID && chosen == cli.engines.sim()
                 && request.options().plan() == null && result.checked().filter(RunResult::gaveUp).isEmpty()) {
+            long seed = result.checked().orElseThrow().test().seed();
             context().out().println("Find the step that caused it:  " + ShellWords.join(
                     typedForOneRun("--seed", "--watch", "--junit", "--json", "--test-count")
                             .startingWith("maelstrom", "why")
-                            .with(List.of("--seed", Long.toString(request.options().seed()))).all()));
+                            .with(List.of("--seed", Long.toString(seed))).all()));
         }
     }
 

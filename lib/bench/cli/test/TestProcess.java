@@ -10,13 +10,16 @@ import bench.base.term.WaitNotice;
 import bench.check.Status;
 import bench.cli.Cli;
 import bench.cli.print.TestResult;
+import bench.history.format.EdnMap;
 import bench.program.BuildMemo;
 import bench.program.Cache;
 import bench.program.ShellWords;
 import bench.report.StoredRun;
+import bench.report.finding.Findings;
 import bench.run.result.Figures;
 import bench.search.pool.Crew;
 import bench.search.seeds.Variants;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs a nested {@code maelstrom test} or {@code challenge}, in a child process or in this JVM. */
 public final class TestProcess {
@@ -76,8 +79,8 @@ public final class TestProcess {
             OptionalInt status = execution.run(words.with(List.of("--store-to", note.toString())), errors);
             Duration time = Duration.ofNanos(System.nanoTime() - begin);
             if (status.isEmpty()) {
-                return TestResult.of(test, program, "", Status.BROKEN, "The test did not finish within "
-                        + patience.toSeconds() + " s.", time, Optional.empty(), Optional.empty());
+                return TestResult.unfinished(test, program, Status.BROKEN,
+                        "The test did not finish within " + patience.toSeconds() + " s.", time);
             }
             Status ending = Status.ofStatus(status.getAsInt());
             String complaint = Files.readString(errors).lines().filter(line -> !line.startsWith(Cache.WAITING))
@@ -85,17 +88,18 @@ public final class TestProcess {
                     .collect(Collectors.joining("\n")).strip();
             List<String> run = Files.readAllLines(note);
             if (run.isEmpty()) {
-                return TestResult.of(test, program, "", ending, ending == Status.VALID ? "" : complaint, time,
-                        Optional.empty(), Optional.empty());
+                return ending == Status.VALID || complaint.isEmpty()
+                        ? new TestResult(test, program, "", ending, Findings.NONE, time)
+                        : TestResult.unfinished(test, program, ending, complaint, time);
             }
-            String reason = ending == Status.VALID || !run.get(1).isEmpty() ? run.get(1) : complaint;
             Optional<StoredRun> official = stored(run.get(2));
             Optional<StoredRun> decisive = stored(run.get(3));
             relay(program, String.join("\n", run.subList(5, run.size())));
-            return TestResult.of(test, program, run.getFirst(), ending, reason, time, decisive.map(StoredRun::folder),
-                    decisive.map(StoredRun::asFarAsItIsReadable))
-                    .with(official.map(each -> each.asFarAsItIsReadable().figures()).orElse(Figures.NONE),
-                            search(run.get(4)));
+            return new TestResult(test, program, run.getFirst(), ending,
+                    JsonMapper.shared().readValue(run.get(1), Findings.class), time, decisive.map(StoredRun::folder),
+                    decisive.map(each -> each.asFarAsItIsReadable().results()).orElse(EdnMap.NONE),
+                    official.map(each -> each.asFarAsItIsReadable().figures()).orElse(Figures.NONE),
+                    search(run.get(4)));
         } finally {
             Files.deleteIfExists(note);
             Files.deleteIfExists(errors);

@@ -5,15 +5,18 @@ import bench.base.Context;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
 import bench.base.shell.Words;
+import bench.base.term.Printable;
 import bench.base.term.StatusLine;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.kafka.CommittedOffsetsChecker;
-import bench.engine.Engine;
 import bench.engine.Engine.Request;
+import bench.engine.Engine;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Recording;
+import bench.history.format.EdnMap;
+import bench.net.Cluster;
 import bench.net.Message;
 import bench.node.LaunchSpec;
 import bench.node.LineReader;
@@ -23,14 +26,19 @@ import bench.report.FinishedRun;
 import bench.report.StoredRun;
 import bench.report.console.Summary;
 import bench.report.explain.Stories;
-import bench.report.explain.Story;
+import bench.report.explain.log.LoggedMistake;
 import bench.report.explain.log.LoggedMistakes;
+import bench.report.finding.Diagnosis;
+import bench.report.finding.ExceptionExplainer;
+import bench.report.finding.Finding;
+import bench.report.finding.Findings;
+import bench.report.finding.Incident;
 import bench.run.TestOptions;
 import bench.run.result.Figures;
 import bench.run.result.Judge;
 import bench.run.result.RequirementChecker;
-import bench.run.storage.Store;
 import bench.run.storage.Store.StoredCommand;
+import bench.run.storage.Store;
 import bench.scenario.CommandWriter;
 
 /**
@@ -65,18 +73,10 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
                         "Upstream Maelstrom 0.2.4 has only the fault partition; --engine sim has all faults"));
     }
 
-    /** It ends as Maelstrom says, or invalid if Maelstrom found the run valid but a limit is exceeded. */
+    /** It ends as Maelstrom says, or invalid if Maelstrom accepts a run that misses a limit or a requirement. */
     @Override
     public Result run(Request request) throws IOException, InterruptedException {
-        return run(request, false);
-    }
-
-    /** The same with a progress line in place of Maelstrom's output, which goes to a file in the run's folder. */
-    public Result confirm(Request request) throws IOException, InterruptedException {
-        return run(request, true);
-    }
-
-    private Result run(Request request, boolean isQuiet) throws IOException, InterruptedException {
+        boolean isQuiet = isQuiet(request);
         Context context = builder.context();
         Path installed = maelstrom.orElseThrow(() -> new InstallException(
                 "--engine jepsen: Maelstrom is not installed; maelstrom install fetches it"));
@@ -109,11 +109,17 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
                 }
                 StoredCommand test = request.writeTo(store.get(), this);
                 store.get().addJson();
-                run = explain(request.options(), test, ending, folder.get());
+                run = explain(request, test, ending, folder.get());
             }
-            return new Result(holdAgainst(request.options().limits(), ending, folder), run, folder,
-                    run.map(FinishedRun::warning).orElse(""));
+            boolean isInvalid = ending.isJudged() && run.filter(each -> each.ending() == Status.INVALID).isPresent();
+            return new Result(holdAgainst(request.options().limits(), isInvalid ? Status.INVALID : ending, folder),
+                    run, folder, run.map(FinishedRun::findings).orElse(Findings.NONE));
         }
+    }
+
+    /** Whether Maelstrom's output goes to a file, because a requirement may contradict its closing line. */
+    public static boolean isQuiet(Request request) {
+        return !request.options().required().isEmpty();
     }
 
     private int runQuietly(ProcessBuilder starter, Path log, TestOptions test)
@@ -174,14 +180,19 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
     }
 
     /**
-     * Tells what went wrong. The verdict is Maelstrom's; the bench's checkers only explain it. Returns nothing if the
+     * Tells what went wrong. The verdict is Maelstrom's, unless a requirement is violated. Returns nothing if the
      * run has no history that can be read.
      */
-    private Optional<FinishedRun> explain(TestOptions options, StoredCommand test, Status ending, Path store)
+    private Optional<FinishedRun> explain(Request request, StoredCommand test, Status ending, Path store)
             throws IOException {
+        TestOptions options = request.options();
+        LoggedMistakes log = mistakes(options.settings().nodes(), store);
         if (!Files.exists(store.resolve("history.edn")) || !Files.exists(store.resolve("net-journal"))) {
             try {
-                summary.broken(reason(store.resolve("jepsen.log")), mistakes(options.settings().nodes(), store), store);
+                summary.broken(new Findings(Stream.concat(
+                        reason(store.resolve("jepsen.log")).map(Printable::brief).stream(),
+                        log.all().stream().map(LoggedMistake::describe))
+                        .map(text -> Finding.error(Finding.Kind.BREAKDOWN, text)).toList()), store);
             } catch (IOException e) {
                 // Then Maelstrom's own words must do.
             }
@@ -200,20 +211,40 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
             JepsenJournal.replay(store, options.settings(), recording);
         }
         Stories stories = new Stories(options.workload(), history, recording::replay);
-        List<Story> told = stories.tell(Judge.judge(options, history));
-        Stories.incompleteness(recording).map(Story::title).ifPresent(summary::note);
+        List<Cluster.Warning> deaf = deafNodes(recording);
         CommittedOffsetsChecker commits = new CommittedOffsetsChecker(Message::isClient);
         recording.replay(commits);
-        Map<String, Verdict> advice = new RequirementChecker(options, history, List.of(), commits, List.of()).advice();
-        String warning = ending == Status.VALID ? Judge.warning(!stories.deafness().isEmpty(), advice) : "";
+        RequirementChecker requirements = new RequirementChecker(options, history,
+                deaf.stream().map(Cluster.Warning::node).toList(), commits, List.of());
+        Map<String, Verdict> verdicts = Judge.judge(options, history);
+        verdicts.putAll(requirements.verdicts());
+        List<Incident> incidents = new ArrayList<>(Incident.ofDeafNodes(deaf));
+        incidents.addAll(new ExceptionExplainer(options, stories.run, () -> request.sourceFiles(builder.context()))
+                .explain(log));
+        Findings findings = new Diagnosis(options, stories, incidents).ofChecked(verdicts, requirements.advice())
+                .and(StoredRun.incompleteness(recording));
+
         StoredRun stored = new StoredRun(store);
-        stored.warn(warning);
-        FinishedRun run = new FinishedRun(options.workload(), Optional.of(test), stored.read().results(), told);
+        boolean isOverruled = ending == Status.VALID && Judge.overall(requirements.verdicts()) == Status.INVALID;
+        stored.warn(ending == Status.VALID && !isOverruled ? findings.warning() : "");
+        EdnMap results = stored.read().results();
+        FinishedRun run = !isOverruled ? new FinishedRun(options.workload(), Optional.of(test), results, findings)
+                : new FinishedRun(options.workload(), Optional.of(test), results.with("valid?", false), findings.and(
+                        List.of(Finding.note("upstream Maelstrom accepts this run, but the level asks for more"))));
         stored.report(builder.context().installation(), run, recording, stories);
-        List<String> mistakes = new ArrayList<>(stories.deafness()); // Maelstrom has it only in stack traces
-        mistakes.addAll(mistakes(options.settings().nodes(), store));
-        summary.add(new Summary.Findings(run, stories, stories.tell(advice), mistakes, store));
+        summary.add(new Summary.Shown(run, stories, log, store));
         return Optional.of(run);
+    }
+
+    /** Maelstrom itself reports them only in stack traces. */
+    private static List<Cluster.Warning> deafNodes(Recording recording) {
+        List<Cluster.Warning> deaf = new ArrayList<>();
+        recording.replay((nanos, event) -> {
+            if (event instanceof Event.NodeChange change && change.state() == Event.State.DEAF) {
+                deaf.add(new Cluster.Warning(change.node(), nanos, change.why(), ""));
+            }
+        });
+        return deaf;
     }
 
     /** Why a test broke, as its log says. After a colon, the next line is what a node printed. */
@@ -231,7 +262,7 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
     }
 
     /** Maelstrom writes no times into the logs of nodes, but a mistake needs none. */
-    private static List<String> mistakes(List<String> nodes, Path store) throws IOException {
+    private static LoggedMistakes mistakes(List<String> nodes, Path store) throws IOException {
         LoggedMistakes mistakes = new LoggedMistakes();
         for (String node : nodes) {
             Path log = Store.nodeLog(store, node);
@@ -244,6 +275,6 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
                 }
             }
         }
-        return mistakes.lines();
+        return mistakes;
     }
 }

@@ -1,17 +1,14 @@
 package bench.report.explain;
 
 import module java.base;
-import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Anomaly;
-import bench.check.Phrases;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.history.History;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
-import bench.history.Recording;
 import bench.history.format.Json;
 import bench.node.NodeFailure;
 import bench.report.explain.broadcast.LostValue;
@@ -30,7 +27,6 @@ import bench.report.explain.trace.VersionTrace;
 import bench.report.explain.txn.DivergedReplicasExplainer;
 import bench.report.explain.txn.TxnAnomalyExplainer;
 import bench.run.result.Judge;
-import bench.run.storage.Store;
 
 /** Explains what went wrong in a run, based on its history and its journal. */
 public final class Stories {
@@ -53,8 +49,6 @@ public final class Stories {
 
     private static final Comparator<Violation> CAUSES_FIRST =
             Comparator.comparingInt(violation -> Anomaly.named(violation.anomaly()).rank());
-
-    private static final int MOST_MISTAKES = 3;
 
     private static final int MOST_LINES_OF_AN_EFFECT = 3;
 
@@ -140,13 +134,6 @@ public final class Stories {
         return CrashExplainer.tell(broken, run, log);
     }
 
-    /** What the reader of a run must know if not all of its events could be kept. */
-    public static Optional<Story> incompleteness(Recording recording) {
-        return recording.failure().map(failure -> new Story(List.of(
-                "The journal is incomplete: the report may lack messages, and explanations may miss them.",
-                "It could not be written: " + Store.reason(failure) + "."), List.of(), List.of()));
-    }
-
     /** All faults of a run with their times, one line each, such as {@code partition: n2 | n0 n1, 0 to 9.94 s}. */
     public List<String> faults() {
         return run.faults.lines(run.nodes());
@@ -162,26 +149,11 @@ public final class Stories {
         return Traffic.excess(messagesPerOperation, run::replay);
     }
 
-    /** The mistakes that nodes have logged. */
-    public List<String> mistakes() {
-        return run.log.lines();
-    }
-
-    /** Whom nobody listened to any more, and since when: one line for all nodes with one mistake, the first few. */
-    public List<String> deafness() {
-        return run.deafness.entrySet().stream().collect(Collectors.groupingBy(
-                        deaf -> Phrases.withoutValues(deaf.getValue().why()),
-                        LinkedHashMap::new, Collectors.toList())).values().stream().limit(MOST_MISTAKES)
-                .map(same -> "Maelstrom stopped listening to %s at %.3f s, because %s.".formatted(
-                        Nouns.list(same.stream().map(Map.Entry::getKey).toList(), 1),
-                        same.getFirst().getValue().nanos() / 1e9, same.getFirst().getValue().why())).toList();
-    }
-
     /** Tells no more than the most lines; the circumstances yield first, and never how much else is wrong. */
     private Story tell(Violation violation, boolean quotesLog) {
         Story story = told(violation);
         List<String> last = new ArrayList<>(violation.others().lines());
-        if (quotesLog && !violation.anomaly().equals(Judge.LIMITS) && mistakes().isEmpty()) {
+        if (quotesLog && !violation.anomaly().equals(Judge.LIMITS) && run.log.all().isEmpty()) {
             List<LogExcerpt.Line> errors = run.log.rest.errors();
             (errors.isEmpty() && story.clues().messages().isEmpty() ? logOfSmallRun() : errors)
                     .forEach(line -> last.add(line.quote()));

@@ -2,7 +2,6 @@ package bench.report.explain;
 
 import module java.base;
 import bench.history.Op;
-import bench.history.format.Edn;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
 
@@ -13,9 +12,6 @@ import bench.history.format.Keyword;
 public record Story(List<String> text, Hint advice, List<Integer> operations, Clues clues) {
 
     static final int MOST_LINES = 8;
-
-    /** Stands beside {@code results.edn}, which may be Maelstrom's own. A report can be made again from it. */
-    public static final String FILE = "stories.edn";
 
     /** The title of each run that broke in former releases, which gave the reason in the next line. */
     private static final String BROKE = "The test broke";
@@ -69,27 +65,8 @@ public record Story(List<String> text, Hint advice, List<Integer> operations, Cl
         return new Story(List.of(BROKE, why), List.of(), List.of());
     }
 
-    public static void write(Path folder, List<Story> stories) throws IOException {
-        Files.writeString(folder.resolve(FILE), Edn.write(stories.stream().map(Story::toMap).toList()) + "\n");
-    }
-
-    /** The stories of a run; none if it has no such file. */
-    public static List<Story> read(Path folder) throws IOException {
-        Path file = folder.resolve(FILE);
-        return Files.exists(file) ? all(Edn.read(Files.readString(file))) : List.of();
-    }
-
-    /** The stories of an old run, which are among its results. */
-    public static List<Story> among(EdnMap results) {
-        return all(results.get("stories"));
-    }
-
-    private static List<Story> all(Object list) {
-        return list instanceof List<?> stories ? stories.stream().map(EdnMap::of).map(Story::of).toList() : List.of();
-    }
-
     /** Takes what {@link #toMap} has made. */
-    private static Story of(EdnMap story) {
+    public static Story of(EdnMap story) {
         String title = story.get("title", String.class)
                 .orElseThrow(() -> new IllegalArgumentException("a story has no title"));
         return new Story(List.of(title), story.list("hint", String.class),

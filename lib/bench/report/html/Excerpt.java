@@ -8,6 +8,7 @@ import bench.history.Op;
 import bench.history.format.Json;
 import bench.net.Message;
 import bench.report.FinishedRun;
+import bench.report.finding.Finding;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -67,7 +68,7 @@ public final class Excerpt {
     Excerpt(Consumer<Journal> events, FinishedRun run, long maxBytes) {
         this.events = events;
         this.mostLogBytes = maxBytes / SHARE_OF_LOGS;
-        run.stories().forEach(story -> {
+        run.findings().problems().stream().map(Finding::evidence).forEach(story -> {
             marks.addAll(story.operations());
             kept.addAll(story.clues().messages());
         });

@@ -12,7 +12,7 @@ import bench.history.format.Json;
 import bench.history.format.Keyword;
 import bench.report.FinishedRun;
 import bench.report.explain.Run;
-import bench.report.explain.Story;
+import bench.report.finding.Finding;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -97,7 +97,7 @@ public final class Report {
                 "type", kind.type(), "src", kind.src(), "count", count)));
         return Json.write(Keyword.map("title", run.workload(), "ending", run.ending().toString(),
                 "facts", run.facts().stream().map(fact -> List.of(fact.name(), fact.value())).toList(),
-                "stories", run.stories().stream().map(Story::toMap).toList(), "why", why, "steps", steps,
+                "stories", run.findings().problems().stream().map(Finding::toMap).toList(), "why", why, "steps", steps,
                 "leftOut", omission.words(), "nodesHearAll", omission.nodesHearAll(), "omitted", omitted,
                 "valueFields", omission.nodesHearAll() ? known.valueFields().all() : List.of(),
                 "faults", known.faults.shown(known.nodes())))

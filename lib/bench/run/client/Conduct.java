@@ -40,6 +40,15 @@ public final class Conduct {
             this.words = words;
             this.advice = advice;
         }
+
+        /** What a node has done, as the rest of a sentence. */
+        public String words() {
+            return words;
+        }
+
+        public String advice() {
+            return advice;
+        }
     }
 
     /** One offence with one type of message: who did it, how often, when first, and what the client got then. */
@@ -52,8 +61,8 @@ public final class Conduct {
         }
 
         public String describe() {
-            return "Node %s %s, %s, first at %.3f s: %s\n    %s".formatted(Nouns.list(nodes, 1), offence.words,
-                    Nouns.times(count), nanos / 1e9, first, offence.advice);
+            return "Node %s %s, %s, first at %.3f s: %s".formatted(Nouns.list(nodes, 1), offence.words,
+                    Nouns.times(count), nanos / 1e9, first);
         }
     }
 

@@ -2,9 +2,7 @@ package bench.run.result;
 
 import module java.base;
 import bench.check.kafka.OpRecords;
-import bench.check.liveness.FaultPeriod;
 import bench.history.History;
-import bench.history.Op;
 import bench.history.format.Json;
 import bench.net.EventLoop.Lateness;
 import bench.run.TestOptions;
@@ -14,22 +12,8 @@ public final class Caveats {
 
     /** If events are this late, the bench may distort a latency quantile noticeably. */
     private static final long LATE_MILLIS = 5;
-    private Caveats() {
-    }
 
-    /** Says how long the network was cut. Some partitions cut nothing, such as a minority third or a ring of two. */
-    public static String partitions(History history) {
-        List<Op> partitions = history.ops().stream().filter(op -> op.f().equals("start-partition")).toList();
-        List<FaultPeriod> effective = FaultPeriod.in(history).stream()
-                .filter(period -> period.fault().equals(FaultPeriod.PARTITION)).toList();
-        long cutNanos = effective.stream().mapToLong(FaultPeriod::durationNanos).sum();
-        if (effective.isEmpty()) {
-            return "no partition blocked any link, so the verdict says nothing about partitions; run it again, or with "
-                    + "more nodes";
-        }
-        return "the network was partitioned for %.1f s".formatted(cutNanos / 1e9)
-                + (effective.size() == partitions.size() ? ""
-                        : ", by %d of %d partitions".formatted(effective.size(), partitions.size()));
+    private Caveats() {
     }
 
     /** Says that the machine was too busy for exact latencies; empty if it was not. */

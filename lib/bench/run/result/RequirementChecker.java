@@ -25,7 +25,7 @@ import bench.run.TestRun;
  */
 public final class RequirementChecker {
 
-    static final String DEAF_NODE = "deaf-node";
+    public static final String DEAF_NODE = "deaf-node";
 
     private final TestOptions options;
     private final History history;

@@ -4,6 +4,8 @@ import module java.base;
 import bench.check.Status;
 import bench.cli.print.JUnitFile;
 import bench.cli.print.TestResult;
+import bench.report.finding.Finding;
+import bench.report.finding.Findings;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +20,9 @@ class JUnitFileTest {
     private Path folder;
 
     private static TestResult result(String program, String level, Status ending, String... story) {
-        return new TestResult(level, program, "sim", ending, List.of(story), Duration.ofMillis(1500));
+        Findings findings = story.length == 0 ? Findings.NONE : Findings.of(Finding.of(Finding.Kind.VIOLATION,
+                ending == Status.VALID ? Finding.Severity.WARNING : Finding.Severity.ERROR, String.join("\n", story)));
+        return new TestResult(level, program, "sim", ending, findings, Duration.ofMillis(1500));
     }
 
     private Element write(TestResult... results) throws Exception {

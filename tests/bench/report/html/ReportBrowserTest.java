@@ -6,6 +6,8 @@ import bench.report.FinishedRun;
 import bench.report.StoredRun;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.Story;
+import bench.report.finding.Finding;
+import bench.report.finding.Findings;
 import bench.report.html.Report;
 import bench.run.storage.Store.StoredCommand;
 import java.awt.Color;
@@ -125,7 +127,8 @@ class ReportBrowserTest {
         Story story = new Story(List.of("7 is lost", "n0 sent it once."), List.of(), List.of(),
                 new Story.Clues("", List.of(1L), List.of(), List.of(new SourceExcerpt("n0 sent it at a.py:10.", "a.py",
                         10, 9, List.of("for peer in peers:", code), List.of(1L), List.of()))));
-        open("hello", new FinishedRun("broadcast", ReportSample.results(), List.of(story)));
+        open("hello", new FinishedRun("broadcast", ReportSample.results(),
+                Findings.of(Finding.error(Finding.Kind.VIOLATION, story))));
         assertEquals("n0 sent it at a.py:10.", text(".story .source figcaption span"));
         assertEquals("10" + code, text(".story .source mark").replaceFirst("\\s*send", "send").strip());
         element(".story .source button.mark").click();
@@ -191,7 +194,7 @@ class ReportBrowserTest {
     @Test
     void whatIsCopiedIsTheCommandEvenIfItIsShownOtherwise() throws IOException {
         StoredCommand test = new StoredCommand("live", List.of("test", "--bin", "/a b/\u202eyp.java"));
-        open("hello", new FinishedRun("broadcast", Optional.of(test), ReportSample.results(), List.of()));
+        open("hello", new FinishedRun("broadcast", Optional.of(test), ReportSample.results(), Findings.NONE));
         assertTrue(text("#steps").contains("'/a b/\\u202eyp.java'"), text("#steps"));
         browser.findElements(By.cssSelector(".copy")).getLast().click();
         press("v");

@@ -13,6 +13,7 @@ import bench.history.format.Edn;
 import bench.history.format.EdnMap;
 import bench.history.format.JournalFile;
 import bench.report.FinishedRun;
+import bench.report.finding.Findings;
 import bench.report.html.Report;
 import bench.run.storage.Store.StoredCommand;
 import org.junit.jupiter.api.Test;
@@ -60,7 +61,7 @@ class ReportTest {
         StoredCommand test =
                 new StoredCommand("sim", List.of("test", "--seed", "1", "--bin", folder + "/my_node.java"));
         String page = page(Report.write(Optional.empty(), run,
-                new FinishedRun("broadcast", Optional.of(test), ReportSample.results(), List.of())));
+                new FinishedRun("broadcast", Optional.of(test), ReportSample.results(), Findings.NONE)));
         String outside = "\\b(src|href)=\"(?!data:)|@import|url\\((?!data:)";
         assertFalse(Pattern.compile(outside).matcher(page).find());
         assertFalse(page.contains(folder.toString()));
@@ -160,7 +161,7 @@ class ReportTest {
 
     @Test
     void aFigureHasThreeDigitsAndAVerdictIsOneWord() {
-        FinishedRun run = new FinishedRun("broadcast", ReportSample.results(), List.of());
+        FinishedRun run = new FinishedRun("broadcast", ReportSample.results(), Findings.NONE);
         assertEquals(Status.INVALID, run.ending());
         assertEquals(List.of(new FinishedRun.Fact("operations", "all 4 answered"),
                 new FinishedRun.Fact("messages", "0.873 server messages per operation"),
@@ -173,7 +174,7 @@ class ReportTest {
                 {:stats {:valid? true, :count 12, :ok-count 8, :fail-count 1, :info-count 3,
                          :by-f {:crash {:valid? false, :count 2, :ok-count 0, :fail-count 0, :info-count 2},
                                 :send {:valid? true, :count 10, :ok-count 8, :fail-count 1, :info-count 1}}}}""")),
-                List.of());
+                Findings.NONE);
         assertEquals(List.of(new FinishedRun.Fact("operations",
                 "10: 8 succeeded, 1 failed, 1 with an unknown outcome; 2 clients crashed on purpose")),
                 run.facts());

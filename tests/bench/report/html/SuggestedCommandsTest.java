@@ -4,6 +4,7 @@ import module java.base;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
 import bench.report.FinishedRun;
+import bench.report.finding.Findings;
 import bench.report.html.Report;
 import bench.run.storage.Store.StoredCommand;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +30,7 @@ class SuggestedCommandsTest {
 
     private List<String> commands(String engine, List<String> words, FinishedRun run) throws IOException {
         String page = Files.readString(Report.write(Optional.empty(), folder, new FinishedRun(run.workload(),
-                Optional.of(new StoredCommand(engine, words)), run.results(), run.stories())));
+                Optional.of(new StoredCommand(engine, words)), run.results(), run.findings())));
         int from = page.indexOf("id=\"head\">") + "id=\"head\">".length();
         JsonNode head = JsonMapper.shared().readTree(page.substring(from, page.indexOf("</script>", from)));
         return head.path("steps").valueStream().map(step -> step.path("command").asString()).toList();
@@ -84,9 +85,9 @@ class SuggestedCommandsTest {
                 commands("sim", test, ReportSample.run("lost")));
         EdnMap tooMany = new EdnMap(Keyword.map("valid?", false, "limits", Keyword.map("valid?", false)));
         assertEquals(List.of("maelstrom hint", again),
-                commands("sim", test, new FinishedRun("broadcast", tooMany, List.of())));
+                commands("sim", test, new FinishedRun("broadcast", tooMany, Findings.NONE)));
         assertEquals(List.of(again),
-                commands("sim", test, new FinishedRun("broadcast", EdnMap.NONE.with("valid?", true), List.of())));
+                commands("sim", test, new FinishedRun("broadcast", EdnMap.NONE.with("valid?", true), Findings.NONE)));
         Files.copy(Shell.home().resolve("tests/released/cb090b7/stored/broadcast/20261218T182506.049/why.json"),
                 folder.resolve("why.json"));
         assertEquals(List.of("maelstrom hint", again), commands("sim", test, ReportSample.run("lost")),

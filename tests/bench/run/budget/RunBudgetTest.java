@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.Story;
+import bench.report.finding.Findings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -25,7 +26,7 @@ class RunBudgetTest {
     }
 
     private Story story() throws IOException {
-        return Story.read(folder.resolve("store/latest")).getFirst();
+        return Findings.read(folder.resolve("store/latest")).explanations().getFirst();
     }
 
     private void assertFails(Shell.Result result, String hint, String comment) throws IOException {

@@ -12,6 +12,7 @@ import bench.report.explain.Hint;
 import bench.report.explain.RootCause;
 import bench.report.explain.Run;
 import bench.report.explain.Story;
+import bench.report.explain.log.LoggedMistake;
 import bench.report.explain.trace.Carriers;
 import bench.report.explain.trace.Delivery;
 import bench.report.explain.trace.Retries;
@@ -66,9 +67,9 @@ public final class LostValue {
         if (!untold.isEmpty()) {
             lines.add(run.silence().orElseGet(() -> whyUntold(untold)));
         }
-        Optional<String> hint = hintOfReceivers().or(() -> sending.map(RootCause::hint)).or(() -> hintOfUntold(untold));
-        return usual.withText(lines).withHint(run.log.hint().map(Hint::of).or(() -> hintOfDeafSender(untold))
-                        .or(() -> hint.map(Hint::named)).orElse(usual.advice()))
+        Optional<String> hint = run.log.has(LoggedMistake.Kind.UNCAUGHT_TIMEOUT) ? Optional.of("unanswered")
+                : hintOfReceivers().or(() -> sending.map(RootCause::hint)).or(() -> hintOfUntold(untold));
+        return usual.withText(lines).withHint(hint.map(Hint::named).orElse(usual.advice()))
                 .withClues(new Story.Clues(usual.clues().value(), decisive, List.of()));
     }
 
@@ -104,14 +105,6 @@ public final class LostValue {
                 .flatMap(node -> retries.after(carriers.to(node)).stream()).findFirst()
                 .or(() -> untold.stream().flatMap(node -> retries.silence(run.nodeOf(known), node).stream())
                         .findFirst());
-    }
-
-    /** A deaf node that had the value may have sent it, because the journal lacks what such a node writes. */
-    private Optional<Hint> hintOfDeafSender(List<String> untold) {
-        return untold.isEmpty() ? Optional.empty()
-                : run.nodes().stream().filter(node -> hadIt(node) || firstArrival(node).isPresent())
-                        .flatMap(node -> run.deafness(node).map(why -> Hint.named("deaf-sender", node, why)).stream())
-                        .findFirst();
     }
 
     /** Advice if no message carried the value. Nodes may encode values, such as in ranges, which proves nothing. */

@@ -23,7 +23,6 @@ public final class CrashExplainer implements Journal {
 
     /** The time that the bench puts before a line of a log, and the one that Go's logger does. */
     private static final Pattern TIMES = Pattern.compile("^\\S+ s {2}(?:[\\d/]{10} [\\d:.]+ )?");
-    private static final String BEFORE_THE_CRASH = "The last message before the crash";
 
     private final NodeFailure broken;
     private final Optional<LoggedMistakes.Thrown> thrown;
@@ -43,11 +42,6 @@ public final class CrashExplainer implements Journal {
     public static Story tell(NodeFailure broken, Run run, List<String> log) {
         return broken.kind().isRunaway() ? RunawayExplainer.explain(broken, run)
                 : new CrashExplainer(broken, run).tell(log);
-    }
-
-    /** The line of an explanation that quotes the last message before a crash; empty if the node did not crash. */
-    public static Optional<String> lastMessage(Story story) {
-        return story.lines().stream().filter(line -> line.startsWith(BEFORE_THE_CRASH)).findFirst();
     }
 
     /** The stack trace at the end of a crashed node's log, innermost first; empty if the node did not crash. */
@@ -118,7 +112,7 @@ public final class CrashExplainer implements Journal {
         }
         if (last != null) {
             lines.add("%s came from %s at %s: %s".formatted(
-                    hasCrashed ? BEFORE_THE_CRASH : "The last message that it received", last.src(),
+                    hasCrashed ? "The last message before the crash" : "The last message that it received", last.src(),
                     Times.seconds(lastNanos), Phrases.plain(last.body())));
         }
         if (hasCrashed && !others.isEmpty()) {

@@ -8,7 +8,7 @@ import module java.base;
  */
 public final class LoggedExceptions {
 
-    private static final String PYTHON = "Traceback (most recent call last):";
+    static final String PYTHON = "Traceback (most recent call last):";
 
     /** What stands before each line of the exceptions in a Python group, which asyncio's TaskGroup raises. */
     private static final Pattern GROUP_MARGIN = Pattern.compile("^ {2,}\\| ");

@@ -2,26 +2,25 @@ package bench.report.explain.log;
 
 import module java.base;
 import bench.base.io.Resource;
-import bench.base.text.Nouns;
+import bench.base.term.Printable;
 import bench.check.Phrases;
 import bench.history.Event;
 import bench.history.Journal;
-import bench.report.explain.Hints;
+import bench.report.explain.log.LoggedMistake.Kind;
 
 /**
  * Finds mistakes in the nodes' code in their logs, each once: exceptions, and messages of other nodes that no handler
- * of the helper can take. Nobody else hears of the latter, because their sender gets no answer. What the helper logs
- * also hints at why a node lacks what others know.
+ * of the helper can take. Nobody else hears of the latter, because their sender gets no answer.
  */
 public final class LoggedMistakes implements Journal {
 
-    /** Such as {@code npe.java:22: the handler of Read failed}. */
-    private static final Pattern THROWN = Pattern.compile("(\\S+\\.java:\\d+): .*");
+    /** What the helper logs of a handler. Its second group is there if the handler threw an exception. */
+    private static final Pattern OF_HANDLER =
+            Pattern.compile("(\\S+\\.java:\\d+): (?:(.* failed: )|the handler of ).*");
     /** Its groups are there if no handler fits. Former helpers say it in the second way. */
-    private static final Pattern UNHANDLED = Pattern.compile("(?:A message of n\\d+ ends with"
+    private static final Pattern UNHANDLED = Pattern.compile("(?:A message of (?!c\\d+ )\\S+ ends with"
             + "|No reply to \\S+: its message has no msg_id\\. Otherwise it would get) "
             + "error (?:1[02]: ((.*?)(?:(?:; it was| in \\{).*)?)|13: .*)");
-    private static final Pattern TOO_LATE = Pattern.compile("No reply: (\\S+) has probably given up, .*");
 
     /** Maelstrom's libraries log each message like this. That is most of a log, and the journal has the messages. */
     static final Pattern COPIED_MESSAGE = Pattern.compile("[\\d/:. ]*+(?:Received|Sent|Sending) \\{");
@@ -43,41 +42,45 @@ public final class LoggedMistakes implements Journal {
 
     private final Map<String, LoggedExceptions> exceptions = new HashMap<>();
     private final Map<String, Thrown> last = new HashMap<>();
-    private final Map<String, String> words = new LinkedHashMap<>();
-    private final Map<String, Set<String>> nodes = new LinkedHashMap<>();
-    /** The nodes of which the helper has logged that handlers did not do their work to the end. */
-    private final Set<String> failed = new TreeSet<>();
-    private final Set<String> waiting = new TreeSet<>();
-    private final Set<String> unhandled = new TreeSet<>();
-    /** Those that have answered after their client had given up. */
-    public final Set<String> late = new HashSet<>();
+    private final Map<String, StackTraces> traces = new HashMap<>();
+    /** By a text that is the same for all occurrences. */
+    private final Map<String, LoggedMistake> mistakes = new LinkedHashMap<>();
+    private long lineCount;
     /** The lines that are none of these mistakes. */
     public final LogExcerpt rest = new LogExcerpt();
 
     @Override
     public void record(long nanos, Event event) {
-        if (event instanceof Event.Log(String node, String line) && !COPIED_MESSAGE.matcher(line).lookingAt()) {
-            Matcher thrown = THROWN.matcher(line);
-            Matcher lost = UNHANDLED.matcher(line);
-            Optional<String> exception = exceptions.computeIfAbsent(node, _ -> new LoggedExceptions()).next(line);
-            if (thrown.matches()) {
-                note(node, thrown.group(1), ", " + line);
-                if (line.contains(" failed: ")) {
-                    (line.contains(" has not answered within ") ? waiting : failed).add(node);
-                }
-            } else if (lost.matches()) {
-                unhandled.add(node);
-                if (lost.group(1) != null) {
-                    note(node, lost.group(2), " could not handle a message of another node: " + lost.group(1));
-                }
-            } else if (TOO_LATE.matcher(line).matches()) {
-                late.add(node);
-            } else if (exception.isPresent()) {
-                last.put(node, new Thrown(nanos, exception.get()));
-                note(node, Phrases.withoutValues(exception.get()), " logged: " + Phrases.plain(exception.get()));
-            } else {
-                rest.note(nanos, node, line);
+        if (event instanceof Event.Log(String node, String line)) {
+            lineCount++;
+            if (!COPIED_MESSAGE.matcher(line).lookingAt()) {
+                read(nanos, node, line);
             }
+        }
+    }
+
+    private void read(long nanos, String node, String line) {
+        Matcher handler = OF_HANDLER.matcher(line);
+        Matcher lost = UNHANDLED.matcher(line);
+        Optional<String> exception = exceptions.computeIfAbsent(node, _ -> new LoggedExceptions()).next(line);
+        StackTraces trace = traces.computeIfAbsent(node, _ -> new StackTraces());
+        if (handler.matches()) {
+            Kind kind = handler.group(2) == null ? Kind.UNHANDLED
+                    : line.contains(" has not answered within ") ? Kind.UNCAUGHT_TIMEOUT : Kind.EXCEPTION;
+            note(node, handler.group(1) + kind, new LoggedMistake(kind, nanos, ", " + Printable.brief(line)))
+                    .addToTrace(handler.group(1));
+        } else if (lost.matches()) {
+            if (lost.group(1) != null) {
+                note(node, lost.group(2), new LoggedMistake(Kind.UNHANDLED, nanos,
+                        " could not handle a message of another node: " + lost.group(1)));
+            }
+        } else if (exception.isPresent()) {
+            last.put(node, new Thrown(nanos, exception.get()));
+            trace.collect(exception.get(), line, note(node, Phrases.withoutValues(exception.get()), new LoggedMistake(
+                    Kind.EXCEPTION, nanos, " logged: " + Phrases.plain(exception.get())))::addToTrace);
+        } else {
+            trace.next(line);
+            rest.note(nanos, node, line);
         }
     }
 
@@ -85,27 +88,26 @@ public final class LoggedMistakes implements Journal {
         return Optional.ofNullable(last.get(node));
     }
 
-    private void note(String node, String mistake, String said) {
-        if (words.size() < MOST || words.containsKey(mistake)) {
-            words.putIfAbsent(mistake, said);
-            nodes.computeIfAbsent(mistake, _ -> new LinkedHashSet<>()).add(node);
+    /** Counts an occurrence, and returns it. Only the first one of each mistake is kept. */
+    private LoggedMistake note(String node, String key, LoggedMistake occurrence) {
+        if (mistakes.size() < MOST || mistakes.containsKey(key)) {
+            mistakes.computeIfAbsent(key, _ -> occurrence).occurredOn(node);
         }
+        return occurrence;
     }
 
-    /** Such as {@code n0 and 4 more, npe.java:22: …}, with the cause if it can be told; the first few only. */
-    public List<String> lines() {
-        return words.entrySet().stream().map(entry -> Nouns.list(List.copyOf(nodes.get(entry.getKey())), 1)
-                + entry.getValue() + cause(entry.getValue()).map(". "::concat).orElse("")).toList();
+    /** The first few mistakes. */
+    public List<LoggedMistake> all() {
+        return List.copyOf(mistakes.values());
     }
 
-    /** Why a node may not know what others know; empty if the logs do not say. */
-    public Optional<List<String>> hint() {
-        if (!failed.isEmpty()) {
-            return Optional.of(Hints.named("handler-failed", Nouns.oneOf(List.copyOf(failed))));
-        } else if (!unhandled.isEmpty()) {
-            return Optional.of(Hints.named("unhandled", Nouns.list(List.copyOf(unhandled))));
-        }
-        return Optional.of(Hints.named("unanswered")).filter(_ -> !waiting.isEmpty());
+    public boolean has(Kind kind) {
+        return mistakes.values().stream().anyMatch(mistake -> mistake.kind() == kind);
+    }
+
+    /** How many lines all nodes have logged. */
+    public long lineCount() {
+        return lineCount;
     }
 
     /** What lies behind an exception in a log, or behind its end; empty if its words say it. */

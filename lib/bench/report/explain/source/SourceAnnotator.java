@@ -55,7 +55,7 @@ public final class SourceAnnotator {
     /** The innermost line of the program in a stack trace that a node has logged. It needs no replay. */
     public static List<SourceExcerpt> ofLoggedStack(List<Frame> stack, SourceFiles files) {
         return files.own(stack).stream().limit(1).map(line -> files.quote(
-                "The end of the log points to %s.".formatted(files.name(line)), line, 2, 1, List.of(), List.of()))
+                "The log points to %s.".formatted(files.name(line)), line, 2, 1, List.of(), List.of()))
                 .toList();
     }
 

@@ -33,10 +33,10 @@ class Stories {
   }
 
   story(story) {
-    const {title, lines, hint, log = [], source = []} = story;
+    const {title, lines, hint, log = [], source = [], severity = "error"} = story;
     const items = [title, ...lines].map((line, i) => element(i === 0 ? "h2" : "li", {}, element("span", {}, line)));
     this.places(story).forEach(({index, of, line}) => items[line + 1].append(this.markButton(of, index)));
-    return element("article", {class: "story"}, items[0], element("ol", {}, ...items.slice(1)),
+    return element("article", {class: `story ${severity}`}, items[0], element("ol", {}, ...items.slice(1)),
         ...(log.length === 0 ? [] : [element("pre", {class: "log"}, log.join("\n"))]),
         ...(hint.length === 0 ? [] : [element("p", {class: "hint"}, hint.join(" "))]),
         ...source.map(excerpt => sourceFigure(excerpt, ...this.places(story)

@@ -1,0 +1,129 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.history.Event;
+import bench.node.stack.Frame;
+import bench.report.explain.log.LoggedMistake;
+import bench.report.explain.log.LoggedMistakes;
+import bench.report.finding.Finding.Kind;
+import bench.report.finding.Finding;
+import bench.report.finding.Findings;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The earliest cause leads, wherever a result is shown, and no warning is left out. */
+class FindingsTest {
+
+    private static final int SCREEN_LINES = 40;
+
+    @RegisterExtension
+    static final Workplace WORKPLACE = new Workplace();
+
+    private final Path folder = WORKPLACE.folder();
+
+    /** Writes an echo node whose handler begins with this statement, in line 8. */
+    private void echo(String statement) throws IOException {
+        Files.writeString(folder.resolve("node.java"), """
+                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //SOURCES %s
+                record Echo(Object echo) {}
+                record EchoOk(Object echo) {}
+                int count;
+                void main() {
+                    Maelstrom.serve(node -> node.on(Echo.class, request -> {
+                        %s
+                        return new EchoOk(request.echo());
+                    }));
+                }
+                """.formatted(Shell.home().resolve("lib/Maelstrom.java"), statement));
+    }
+
+    private Shell.Result maelstrom(String command) {
+        return MaelstromCommand.run(folder, command.split(" "));
+    }
+
+    private Finding leading() throws IOException {
+        return Findings.read(folder.resolve("store/latest")).ranked().getFirst();
+    }
+
+    @Test
+    void errorsComeBeforeWarningsAndCausesBeforeViolations() {
+        Findings findings = Findings.of(Finding.note("late"), Finding.warning(Kind.VIOLATION, "odd"),
+                Finding.error(Kind.VIOLATION, "lost"), Finding.warning(Kind.DATA_RACE, "race"),
+                Finding.error(Kind.EXCEPTION, "thrown"));
+        assertEquals(List.of("thrown", "lost", "odd", "race", "late"),
+                findings.ranked().stream().map(Finding::label).toList());
+        assertEquals("odd, race", findings.warning());
+    }
+
+    @Test
+    void anExceptionLeadsOnTheConsoleAndInAllFiles() throws IOException {
+        echo("if (++count > 7) throw new IllegalStateException(\"worn out\");");
+        Shell.Result result = maelstrom("challenge 1 node.java --json result.json --junit result.xml");
+        assertEquals(1, result.status(), result.out());
+        assertTrue(result.out().contains("> 8 |"), result.out());
+        assertTrue(result.out().lines().count() <= SCREEN_LINES, result.out());
+        assertFalse(result.out().contains("Everything looks good"), result.out());
+        assertEquals(8, leading().location().orElseThrow().line());
+
+        JsonNode json = JsonMapper.shared().readTree(folder.resolve("result.json"));
+        assertEquals("exception", json.at("/findings/0/kind").asString());
+        assertEquals("violation", json.at("/findings/1/kind").asString());
+        assertEquals(leading().evidence().title(), json.at("/story/0").asString());
+        assertTrue(Files.readString(folder.resolve("result.xml")).contains("message=\"n0, node.java:8"));
+    }
+
+    @Test
+    void aPlainTestKeepsItsVerdictAndWarnsLast() throws IOException {
+        echo("if (++count > 7) throw new IllegalStateException(\"worn out\");");
+        Shell.Result result = maelstrom("test -w echo --bin node.java --node-count 1 --time-limit 10");
+        assertEquals(0, result.status(), result.out());
+        List<String> lines = result.out().lines().toList().reversed();
+        assertTrue(lines.get(1).startsWith("Everything looks good"), result.out());
+        assertTrue(lines.getFirst().startsWith("Warning     an exception at node.java:8, "), result.out());
+    }
+
+    @Test
+    void aWrongAddressLeadsAndTheNodesOutputIsNamed() throws IOException {
+        echo("if (++count == 4) { IO.println(\"hello\"); node.send(\"n7\", request); }");
+        Shell.Result result = maelstrom("challenge 1 node.java");
+        assertEquals(1, result.status(), result.out());
+        assertEquals(Kind.DEAF_NODE, leading().kind());
+        assertTrue(leading().evidence().title().contains("'n7'"), result.out());
+        assertEquals(8, leading().location().orElseThrow().line());
+        assertTrue(result.out().contains("the nodes printed 1 line: "), result.out());
+    }
+
+    @Test
+    void aStackTraceIsFoundBeforeItsExceptionAndAfterIt() {
+        LoggedMistakes log = new LoggedMistakes();
+        """
+                Exception in thread Thread-1 (tick):
+                Traceback (most recent call last):
+                  File "/app/node.py", line 20, in tick
+                  File "/app/node.py", line 9, in peers
+                KeyError: 'n1'
+                TypeError: seen.add is not a function
+                    at onGossip (/app/node.js:31:8)
+                other.js:5: an ordinary line
+                """.lines().forEach(line -> log.record(0, new Event.Log("n0", line)));
+        assertEquals(List.of(List.of(new Frame("/app/node.py", 9), new Frame("/app/node.py", 20)),
+                List.of(new Frame("/app/node.js", 31))), log.all().stream().map(LoggedMistake::stack).toList());
+        assertEquals(List.of(true, false), log.all().stream().map(LoggedMistake::endedThread).toList());
+    }
+
+    @Test
+    void aRunWhosePartitionsSeparateNothingIsRepeatedOnlyForALevel() throws IOException {
+        echo("");
+        String test = "test -w echo --bin node.java --node-count 2 --time-limit 2 --nemesis partition --seed ";
+        int seed = IntStream.rangeClosed(1, 20).filter(each -> maelstrom(test + each).out().contains("proves little"))
+                .findFirst().orElseThrow();
+        assertEquals(Kind.UNTESTED, leading().kind());
+        assertEquals(0, maelstrom(test + seed + " --require liveness").status());
+        assertEquals(Findings.NONE, Findings.read(folder.resolve("store/latest")));
+    }
+}
