@@ -131,7 +131,7 @@ final class EmbeddedRun {
         }
         String log = LastWords.end(Store.nodeLog(store.folder(), outcome.broken().node()));
         Story story = withSource(stories.tell(outcome.broken(), LastWords.of(log)), outcome.broken());
-        return diagnosis.ofBroken(Program.whyNotHere(request.file(), terminal)
+        return diagnosis.ofBroken(outcome.broken(), Program.whyNotHere(request.file(), terminal)
                 .map(why -> story.withHint(Hint.of(List.of(why)))).orElse(story));
     }
 

@@ -49,9 +49,8 @@ public record NodeFailure(Kind kind, String node, String reason, boolean isSimul
     }
 
     /** A crash if the node has exited, and otherwise a violation of the protocol. */
-    public NodeFailure(String node, String reason, boolean isSimulators, Optional<LaunchSpec> reader,
-                       OptionalLong exitNanos) {
-        this(exitNanos.isPresent() ? Kind.CRASH : Kind.PROTOCOL, node, reason, isSimulators, reader, exitNanos,
+    public NodeFailure(String node, String reason, OptionalLong exitNanos) {
+        this(exitNanos.isPresent() ? Kind.CRASH : Kind.PROTOCOL, node, reason, false, Optional.empty(), exitNanos,
                 Optional.empty());
     }
 

@@ -109,7 +109,7 @@ public final class TestRun {
 
         /** What a valid run leaves open, in a few words; mostly nothing. */
         public String warning() {
-            return Judge.warning(!warnings.isEmpty(), advice());
+            return Judge.warning(advice());
         }
     }
 
@@ -311,7 +311,15 @@ public final class TestRun {
                 serviceDice.reseed(plan.fork().seed());
             });
         }
-        interpreter.play(plan.calls(), next);
+        long lastHealNanos = plan.faults().stream().filter(change -> !change.begins())
+                .mapToLong(Plan.FaultChange::nanos).max().orElse(0);
+        interpreter.play(plan.calls(), () -> {
+            if (lastHealNanos > loop.now() && workload.audit(recorder.history()) != null) {
+                loop.at(lastHealNanos, next); // replicas cannot converge before that
+            } else {
+                next.run();
+            }
+        });
     }
 
     /** Waits a moment, which reveals a node that dies after its last reply. */
@@ -350,7 +358,7 @@ public final class TestRun {
 
     private Outcome outcome() {
         History history = recorder.history();
-        Caveats.lateness(loop.lateness()).ifPresent(notes::add);
+        Caveats.lateness(loop.lateness()).filter(_ -> broken == null).ifPresent(notes::add);
         RequirementChecker requirements = new RequirementChecker(options, history,
                 warnings.stream().map(Cluster.Warning::node).toList(), commits, audited.lostWrites());
         boolean auditCounts = isSimulated || options.required().contains(Requirement.SAFETY);
@@ -418,7 +426,7 @@ public final class TestRun {
     /** Ends the test early. What is left of it says nothing about the nodes. */
     private void abort(String node, String reason) {
         if (broken == null) {
-            broken = new NodeFailure(node, reason, false, Optional.empty(),
+            broken = new NodeFailure(node, reason,
                     cluster.node(node) == null ? OptionalLong.empty() : cluster.node(node).crashNanos());
             stats = network.stats();
             loop.stop();

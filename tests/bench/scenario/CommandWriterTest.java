@@ -38,6 +38,7 @@ class CommandWriterTest {
             --stress
             --stress --stall-at main.go:7 --stall-at ../store/log.go:12
             --without crash
+            --require liveness,safety
             --seed 7
             --node-count 3 --time-limit 20 --rate 100 --nemesis partition --latency 100 --max-msgs-per-op 30 --seed 7
             """;

@@ -146,7 +146,7 @@ public final class CounterexamplePrinter implements CounterexampleSearch.Listene
         } else if (actual.isValid()) {
             out.println("\nThe scenario shows a failure (" + expected + "), and this script no longer has it.");
         } else {
-            out.println("\n!!! The scenario expects this run to be " + expected + ", but it is " + actual + ".");
+            out.println("\n! The scenario expects this run to be " + expected + ", but it is " + actual + ".");
         }
     }
 }

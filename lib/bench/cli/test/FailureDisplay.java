@@ -55,7 +55,8 @@ record FailureDisplay(Context context, SimEngine engine, Request request, String
 
     /** A few operations exceed a limit on an average, too, and explain nothing. */
     private static boolean isWorthShrinking(RecordedRun run) {
-        return !run.result().cause().isOnlyLimits() || !run.test().limits().haveAverages();
+        return !run.result().isRunaway()
+                && (!run.result().cause().isOnlyLimits() || !run.test().limits().haveAverages());
     }
 
     /** A long run is replayed only once. Its output is held back until it is known whether it fails again. */
@@ -80,7 +81,8 @@ record FailureDisplay(Context context, SimEngine engine, Request request, String
         if (run.result().cause().isOnlyLimits() && !run.test().limits().equals(official)) {
             printer.metrics(run.result(), official);
         }
-        if (test.stallAt().isEmpty() && RaceDiagnosis.isRace(engine, request.withOptions(test))) {
+        if (test.stallAt().isEmpty() && !run.result().isRunaway()
+                && RaceDiagnosis.isRace(engine, request.withOptions(test))) {
             printer.race();
         }
         printer.repeat(command(run.test()), test.plan() != null, mayBeSmaller);

@@ -34,7 +34,6 @@ import bench.program.StaleBinary;
 import bench.report.FinishedRun;
 import bench.report.console.Summary;
 import bench.run.TestOptions;
-import bench.run.result.RunResult;
 import bench.scenario.Scenario;
 import bench.search.pool.Crew;
 import bench.search.pool.SeedWorker;
@@ -415,7 +414,8 @@ public class TestCommand extends Subcommand {
         } else if (result.onlyLimits()) {
             context().out().println(CounterexamplePrinter.LIMITS);
         } else if (result.ending() == Status.INVALID && chosen == cli.engines.sim()
-                && request.options().plan() == null && result.checked().filter(RunResult::gaveUp).isEmpty()) {
+                && request.options().plan() == null
+                && result.checked().filter(run -> run.outcome().broken() == null).isPresent()) {
             long seed = result.checked().orElseThrow().test().seed();
             context().out().println("Find the step that caused it:  " + ShellWords.join(
                     typedForOneRun("--seed", "--watch", "--junit", "--json", "--test-count")

@@ -226,11 +226,16 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
 
         StoredRun stored = new StoredRun(store);
         boolean isOverruled = ending == Status.VALID && Judge.overall(requirements.verdicts()) == Status.INVALID;
-        stored.warn(ending == Status.VALID && !isOverruled ? findings.warning() : "");
+        if (isOverruled) {
+            findings = findings.and(List.of(Finding.note("upstream Maelstrom accepts this run, but the level asks for "
+                    + "more")));
+        } else if (ending == Status.VALID) {
+            findings = findings.withErrorsAsWarnings();
+            stored.warn(findings.warning());
+        }
         EdnMap results = stored.read().results();
-        FinishedRun run = !isOverruled ? new FinishedRun(options.workload(), Optional.of(test), results, findings)
-                : new FinishedRun(options.workload(), Optional.of(test), results.with("valid?", false), findings.and(
-                        List.of(Finding.note("upstream Maelstrom accepts this run, but the level asks for more"))));
+        FinishedRun run = new FinishedRun(options.workload(), Optional.of(test),
+                isOverruled ? results.with("valid?", false) : results, findings);
         stored.report(builder.context().installation(), run, recording, stories);
         summary.add(new Summary.Shown(run, stories, log, store));
         return Optional.of(run);

@@ -6,6 +6,7 @@ import bench.base.term.WaitNotice;
 import bench.engine.Engine.Request;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.history.format.Json;
 import bench.net.Message;
 import bench.node.LaunchSpec;
 import bench.node.NodeContext;
@@ -21,9 +22,9 @@ import bench.node.preload.ShimBuild;
 import bench.node.preload.hook.StackHook;
 import bench.program.BuildException;
 import bench.program.Builder;
+import bench.program.ElfFile;
 import bench.program.NotSimulatableException;
 import bench.program.Program;
-import bench.program.ElfFile;
 import bench.program.discover.WatchedFiles;
 import bench.program.go.GoBuildInfo;
 import bench.run.Plan;
@@ -401,13 +402,15 @@ public final class SimulationProbe {
          * have answered init, so a mistake from then on is their own, and the test will show it.
          */
         private NodeFailure failure(TestOptions options, int nodes) {
-            LongAdder requests = new LongAdder();
+            Set<String> requestTypes = ConcurrentHashMap.newKeySet();
             NodeFailure broken = run(options, nodes, (_, event) -> {
                 if (event instanceof Event.Send send && Message.isClient(send.src())) {
-                    requests.increment();
+                    requestTypes.add(Json.tree(send.body()).path("type").asString(""));
                 }
             }).broken();
-            return broken != null && (broken.isSimulators() || requests.sum() <= nodes) ? broken : null;
+            boolean gotSetup = Optional.ofNullable(options.newWorkload().setup())
+                    .filter(setup -> requestTypes.contains(setup.path("type").asString())).isPresent();
+            return broken != null && (broken.isSimulators() || !gotSetup) ? broken : null;
         }
 
         private TestRun.Outcome run(TestOptions options, int nodes, Journal journal) {

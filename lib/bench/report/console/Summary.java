@@ -43,8 +43,7 @@ public final class Summary {
 
     /** Prints a run of the bench, without the closing line. */
     public void print(RunResult result, Shown shown) {
-        boolean wasStopped = result.outcome().broken() != null && result.outcome().broken().kind().isRunaway();
-        out.println("\n" + (wasStopped ? out.bad("✗ The nodes never come to rest") : verdict(result.reason())));
+        out.println("\n" + (result.isRunaway() ? out.bad("✗ The nodes never come to rest") : verdict(result.reason())));
         findings(shown);
         if (result.outcome().broken() == null) {
             figures(result.outcome(), result.verdicts(), shown);

@@ -4,6 +4,7 @@ import module java.base;
 import bench.check.Anomaly;
 import bench.check.Status;
 import bench.check.Verdict;
+import bench.node.NodeFailure;
 import bench.report.explain.Hint;
 import bench.report.explain.Stories;
 import bench.report.explain.Story;
@@ -33,7 +34,9 @@ public record Diagnosis(TestOptions test, Stories stories, List<Incident> incide
         boolean isValid = Judge.overall(verdicts) == Status.VALID;
         for (Incident incident : inOrderOfTime()) {
             boolean leads = !isValid && failures.stream().anyMatch(each -> incident.mayHaveCaused(each.violation()));
-            all.add(leads ? incident.finding().with(Severity.ERROR) : incident.finding());
+            if (failures.stream().noneMatch(each -> incident.isQuotedBy(each.violation()))) {
+                all.add(leads ? incident.finding().with(Severity.ERROR) : incident.finding());
+            }
         }
         findings(failures, isValid ? Severity.WARNING : Severity.ERROR).forEach(all::add);
         findings(stories.explain(advice), Severity.WARNING)
@@ -46,9 +49,12 @@ public record Diagnosis(TestOptions test, Stories stories, List<Incident> incide
     }
 
     /** The findings of a run that a node has broken. The explanation of that quotes the node's exceptions. */
-    public Findings ofBroken(Story breakdown) {
-        return Findings.of(Finding.error(Kind.BREAKDOWN, breakdown)).and(inOrderOfTime().stream()
-                .map(Incident::finding).filter(finding -> finding.kind() != Kind.EXCEPTION).toList());
+    public Findings ofBroken(NodeFailure broken, Story breakdown) {
+        boolean mayFollow = broken.kind() == NodeFailure.Kind.PROTOCOL; // as when init gets no usable answer
+        return new Findings(inOrderOfTime().stream().map(Incident::finding)
+                .filter(finding -> finding.kind() != Kind.EXCEPTION)
+                .map(finding -> mayFollow ? finding.with(Severity.ERROR) : finding).toList())
+                .and(List.of(Finding.error(Kind.BREAKDOWN, breakdown)));
     }
 
     private List<Incident> inOrderOfTime() {

@@ -39,6 +39,12 @@ public record Findings(List<Finding> ranked) {
         return ranked.stream().filter(finding -> finding.severity() != Severity.NOTE).toList();
     }
 
+    /** These findings for a run that counts as valid all the same. */
+    public Findings withErrorsAsWarnings() {
+        return new Findings(ranked.stream()
+                .map(each -> each.severity() == Severity.ERROR ? each.with(Severity.WARNING) : each).toList());
+    }
+
     public boolean has(Kind kind) {
         return ranked.stream().anyMatch(finding -> finding.kind() == kind);
     }

@@ -5,6 +5,7 @@ import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Violation;
 import bench.history.Op;
+import bench.history.OpError;
 import bench.net.Cluster;
 import bench.report.explain.Hint;
 import bench.report.explain.Story;
@@ -49,6 +50,12 @@ public record Incident(long nanos, Finding finding) {
             return new Incident(each.nanos(), new Finding(Kind.PROTOCOL, severity, "a node " + each.offence().words(),
                     new Story(List.of(each.describe()), List.of(each.offence().advice()), List.of())));
         }).toList();
+    }
+
+    /** Whether it is the malformed reply that ended one of a violation's operations. */
+    boolean isQuotedBy(Violation violation) {
+        return finding.kind() == Kind.PROTOCOL && violation.operations().stream()
+                .anyMatch(op -> op.time() == nanos && op.error() instanceof OpError.Malformed);
     }
 
     /** Whether it came before a violation was proven. An exceeded limit follows from no single event. */

@@ -6,8 +6,8 @@ import bench.history.Journal;
 import bench.net.EventLoop;
 import bench.net.Message;
 import bench.net.Service;
-import bench.node.NodeFailure;
 import bench.node.NodeFailure.Kind;
+import bench.node.NodeFailure;
 import bench.node.SimulationAbortedException;
 import bench.run.budget.ChainAccount.Chain;
 
@@ -131,7 +131,9 @@ public final class RunBudget implements Journal {
             chains.extend(chain, send);
         }
         int length = send.body().length();
-        messageLength.sample(length);
+        if (activeFaults.isEmpty()) { // during a fault, a correct node resends a growing backlog
+            messageLength.sample(length);
+        }
 
         if (chains.isExhausted()) {
             end(this::storm);

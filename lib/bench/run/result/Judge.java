@@ -71,10 +71,9 @@ public final class Judge {
     }
 
     /** What somebody must know who sees only that a run is valid, in a few words; empty if there is nothing. */
-    public static String warning(boolean isDeaf, Map<String, Verdict> advice) {
-        return Stream.concat(isDeaf ? Stream.of("a deaf node") : Stream.of(), advice.values().stream()
-                .flatMap(verdict -> verdict.violations().stream())
-                .map(violation -> Anomaly.named(violation.anomaly()).noun())).distinct()
+    public static String warning(Map<String, Verdict> advice) {
+        return advice.values().stream().flatMap(verdict -> verdict.violations().stream())
+                .map(violation -> Anomaly.named(violation.anomaly()).noun()).distinct()
                 .collect(Collectors.joining(", "));
     }
 

@@ -35,6 +35,11 @@ public record RunResult(TestOptions test, TestRun.Outcome outcome, Map<String, V
         return outcome.broken() != null && outcome.broken().isSimulators();
     }
 
+    /** Whether the run was stopped because the nodes' work never ends. Each replay would use a whole work budget. */
+    public boolean isRunaway() {
+        return outcome.broken() != null && outcome.broken().kind().isRunaway();
+    }
+
     /**
      * Whether the nodes have sent too many messages to meet the test's limit, even if they sent no more in the rest of
      * an unfinished run. Pauses between operations are random, so this allows for twice the expected operations.

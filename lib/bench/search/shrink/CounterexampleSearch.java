@@ -5,7 +5,6 @@ import bench.check.Status;
 import bench.check.Violation;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
-import bench.history.Journal;
 import bench.history.Op;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -81,7 +80,7 @@ public final class CounterexampleSearch {
         this.whole = large.scenario();
         this.staysFair = large.test().plan() == null || Fairness.isFair(whole, whole.settings().nodes());
         this.steps = staysFair ? Fairness.shrinkablePart(whole) : whole;
-        this.symptoms = Symptoms.of(large.result());
+        this.symptoms = Symptoms.of(large);
         this.player = player;
         this.listener = listener;
         this.budget = budget;
@@ -152,9 +151,10 @@ public final class CounterexampleSearch {
         return tried.computeIfAbsent(test, _ -> {
             listener.trying(test.plan() == null ? large.result().operations() : test.plan().calls().size(),
                     tried.size() + 1);
-            RunResult result = player.play(test, Journal.NOBODY);
+            RecordedRun run = RecordedRun.of(test, player);
+            RunResult result = run.result();
             budget.note(result);
-            return large.result().failsLike(result) && symptoms.areKeptBy(Symptoms.of(result));
+            return large.result().failsLike(result) && symptoms.areKeptBy(Symptoms.of(run));
         });
     }
 }

@@ -6,15 +6,17 @@ import bench.history.Op;
 import bench.history.OpError;
 import bench.net.Cluster;
 import bench.node.NodeFailure;
+import bench.report.explain.log.LoggedMistakes;
 import bench.run.client.Conduct.Misconduct;
 import bench.run.client.Conduct.Offence;
 import bench.run.result.RunResult;
+import bench.search.RecordedRun;
 
 /**
  * What nodes did wrong in a run, whatever the checkers made of it. A value may be lost because a handler throws, or
  * because of a wrong address, so the anomaly alone does not say whether two runs show the same bug.
  *
- * @param mistakes     why nodes went deaf, and how their handlers failed
+ * @param mistakes     why nodes went deaf, how their handlers failed, and which exceptions they logged
  * @param consequences how else they let clients down, as by silence
  * @param failure      how a node ended the run early, if one did
  */
@@ -25,10 +27,14 @@ record Symptoms(Set<String> mistakes, Set<Offence> consequences, Optional<NodeFa
     /** Clients are numbered as they appear, so the same one has another name in a smaller run. */
     private static final Pattern CLIENT = Pattern.compile("'c\\d+'.*");
 
-    static Symptoms of(RunResult run) {
+    static Symptoms of(RecordedRun recorded) {
+        RunResult run = recorded.result();
+        LoggedMistakes log = new LoggedMistakes();
+        recorded.log().forEach(line -> log.record(0, line));
         Stream<String> deafness = run.outcome().warnings().stream().map(Symptoms::deafness);
         Stream<String> errors = run.history().clientOps().flatMap(op -> handlerError(op).stream());
-        return new Symptoms(Stream.concat(deafness, errors).collect(Collectors.toSet()),
+        return new Symptoms(Stream.of(deafness, errors, log.exceptionKeys()).flatMap(each -> each)
+                .collect(Collectors.toSet()),
                 run.outcome().misconduct().stream().map(Misconduct::offence).collect(Collectors.toSet()),
                 Optional.ofNullable(run.outcome().broken()).map(NodeFailure::kind));
     }

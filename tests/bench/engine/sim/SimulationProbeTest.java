@@ -155,8 +155,9 @@ class SimulationProbeTest {
         List<String> options = List.of("-w", "broadcast", "--node-count", "3", "--time-limit", "5", "--rate", "10",
                 "--nemesis", "kill,pause,clock", "--nemesis-interval", "1", "--seed", "1");
         Shell.Result first = test(Language.C.bin(), options);
-        List.of("killed: n", "paused: n", "clock: n").forEach(fault ->
-                assertTrue(first.out().contains(fault), () -> "no \"" + fault + "\" in " + first.out()));
+        for (String fault : List.of("kill", "pause", "clock")) {
+            assertTrue(journal().contains("\"fault\":\"" + fault + "\""), fault);
+        }
         assertTrue(first.out().contains("was killed at "), first::out); // which is why it has lost values
         String journal = journal();
         test(Language.C.bin(), options);

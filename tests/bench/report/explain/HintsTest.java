@@ -134,8 +134,6 @@ class HintsTest {
             node.peers().forEach(peer -> node.send(peer, new News(-1)));                | slow      | sent to every node
             node.peers().forEach(peer -> node.send(peer, new News(request.message()))); | slow      | has arrived
             seen.clear();                                                               | slow      | has arrived
-            if (request.message() > 5) throw new IllegalStateException();               | slow      | the log says where
-            node.peers().forEach(peer -> node.send(peer, new BroadcastOk()));           | slow      | is a node.hear
             node.peers().forEach(peer -> node.rpc(peer, new Read(), ReadOk.class, 9));  | partition | answer first, and
             """)
     void whatToDoAboutALostValueDependsOnHowFarItCame(String telling, String nemesis, String hint)

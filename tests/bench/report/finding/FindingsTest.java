@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.check.Anomaly;
 import bench.history.Event;
 import bench.node.stack.Frame;
 import bench.report.explain.log.LoggedMistake;
@@ -12,6 +13,8 @@ import bench.report.finding.Finding;
 import bench.report.finding.Findings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -96,6 +99,22 @@ class FindingsTest {
         assertTrue(leading().evidence().title().contains("'n7'"), result.out());
         assertEquals(8, leading().location().orElseThrow().line());
         assertTrue(result.out().contains("the nodes printed 1 line: "), result.out());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            (news, _) -> messages.add(news.message()) | (news, _) -> List.of().getFirst() | an exception at node.java
+            new News(request.message())               | new BroadcastOk()                 | an unhandled message
+            """)
+    void aValueThatIsLostByALoggedMistakeGetsNoAdviceOfItsOwn(String correct, String buggy, String label)
+            throws IOException {
+        String flooding = Files.readString(Shell.home().resolve("lib/examples/flooding.java"));
+        Files.writeString(folder.resolve("node.java"),
+                flooding.replace("../Maelstrom", Shell.home() + "/lib/Maelstrom").replace(correct, buggy));
+        assertEquals(1, maelstrom("challenge 3b node.java").status());
+        assertTrue(leading().label().startsWith(label), leading().label());
+        assertEquals(Anomaly.named("lost").hint(),
+                Findings.read(folder.resolve("store/latest")).explanations().get(1).hint());
     }
 
     @Test

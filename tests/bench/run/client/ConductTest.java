@@ -45,7 +45,7 @@ class ConductTest {
                 .flatMap(all -> Stream.of(all.split("; "))).forEach(each -> node.send(message.get("src").asString(),
                         "{'type': 'generate_ok', 'id': %s, %s}".formatted(message.get("id"),
                                 each.replace("ASKED", message.at("/body/msg_id").toString()))))));
-        assertTrue(told.matches("Node " + mistake + ", first at .*\n.*"), told);
+        assertTrue(told.matches("Node " + mistake + ", first at .*"), told);
     }
 
     @Test

@@ -10,7 +10,6 @@ class CaveatsTest {
 
     private static final String TXN =
             "-w txn-rw-register --consistency-models read-committed --time-limit 20 --rate 20 ";
-    private static final String CUTS = " --nemesis partition --nemesis-interval 2";
 
     private static List<String> notes(String options, FakeNode.Behaviour behaviour) {
         return FakeNode.run(options, () -> behaviour).outcome().notes();
@@ -52,19 +51,6 @@ class CaveatsTest {
                     node.reply(message, "{'type': 'list_committed_offsets_ok', 'offsets': {}}");
             default -> { }
         }
-    }
-
-    @Test
-    void aPartitionOfOneNodeCutsNothing() {
-        String note = notes(TXN + "--node-count 1" + CUTS, CaveatsTest::echo).getFirst();
-        assertTrue(note.startsWith("no partition blocked any link, so the verdict says nothing about partitions; "),
-                note);
-    }
-
-    @Test
-    void someShapesOfAPartitionCutTwoNodes() {
-        String note = notes(TXN + "--node-count 2" + CUTS, CaveatsTest::echo).getFirst();
-        assertTrue(note.matches("the network was partitioned for [1-9][.0-9]* s, by [1-9] of \\d+ partitions"), note);
     }
 
     @Test

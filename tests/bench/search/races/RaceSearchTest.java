@@ -76,7 +76,7 @@ class RaceSearchTest {
     @ValueSource(strings = {"slice", "counter", "field", "handover"})
     void aRaceOnAVariableIsAWarningWithItsLines(String race) throws IOException {
         String out = test(shell, 0, race);
-        assertContains(out, "!!! Warning: Go's race detector found", "same memory, and nothing orders them:");
+        assertContains(out, "! Warning: Go's race detector found", "same memory, and nothing orders them:");
         assertShowsLines(out, race);
         assertContains(json(), "a data race at ");
         assertFalse(out.contains("could not be stalled"), out);

@@ -68,7 +68,8 @@ public final class LostValue {
             lines.add(run.silence().orElseGet(() -> whyUntold(untold)));
         }
         Optional<String> hint = run.log.has(LoggedMistake.Kind.UNCAUGHT_TIMEOUT) ? Optional.of("unanswered")
-                : hintOfReceivers().or(() -> sending.map(RootCause::hint)).or(() -> hintOfUntold(untold));
+                : hintOfReceivers().or(() -> sending.map(RootCause::hint))
+                        .or(() -> hasDeafNode() ? Optional.empty() : hintOfUntold(untold));
         return usual.withText(lines).withHint(hint.map(Hint::named).orElse(usual.advice()))
                 .withClues(new Story.Clues(usual.clues().value(), decisive, List.of()));
     }
@@ -105,6 +106,11 @@ public final class LostValue {
                 .flatMap(node -> retries.after(carriers.to(node)).stream()).findFirst()
                 .or(() -> untold.stream().flatMap(node -> retries.silence(run.nodeOf(known), node).stream())
                         .findFirst());
+    }
+
+    /** A deaf node may have sent the value, because the journal lacks what such a node writes. */
+    private boolean hasDeafNode() {
+        return run.nodes().stream().anyMatch(node -> run.deafness(node).isPresent());
     }
 
     /** Advice if no message carried the value. Nodes may encode values, such as in ranges, which proves nothing. */

@@ -101,6 +101,11 @@ public final class LoggedMistakes implements Journal {
         return List.copyOf(mistakes.values());
     }
 
+    /** A text for each exception that is the same in every run that has it. */
+    public Stream<String> exceptionKeys() {
+        return mistakes.keySet().stream().filter(key -> mistakes.get(key).kind() == Kind.EXCEPTION);
+    }
+
     public boolean has(Kind kind) {
         return mistakes.values().stream().anyMatch(mistake -> mistake.kind() == kind);
     }
