@@ -11,11 +11,13 @@
 //
 // What it does. An id is the node's name, 64 random bits and a count, such as n0-8f3a52c07be91d64-1.
 //
-// Why it is right. Each node has its own name, so it asks nobody. The count differs in each reply. A restarted node
-// begins to count again, so it draws new random bits. After a million starts of one node, the chance that two of them
-// drew the same bits is 1 in 37 million.
+// Why it is correct. Each node has its own name, so it asks nobody. The count differs in each reply. A restarted node
+// counts from 1 again, so each incarnation draws new random bits. After a million starts of one node, the chance that
+// two of them drew the same bits is 1 in 37 million.
 //
 // What it costs. No messages between nodes. The ids are long, and not sorted by time.
+//
+// Try this. Replace `node.random().nextLong()` with `0`, and add --nemesis kill. Restarted nodes repeat their ids.
 
 record Generate() {}
 record GenerateOk(String id) {}
@@ -24,8 +26,7 @@ long count; // needs no lock, because handlers take turns
 
 void main() {
     Maelstrom.serve(node -> {
-        String start = node.id() + "-" + Long.toHexString(node.random().nextLong());
-        // String start = node.id(); // wrong: try it instead, with --nemesis kill
-        node.on(Generate.class, _ -> new GenerateOk(start + "-" + ++count));
+        String incarnation = node.id() + "-" + Long.toHexString(node.random().nextLong());
+        node.on(Generate.class, _ -> new GenerateOk(incarnation + "-" + ++count));
     });
 }

@@ -17,13 +17,27 @@ class CounterScriptTest extends CounterPromise {
 
     @Test
     void takesFewMessages() throws IOException {
-        assertFewMessages("4", "7");
+        assertFewMessages("4", "6");
+    }
+
+    @Test
+    void costsNoMoreInALongRun() {
+        assertCostDoesNotGrow("counter", "-w g-counter --node-count 3 --rate 20");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--node-count 30", "--node-count 3 --concurrency 10n"})
+    void answersEveryRequestAtTenTimesTheSize(String size) {
+        double bytes = bytesPerOperation("counter",
+                "-w g-counter --rate 1000 --latency 10 --time-limit 3 --availability total " + size);
+        assertTrue(bytes < 4_000, () -> bytes + " bytes per operation");
     }
 
     /** An add that was acknowledged before a read begins is in it, also if its node was killed in the meantime. */
     @ParameterizedTest
     @ValueSource(strings = {"--node-count 3 --nemesis partition", "--node-count 3 --latency 20 --nemesis kill",
-        "--node-count 5 --latency 10 --nemesis kill,partition"})
+        "--node-count 5 --latency 10 --nemesis kill,partition",
+        "--node-count 3 --concurrency 4n --latency 10 --nemesis kill,duplicate,reorder"})
     void aReadSeesEveryAddBeforeIt(String options) {
         List<String> words = List.of(("-w g-counter --rate 50 --time-limit 20 --nemesis-interval 3 " + options)
                 .split(" "));

@@ -18,6 +18,39 @@ class KafkaTest extends ScriptPromise {
         assertFewMessages("5c", "0.6");
     }
 
+    @Test
+    void costsNoMoreInALongRun() {
+        assertCostDoesNotGrow("kafka", "-w kafka --node-count 2 --concurrency 2n --rate 100");
+    }
+
+    @Test
+    void aLongLogIsFetchedAndPolledInParts() {
+        HandHeldNode leader = node("n0");
+        HandHeldNode follower = node("n1");
+        IntStream.range(0, 1_050).forEach(i -> leader.receive("c1", "{'type': 'send', 'key': 'k', 'msg': " + i + "}"));
+        follower.pass(100);
+        for (int part = 0; part < 2; part++) {
+            deliver(follower, "n1", leader, "n0");
+            deliver(leader, "n0", follower, "n1");
+        }
+        follower.receive("c1", "{'type': 'poll', 'msg_id': 2, 'offsets': {'k': 940}}");
+        String polled = follower.sent().getFirst();
+        assertTrue(polled.contains("[[940,940],") && polled.endsWith("[1039,1039]]}}"), polled);
+        leader.receive("n1", "{'type': 'fetch', 'from': 1050}");
+        assertEquals(List.of(), leader.sent());
+    }
+
+    @Test
+    void aLostForwardIsRetriedWithTheSameId() {
+        HandHeldNode follower = node("n1");
+        follower.receive("c1", "{'type': 'send', 'msg_id': 2, 'key': 'k', 'msg': 7}");
+        follower.pass(3_000);
+        List<String> sent = follower.sent().stream().filter(message -> !message.contains("'fetch'"))
+                .map(message -> message.replaceFirst("'msg_id': \\d+", "")).toList();
+        assertEquals(Collections.nCopies(3, sent.getFirst()), sent.subList(0, 3));
+        assertTrue(sent.get(3).startsWith("c1 ") && sent.get(3).contains("'code': 0"), sent::toString);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"3 --nemesis partition", "5 --nemesis partition", "3 --nemesis pause",
         "5 --nemesis pause,partition", "5 --nemesis loss,duplicate,reorder"})

@@ -20,6 +20,21 @@ class TxnTest extends ScriptPromise {
         assertFewMessages("6c", "0.01");
     }
 
+    @Test
+    void costsNoMoreInALongRun() {
+        assertCostDoesNotGrow("txn",
+                "-w txn-rw-register --node-count 2 --rate 100 --consistency-models read-committed");
+    }
+
+    /** The restarted n1 first gets the delta with key 2 alone, which its earlier incarnation had asked for. */
+    @Test
+    void aRestartedNodeCatchesUp() {
+        String read = play("txn", "-w txn-rw-register --node-count 2 --latency 200", "0.1 s n0 txn [[:w 1 7]]; "
+                + "2.3 s n0 txn [[:w 2 8]]; 2.55 s kill n1; 2.6 s restart; 6 s n1 txn [[:r 1 nil] [:r 2 nil]]")
+                .ops().getLast().toString();
+        assertTrue(read.contains("[:r, 1, 7], [:r, 2, 8]"), read);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"2 --nemesis partition", "3 --nemesis partition", "5 --nemesis partition",
         "3 --nemesis pause", "5 --nemesis pause,partition", "5 --nemesis loss,duplicate,reorder"})

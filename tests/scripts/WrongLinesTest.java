@@ -1,4 +1,4 @@
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -6,16 +6,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The pages offer wrong lines to try. Each of them breaks its script in the way that the reader should see. */
+/** Each "Try this" in a solution breaks it in the way that the reader should see. */
 class WrongLinesTest {
 
     private static final int SEEDS = 20;
 
-    /** A comment with the line that replaces the one above it. */
-    private static final Pattern INSTEAD = Pattern.compile("(?m)^.*\n *// (.*) // wrong: .*$");
-
-    /** A comment on a line that can be left out. */
-    private static final Pattern WITHOUT = Pattern.compile("(?m)^ *// Try it without the next line.*\n.*$");
+    private static final Pattern TRY_THIS = Pattern.compile("// Try this\\. Replace `(.+?)` with `(.+?)`");
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -27,8 +23,10 @@ class WrongLinesTest {
             """)
     void aWrongLineIsFound(String name, String anomaly, String options, @TempDir Path folder) throws IOException {
         String page = Files.readString(Shell.home().resolve(name + ".java"));
-        String wrong = WITHOUT.matcher(INSTEAD.matcher(page).replaceAll("$1")).replaceAll("");
-        assertNotEquals(page, wrong);
+        Matcher edit = TRY_THIS.matcher(page);
+        assertTrue(edit.find());
+        assertEquals(2, page.substring(edit.end()).split(Pattern.quote(edit.group(1))).length, "it names one place");
+        String wrong = page.replace(edit.group(1), edit.group(2));
         Path file = Files.writeString(folder.resolve(name + ".java"), wrong);
         Scripts scripts = Scripts.compile(List.of(file), Files.createDirectory(folder.resolve("classes")));
         List<String> words = List.of((options + " --time-limit 20").split(" "));

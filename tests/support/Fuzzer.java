@@ -23,7 +23,7 @@ final class Fuzzer {
             "unique_ids", List.of("{'type':'generate'}"),
             "broadcast", List.of("{'type':'topology','topology':{'n0':['n1'],'n1':['n0','n2'],'n2':['n1']}}",
                     "{'type':'broadcast','message':7}", "{'type':'broadcast','message':1000}", "{'type':'read'}",
-                    "{'type':'news','values':[4,7]}"),
+                    "{'type':'gossip','segments':[['n1-5',0,[4,7]]]}", "{'type':'digest','lengths':{'n1-5':1}}"),
             "counter", List.of("{'type':'add','delta':3}", "{'type':'add','delta':-1}", "{'type':'read'}"),
             "kafka", List.of("{'type':'send','key':'k1','msg':123}", "{'type':'send','key':'2','msg':'x'}",
                     "{'type':'poll','offsets':{'k1':0,'2':4,'k3':0}}",
@@ -31,10 +31,11 @@ final class Fuzzer {
                     "{'type':'list_committed_offsets','keys':['k1','2','k3']}"),
             "txn", List.of("{'type':'txn','txn':[['r',1,null],['w',1,6],['w',2,9]]}",
                     "{'type':'txn','txn':[['r',1,null],['r',2,null],['r',3,null]]}",
-                    "{'type':'copy','registers':[{'key':1,'value':2,'number':1,'node':'n1-5'}]}"));
+                    "{'type':'digest','incarnation':'n1-5','timestamps':{'n1-5':1}}",
+                    "{'type':'delta','receiver':'n0-3','writes':[{'key':1,'value':2,'timestamp':1,'origin':'n1-5'}]}"));
 
     /** What nodes tell each other, and refuse if a client says it. */
-    private static final Set<String> NEWS = Set.of("news", "copy");
+    private static final Set<String> NEWS = Set.of("gossip", "digest", "delta");
     private static final Set<String> PEERS = Set.of("n1", "n2");
 
     /** Values that are rare, large, or too deep. */
@@ -175,7 +176,9 @@ final class Fuzzer {
         JsonNode msgId = asked.at("/body/msg_id");
         Map<Boolean, List<JsonNode>> byIsAnswer = said.stream().map(JSON::readTree)
                 .collect(Collectors.partitioningBy(message -> message.path("body").has("in_reply_to")));
-        byIsAnswer.get(false).forEach(message -> judgeUnasked(message, where));
+        boolean isDigest = type(asked.path("body")).equals("digest"); // is answered, even if it comes from n0 itself
+        byIsAnswer.get(false).stream().filter(message -> !isDigest || !message.path("dest").equals(asked.path("src")))
+                .forEach(message -> judgeUnasked(message, where));
         List<JsonNode> answers = byIsAnswer.get(true);
         int longest = LONGEST_LOG_LINE + asked.path("src").toString().length(); // a sender is named in full
         log.forEach(text -> assertTrue(text.length() <= longest || text.contains("\n\tat "), where));

@@ -1,10 +1,13 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.Status;
 import bench.cli.course.Catalogue;
+import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
+import bench.net.Message;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
@@ -42,6 +45,25 @@ abstract class ScriptPromise {
                 mostMessages);
         Scripts.Run run = (args.length == 0 ? official : official.withArgs(List.of(args))).run(scripts, 2);
         assertEquals(Status.VALID, run.ending(), () -> run.complaints().toString());
+    }
+
+    /** The bytes between servers for each operation of a valid run. */
+    double bytesPerOperation(String script, String options) {
+        LongAdder bytes = new LongAdder();
+        Scripts.Run run = scripts.run(script, Scripts.parse(script, List.of(options.split(" ")), 1), (_, event) -> {
+            if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
+                bytes.add(send.body().length());
+            }
+        });
+        assertEquals(Status.VALID, run.ending(), () -> run.complaints().toString());
+        return bytes.doubleValue() / run.outcome().history().invocations().count();
+    }
+
+    /** In a run ten times as long, only numbers get longer. */
+    void assertCostDoesNotGrow(String script, String options) {
+        double growth = bytesPerOperation(script, options + " --time-limit 100")
+                / bytesPerOperation(script, options + " --time-limit 10");
+        assertTrue(growth <= 1.25, () -> "bytes per operation grow by a factor of " + growth);
     }
 
     /** Plays steps in the words of a scenario, one a line or between semicolons. */
