@@ -2,6 +2,7 @@ package bench.cli;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.UsageException;
 import bench.base.Version;
 import bench.base.io.LenientText;
 import bench.base.os.CommandLauncher;

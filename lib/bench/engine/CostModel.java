@@ -2,7 +2,6 @@ package bench.engine;
 
 import module java.base;
 import bench.engine.Engine.Request;
-import bench.engine.Engines.SimEngine;
 import bench.net.Network;
 import bench.program.ExecDiagnostics;
 import bench.run.TestOptions;

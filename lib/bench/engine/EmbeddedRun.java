@@ -161,7 +161,7 @@ final class EmbeddedRun {
     private Findings withSource(Findings findings) {
         List<Finding> wanted = findings.problems().stream()
                 .filter(each -> Set.of(Kind.DEAF_NODE, Kind.HANG, Kind.VIOLATION).contains(each.kind())).toList();
-        if (!(engine instanceof Engines.SimEngine sim) || wanted.isEmpty()) {
+        if (!(engine instanceof SimEngine sim) || wanted.isEmpty()) {
             return findings;
         }
         SourceLocator.Located located = new SourceLocator(sim, request)
@@ -174,7 +174,7 @@ final class EmbeddedRun {
 
     /** Adds the line at which a node loops, or floods the network. */
     private Story withSource(Story story, NodeFailure broken) {
-        return engine instanceof Engines.SimEngine sim
+        return engine instanceof SimEngine sim
                 ? new SourceLocator(sim, request).locateBroken(story, broken, recording::replay).stories().getFirst()
                 : story;
     }

@@ -201,7 +201,7 @@ public interface Engine {
             String bin = !startsHere() ? file().toString() : ShellWords.join(Stream.concat(program.words().stream(),
                     args.stream().skip(program.args().size())).toList());
             StoredCommand test = new StoredCommand(engine.name(), options.plan() == null
-                    ? CommandWriter.write(options, engine instanceof Engines.SimEngine, List.of("--bin", bin), separate)
+                    ? CommandWriter.write(options, engine instanceof SimEngine, List.of("--bin", bin), separate)
                     : List.of("test", "--scenario", store.writeScenario(
                             new Scenario("", options, separate, "").write()).toString(), "--bin", bin));
             store.writeTest(test);

@@ -3,7 +3,6 @@ package bench.engine;
 import module java.base;
 import bench.base.Context;
 import bench.engine.Engine.Request;
-import bench.engine.Engines.SimEngine;
 import bench.engine.replay.ReplayPlan;
 import bench.engine.replay.StackReplay;
 import bench.engine.sim.Player;

@@ -1,7 +1,7 @@
 package bench.cli.compare;
 
-import static bench.cli.UsageException.require;
-import static bench.cli.UsageException.requireRange;
+import static bench.base.UsageException.require;
+import static bench.base.UsageException.requireRange;
 
 import module java.base;
 import bench.base.shell.Words;
@@ -11,7 +11,6 @@ import bench.cli.compare.Comparison.Judgement;
 import bench.cli.course.Catalogue.Challenge;
 import bench.cli.course.Catalogue;
 import bench.cli.course.OwnTest;
-import bench.cli.print.TestResult;
 import bench.cli.test.TestCommand;
 import bench.cli.test.TestProcess;
 import bench.engine.Engine.Request;
@@ -27,6 +26,7 @@ import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.result.Judge;
 import bench.scenario.Steps;
+import bench.verify.TestResult;
 import java.lang.management.ManagementFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -2,11 +2,11 @@ package bench.cli.course;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.UsageException;
 import bench.base.io.Resource;
 import bench.base.shell.Words;
 import bench.base.term.TerminalStream;
 import bench.base.text.Misspelling;
-import bench.cli.UsageException;
 import bench.run.result.Figures;
 
 /** The levels: what each asks, hints for it, and which of them the scripts of this folder have passed. */

@@ -1,10 +1,10 @@
 package bench.cli.course;
 
 import module java.base;
+import bench.base.UsageException;
 import bench.base.io.AtomicFile;
 import bench.base.io.Resource;
 import bench.cli.Subcommand;
-import bench.cli.UsageException;
 import bench.cli.help.CompletionCommand;
 import bench.cli.help.WorkloadPage;
 import bench.program.ShellWords;

@@ -1,8 +1,8 @@
 package bench.cli.help;
 
 import module java.base;
+import bench.base.UsageException;
 import bench.cli.Subcommand;
-import bench.cli.UsageException;
 import bench.cli.course.Catalogue.Challenge;
 import bench.cli.course.Catalogue;
 import bench.engine.Engines;

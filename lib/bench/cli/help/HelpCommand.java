@@ -1,10 +1,10 @@
 package bench.cli.help;
 
 import module java.base;
+import bench.base.UsageException;
 import bench.base.io.Resource;
 import bench.base.text.Misspelling;
 import bench.cli.Subcommand;
-import bench.cli.UsageException;
 import bench.cli.course.Catalogue;
 import bench.cli.course.Levels;
 import bench.net.Service;

@@ -1,7 +1,7 @@
 package bench.cli.options;
 
-import static bench.cli.UsageException.parsed;
-import static bench.cli.UsageException.require;
+import static bench.base.UsageException.parsed;
+import static bench.base.UsageException.require;
 import static bench.cli.options.TestArguments.OURS;
 
 import module java.base;

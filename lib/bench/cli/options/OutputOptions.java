@@ -1,6 +1,6 @@
 package bench.cli.options;
 
-import static bench.cli.UsageException.require;
+import static bench.base.UsageException.require;
 import static bench.cli.options.TestArguments.OURS;
 
 import module java.base;
@@ -8,9 +8,9 @@ import bench.base.Context;
 import bench.base.os.Browser;
 import bench.cli.print.JUnitFile;
 import bench.cli.print.JsonFile;
-import bench.cli.print.TestResult;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
+import bench.verify.TestResult;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 

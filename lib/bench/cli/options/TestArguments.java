@@ -1,21 +1,21 @@
 package bench.cli.options;
 
-import static bench.cli.UsageException.require;
-import static bench.cli.UsageException.requireOneOf;
-import static bench.cli.UsageException.requireRange;
+import static bench.base.UsageException.require;
+import static bench.base.UsageException.requireOneOf;
+import static bench.base.UsageException.requireRange;
 
 import module java.base;
+import bench.base.UsageException;
 import bench.check.Requirement;
 import bench.check.elle.ConsistencyModels;
-import bench.cli.UsageException;
 import bench.cli.help.CompletionCommand;
 import bench.net.Service;
 import bench.net.nemesis.Fates.Latency;
 import bench.net.nemesis.Faults;
 import bench.run.TestOptions;
 import bench.workload.Broadcast.Topology;
-import bench.workload.Workload;
 import bench.workload.Workload.Settings;
+import bench.workload.Workload;
 import bench.workload.Workloads;
 import picocli.CommandLine.Option;
 

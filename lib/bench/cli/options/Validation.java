@@ -2,10 +2,10 @@ package bench.cli.options;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.UsageException;
 import bench.base.io.LenientText;
 import bench.base.shell.Words;
 import bench.base.text.Misspelling;
-import bench.cli.UsageException;
 import bench.net.nemesis.Faults;
 import bench.program.Program;
 import bench.program.ShellWords;

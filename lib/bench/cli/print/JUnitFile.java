@@ -1,13 +1,14 @@
 package bench.cli.print;
 
-import static bench.cli.UsageException.require;
+import static bench.base.UsageException.require;
 
 import module java.base;
+import bench.base.UsageException;
 import bench.base.io.AtomicFile;
 import bench.base.term.Printable;
 import bench.check.Status;
-import bench.cli.UsageException;
 import bench.run.storage.Store;
+import bench.verify.TestResult;
 
 /**
  * The file that {@code --junit} names: results as JUnit writes them. GitLab, Jenkins and the usual actions of GitHub

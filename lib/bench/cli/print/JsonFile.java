@@ -5,6 +5,7 @@ import bench.base.io.AtomicFile;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
 import bench.run.storage.Store;
+import bench.verify.TestResult;
 
 /** The file that {@code --json} names: the result of a test for graders and scripts. */
 public record JsonFile(Path file) {

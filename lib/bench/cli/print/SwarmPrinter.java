@@ -6,6 +6,7 @@ import bench.base.text.Nouns;
 import bench.report.finding.Finding;
 import bench.search.swarm.IdEntropyEstimator;
 import bench.search.swarm.SwarmResult;
+import bench.verify.TestResult;
 
 /** Prints what the randomized runs add to the verdict of an official run. */
 public record SwarmPrinter(TerminalStream out) {

@@ -1,6 +1,6 @@
 package bench.cli.runs;
 
-import static bench.cli.UsageException.requireRange;
+import static bench.base.UsageException.requireRange;
 
 import module java.base;
 import bench.base.io.FileTree;

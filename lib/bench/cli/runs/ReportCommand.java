@@ -1,6 +1,6 @@
 package bench.cli.runs;
 
-import static bench.cli.UsageException.require;
+import static bench.base.UsageException.require;
 
 import module java.base;
 import bench.base.os.Browser;

@@ -1,8 +1,8 @@
 package bench.cli.runs;
 
 import module java.base;
+import bench.base.UsageException;
 import bench.cli.Subcommand;
-import bench.cli.UsageException;
 import bench.cli.course.Catalogue;
 import bench.cli.course.Levels;
 import bench.cli.scorecard.Scorecard;

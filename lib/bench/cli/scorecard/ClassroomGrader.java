@@ -1,6 +1,6 @@
 package bench.cli.scorecard;
 
-import static bench.cli.UsageException.require;
+import static bench.base.UsageException.require;
 
 import module java.base;
 import bench.base.Context;
@@ -12,10 +12,10 @@ import bench.check.Status;
 import bench.cli.course.Catalogue.Challenge;
 import bench.cli.course.Catalogue;
 import bench.cli.course.OwnTest;
-import bench.cli.print.TestResult;
 import bench.cli.test.TestProcess;
 import bench.program.Builder;
 import bench.report.ClassroomTable;
+import bench.verify.TestResult;
 
 /**
  * Judges the programs of many people, who have a folder each. Every test is a process of its own and has limited time,

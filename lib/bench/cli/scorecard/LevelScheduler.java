@@ -1,9 +1,8 @@
 package bench.cli.scorecard;
 
 import module java.base;
-
 import bench.base.os.BackgroundTask;
-import bench.cli.print.TestResult;
+import bench.verify.TestResult;
 
 /**
  * Runs the tests of a scorecard, several at a time where that cannot change a verdict. Two programs of one author may

@@ -1,6 +1,6 @@
 package bench.cli.scorecard;
 
-import static bench.cli.UsageException.require;
+import static bench.base.UsageException.require;
 
 import module java.base;
 import bench.base.os.BackgroundTask;
@@ -13,12 +13,12 @@ import bench.cli.course.Catalogue.Challenge;
 import bench.cli.course.Catalogue;
 import bench.cli.course.OwnTest;
 import bench.cli.course.Progress;
-import bench.cli.print.TestResult;
 import bench.cli.test.FailureMemory;
 import bench.cli.test.TestProcess;
 import bench.program.Builder;
 import bench.program.ShellWords;
 import bench.run.result.Figures;
+import bench.verify.TestResult;
 
 /**
  * Tests the programs of one folder on their levels, and prints the results.

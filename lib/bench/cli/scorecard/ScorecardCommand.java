@@ -1,15 +1,15 @@
 package bench.cli.scorecard;
 
-import static bench.cli.UsageException.require;
-import static bench.cli.UsageException.requireRange;
+import static bench.base.UsageException.require;
+import static bench.base.UsageException.requireRange;
 
 import module java.base;
 import bench.cli.Subcommand;
 import bench.cli.help.CompletionCommand;
 import bench.cli.print.JUnitFile;
-import bench.cli.print.TestResult;
 import bench.history.format.Json;
 import bench.report.ClassroomTable;
+import bench.verify.TestResult;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

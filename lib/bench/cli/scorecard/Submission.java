@@ -4,10 +4,10 @@ import module java.base;
 import bench.base.Context;
 import bench.check.Status;
 import bench.cli.course.Catalogue.Challenge;
-import bench.cli.print.TestResult;
 import bench.program.ShellWords;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.ProgramFinder;
+import bench.verify.TestResult;
 
 /**
  * A program that somebody has written for some levels.

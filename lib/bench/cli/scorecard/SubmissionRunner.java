@@ -4,7 +4,6 @@ import module java.base;
 import bench.base.Context;
 import bench.base.shell.Words;
 import bench.cli.course.Catalogue.Challenge;
-import bench.cli.print.TestResult;
 import bench.cli.test.TestProcess;
 import bench.node.go.GoPatchException;
 import bench.node.go.PatchedGoBuild;
@@ -13,6 +12,7 @@ import bench.program.BuildMemo;
 import bench.program.Builder;
 import bench.program.Program;
 import bench.program.go.GoSideEffects;
+import bench.verify.TestResult;
 
 /** Runs {@code maelstrom challenge} for one program of a scorecard, at any of its levels. */
 final class SubmissionRunner {

@@ -4,7 +4,6 @@ import module java.base;
 import bench.base.term.TerminalStream;
 import bench.check.Status;
 import bench.cli.print.SwarmPrinter;
-import bench.cli.print.TestResult;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.Engines;
@@ -15,6 +14,7 @@ import bench.report.console.Summary;
 import bench.report.finding.Finding;
 import bench.run.result.Figures;
 import bench.run.result.RunResult;
+import bench.verify.TestResult;
 
 /**
  * The order of engines and runs in one test: its repetitions, the search, upstream Maelstrom after the search, and the

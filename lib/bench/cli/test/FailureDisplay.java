@@ -7,7 +7,7 @@ import bench.cli.print.CounterexamplePrinter;
 import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
-import bench.engine.Engines.SimEngine;
+import bench.engine.SimEngine;
 import bench.program.ShellWords;
 import bench.report.finding.Finding;
 import bench.run.TestOptions;

@@ -2,9 +2,9 @@ package bench.cli.test;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.UsageException;
 import bench.base.io.AtomicFile;
 import bench.base.io.LenientText;
-import bench.cli.UsageException;
 import bench.cli.options.Validation;
 import bench.engine.Engine.Request;
 import bench.program.ShellWords;

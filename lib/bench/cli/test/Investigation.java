@@ -9,7 +9,7 @@ import bench.cli.print.ExhaustivePrinter;
 import bench.cli.print.WhyText;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
-import bench.engine.Engines.SimEngine;
+import bench.engine.SimEngine;
 import bench.engine.SourceLocator;
 import bench.engine.sim.Player;
 import bench.history.Journal;

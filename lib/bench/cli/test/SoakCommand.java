@@ -1,18 +1,18 @@
 package bench.cli.test;
 
-import static bench.cli.UsageException.parsed;
-import static bench.cli.UsageException.require;
-import static bench.cli.UsageException.requireOneOf;
-import static bench.cli.UsageException.requireRange;
+import static bench.base.UsageException.parsed;
+import static bench.base.UsageException.require;
+import static bench.base.UsageException.requireOneOf;
+import static bench.base.UsageException.requireRange;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.UsageException;
 import bench.base.os.ShutdownHook;
 import bench.base.shell.Words;
 import bench.base.term.StatusLine.ProgressBar;
 import bench.base.text.Nouns;
 import bench.cli.Subcommand;
-import bench.cli.UsageException;
 import bench.cli.course.Catalogue;
 import bench.cli.course.Levels;
 import bench.cli.help.CompletionCommand;

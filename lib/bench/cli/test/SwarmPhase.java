@@ -9,12 +9,11 @@ import bench.check.Status;
 import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.RacePrinter;
 import bench.cli.print.SwarmPrinter;
-import bench.cli.print.TestResult;
 import bench.cli.test.FailureDisplay.Shown;
 import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
-import bench.engine.Engines.SimEngine;
+import bench.engine.SimEngine;
 import bench.program.go.GoSideEffects;
 import bench.report.finding.Finding;
 import bench.run.TestOptions;
@@ -27,6 +26,7 @@ import bench.search.races.RaceResult;
 import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
+import bench.verify.TestResult;
 
 /**
  * Judges a node in the simulator: by its remembered failure, the official run, a {@link SwarmSearch}, and in Go a

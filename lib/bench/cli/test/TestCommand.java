@@ -1,17 +1,17 @@
 package bench.cli.test;
 
-import static bench.cli.UsageException.require;
-import static bench.cli.UsageException.requireOneOf;
-import static bench.cli.UsageException.requireRange;
+import static bench.base.UsageException.require;
+import static bench.base.UsageException.requireOneOf;
+import static bench.base.UsageException.requireRange;
 import static bench.cli.options.TestArguments.OURS;
 
 import module java.base;
+import bench.base.UsageException;
 import bench.base.os.ShutdownHook;
 import bench.base.shell.Words;
 import bench.base.term.StatusLine.ProgressBar;
 import bench.check.Status;
 import bench.cli.Subcommand;
-import bench.cli.UsageException;
 import bench.cli.course.OwnTest;
 import bench.cli.course.Progress;
 import bench.cli.help.CompletionCommand;
@@ -22,7 +22,6 @@ import bench.cli.options.Validation;
 import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.DeterminismPrinter;
 import bench.cli.print.SweepPrinter;
-import bench.cli.print.TestResult;
 import bench.cli.watch.WatchLoop;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
@@ -43,6 +42,7 @@ import bench.search.seeds.SingleFaultMutations;
 import bench.search.seeds.Sweep;
 import bench.search.seeds.Tally;
 import bench.search.seeds.Variants;
+import bench.verify.TestResult;
 import bench.workload.Workloads;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -9,7 +9,6 @@ import bench.base.shell.Words;
 import bench.base.term.WaitNotice;
 import bench.check.Status;
 import bench.cli.Cli;
-import bench.cli.print.TestResult;
 import bench.history.format.EdnMap;
 import bench.program.BuildMemo;
 import bench.program.Cache;
@@ -19,6 +18,7 @@ import bench.report.finding.Findings;
 import bench.run.result.Figures;
 import bench.search.pool.Crew;
 import bench.search.seeds.Variants;
+import bench.verify.TestResult;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs a nested {@code maelstrom test} or {@code challenge}, in a child process or in this JVM. */

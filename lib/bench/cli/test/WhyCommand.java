@@ -1,12 +1,12 @@
 package bench.cli.test;
 
-import static bench.cli.UsageException.require;
+import static bench.base.UsageException.require;
 
 import module java.base;
+import bench.base.UsageException;
 import bench.base.io.LenientText;
 import bench.base.shell.Words;
 import bench.check.Status;
-import bench.cli.UsageException;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.program.ShellWords;

@@ -2,6 +2,7 @@ package bench.cli.watch;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.UsageException;
 import bench.base.io.LenientText;
 import bench.base.os.Browser;
 import bench.base.os.ShutdownHook;
@@ -9,7 +10,6 @@ import bench.base.term.Stty;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.check.Status;
-import bench.cli.UsageException;
 import bench.engine.Engine;
 import bench.program.BuildException;
 import bench.program.Program;

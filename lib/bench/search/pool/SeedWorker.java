@@ -3,7 +3,7 @@ package bench.search.pool;
 import module java.base;
 import bench.base.os.CpuAffinity;
 import bench.engine.Engine.Request;
-import bench.engine.Engines.SimEngine;
+import bench.engine.SimEngine;
 import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.run.TestOptions;

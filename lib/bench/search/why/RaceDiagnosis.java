@@ -1,7 +1,7 @@
 package bench.search.why;
 
 import bench.engine.Engine.Request;
-import bench.engine.Engines.SimEngine;
+import bench.engine.SimEngine;
 import bench.history.Journal;
 import bench.report.explain.Hints;
 import bench.report.explain.Stories;

@@ -1,9 +1,8 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
-
-import bench.cli.print.TestResult;
 import bench.cli.scorecard.LevelScheduler;
+import bench.verify.TestResult;
 import org.junit.jupiter.api.Test;
 
 /** Which tests of a scorecard run at the same time. */

@@ -1,4 +1,4 @@
-package bench.cli.print;
+package bench.verify;
 
 import module java.base;
 import bench.check.Status;

@@ -1,4 +1,4 @@
-package bench.cli;
+package bench.base;
 
 import module java.base;
 import bench.base.shell.Words;
