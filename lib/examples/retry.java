@@ -17,7 +17,7 @@
 // seeds).
 //
 // What is wrong: each value takes a message of its own to each peer. On 25 nodes that is 48 messages for a value,
-// answers included. The next step, broadcast.java, sends many values in one message, through a hub.
+// answers included. The next step, hub.java, sends many values in one message, through a hub.
 
 record Topology() {}
 record TopologyOk() {}

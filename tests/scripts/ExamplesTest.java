@@ -3,6 +3,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.Status;
+import bench.check.kafka.OpRecords;
+import bench.history.History;
 import bench.history.Op;
 import bench.history.OpError;
 import org.junit.jupiter.api.Order;
@@ -28,13 +30,16 @@ class ExamplesTest extends ScriptPromise {
     ExamplesTest() {
         super("lib/examples/flooding", "lib/examples/retry", "lib/examples/lucky_counter", "lib/examples/owner_logs",
                 "lib/examples/leader", "lib/examples/majority", "lib/examples/write_ahead", "lib/examples/raft",
-                "lib/examples/list_append");
+                "lib/examples/list_append", "lib/examples/hub", "lib/examples/stored_logs");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             flooding    | 10 | -w broadcast --node-count 5 --time-limit 20 --rate 10
             retry       | 10 | -w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition
+            hub         | 5  | -w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition
+            stored_logs | 3  | -w kafka --node-count 2 --concurrency 2n --time-limit 10 --rate 100 --latency 5 \
+            --key-count 1 --nemesis kill,duplicate,reorder --nemesis-interval 1
             owner_logs  | 10 | -w kafka --node-count 2 --concurrency 2n --time-limit 10 --rate 200
             owner_logs  | 1  | -w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000
             leader      | 3  | -w lin-kv --node-count 3 --concurrency 2n --nemesis partition --nemesis-interval 5
@@ -64,6 +69,26 @@ class ExamplesTest extends ScriptPromise {
     }
 
     @Test
+    void leavesExchangeNothingWithoutTheHub() {
+        History history = play("hub", "-w broadcast --node-count 3",
+                "1 s kill n0; 2 s n1 broadcast 7; 20 s n2 read nil");
+        Op read = results(history, "read").findFirst().orElseThrow();
+        assertEquals(List.of(), List.copyOf((Collection<?>) read.value()));
+    }
+
+    @Test
+    void storedLogsSurviveTheKillOfEachNodeAndComeInBoundedPolls() {
+        String sends = IntStream.range(0, 300)
+                .mapToObj(i -> "%d s n%d send [[:send \"a\" %d]];".formatted(i + 1, i % 2, i))
+                .collect(Collectors.joining());
+        History history = play("stored_logs", "-w kafka --node-count 2", sends + """
+                301 s kill n0; 302 s restart; 303 s kill n1; 304 s restart
+                305 s n0 send [[:send "a" 300]]; 306 s n1 assign ["a"]; 307 s n1 poll nil; 308 s n1 poll nil""");
+        assertEquals(List.of(255L, 300L), results(history, "poll").limit(2)
+                .map(poll -> OpRecords.of(poll).maxOffsets().get("a")).toList());
+    }
+
+    @Test
     void theLuckyCounterPassesSomeRunsAndFailsOthers() {
         List<Status> verdicts = IntStream.rangeClosed(1, 10)
                 .mapToObj(seed -> run("lucky_counter", COUNTER, seed).ending()).toList();
@@ -88,6 +113,10 @@ class ExamplesTest extends ScriptPromise {
     /** A success, or an error that says how the key is: there is none, or it has another value. */
     private static boolean isAnswer(Op op) {
         return op.isOk() || op.error() instanceof OpError.Reply(int code, _) && List.of(20, 22).contains(code);
+    }
+
+    private static Stream<Op> results(History history, String operation) {
+        return history.clientOps().filter(op -> op.isOk() && op.f().equals(operation));
     }
 
     private Scripts.Run run(String name, String options, int seed) {
