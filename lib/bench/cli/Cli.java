@@ -18,6 +18,7 @@ import bench.cli.help.CapabilitiesPrinter;
 import bench.cli.help.CompletionCommand;
 import bench.cli.help.HelpCommand;
 import bench.cli.options.Validation;
+import bench.cli.release.BuildCommand;
 import bench.cli.release.PackageCommand;
 import bench.cli.release.Prefetch;
 import bench.cli.release.TrainCommand;
@@ -144,8 +145,8 @@ public final class Cli {
                 List.of(new TestCommand(), new ChallengeCommand(), new NewCommand(), new HintCommand(),
                         new SoakCommand(), new SeedsCommand(), new WhyCommand(), new HelpCommand(),
                         new CompletionCommand(), new ScorecardCommand(), new CompareCommand(), new ReportCommand(),
-                        new RunsCommand(), new ServeCommand(), new CleanCommand(), new PackageCommand())
-                        .forEach(line::addSubcommand);
+                        new RunsCommand(), new ServeCommand(), new CleanCommand(), new BuildCommand(),
+                        new PackageCommand()).forEach(line::addSubcommand);
                 line.getCommandSpec().addMethodSubcommands(CommandLine.defaultFactory());
             }
         }

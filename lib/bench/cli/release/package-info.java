@@ -1,2 +1,2 @@
-/** Working without a network or a JDK: {@code maelstrom package} and {@code maelstrom prefetch}. */
+/** Preparing files for later use: {@code maelstrom build}, {@code maelstrom package} and {@code maelstrom prefetch}. */
 package bench.cli.release;

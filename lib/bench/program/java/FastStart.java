@@ -60,6 +60,11 @@ public final class FastStart {
     private final List<Path> archived;
 
     public FastStart(Context context, Build build, Cache cache) throws IOException {
+        this(context, build, cache, helper(context, build));
+    }
+
+    /** @param helper a jar with the same classes as the script's helper, which can then be in the archive */
+    FastStart(Context context, Build build, Cache cache, Optional<Path> helper) throws IOException {
         this.context = context;
         this.build = build;
         this.cache = cache;
@@ -72,7 +77,7 @@ public final class FastStart {
         this.java = Stream.of(List.of(build.jdk().java().toString()), common, inPlace,
                 context.installation().hugePages(), build.options()).flatMap(List::stream).toList();
         this.archived = new ArrayList<>(build.libraries());
-        helper().ifPresent(archived::add);
+        helper.ifPresent(archived::add);
     }
 
     /** Whether a node may write numbers or dates in another way than in English, as it would under JBang. */
@@ -104,8 +109,13 @@ public final class FastStart {
         return node(archiveOption(false));
     }
 
+    /** The command that starts a node fast. Makes the start-up archive if it is missing. */
+    List<String> preparedCommand() throws IOException {
+        return node(archiveOption(true));
+    }
+
     /** The helper of this bench in a jar of its own, if the script includes the same one. */
-    private Optional<Path> helper() throws IOException {
+    static Optional<Path> helper(Context context, Build build) throws IOException {
         Optional<Path> own = context.installation().built("lib/helper.jar");
         return own.isPresent() && helperClasses(own.get()).equals(helperClasses(build.jar())) ? own : Optional.empty();
     }
