@@ -2,7 +2,6 @@ package bench.cli.test;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.os.IdleCoreTask;
 import bench.base.term.StatusLine.ProgressBar;
 import bench.base.term.WaitNotice;
 import bench.check.Status;
@@ -14,7 +13,6 @@ import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.SimEngine;
-import bench.program.go.GoSideEffects;
 import bench.report.finding.Finding;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -177,7 +175,7 @@ final class SwarmPhase {
         boolean failsEarly = hasEarlyRuns && play(search::playEarlyRuns, count).showsBug();
         Part rest = wanted.isPresent() ? search::playUntil : (_, pool, progress) -> search.playPlan(pool, progress);
         Optional<Engine.Result> official = hasOfficialRun && !failsEarly
-                ? Optional.of(runOfficialBeside(rest, count, isRemembered)) : Optional.empty();
+                ? Optional.of(runOfficial(isRemembered)) : Optional.empty();
         if (official.isPresent() && official.get().ending() != Status.VALID) {
             return official.get();
         }
@@ -193,27 +191,6 @@ final class SwarmPhase {
             return search(hasOfficialRun, isRemembered);
         }
         return failsEarly ? confirmAsProcess(verdict.get()) : verdict.get();
-    }
-
-    /**
-     * Gives idle cores to the randomized runs, if their nodes cannot disturb the official run through a file or a port.
-     * Only a Go binary shows that.
-     */
-    private Engine.Result runOfficialBeside(Part part, int count, boolean isRemembered)
-            throws IOException, InterruptedException {
-        if (cores == 1 || !engine.canStall(request)) {
-            return runOfficial(isRemembered);
-        }
-        Path binary = engine.programs().answeringProgram(request);
-        try (IdleCoreTask _ = IdleCoreTask.start(cores, idleCores -> {
-            if (!GoSideEffects.arePossible(binary)) {
-                try (SimulationPool pool = new SimulationPool(idleCores, () -> engine.player(request))) {
-                    part.play(count, pool, (_, _) -> { });
-                }
-            }
-        })) {
-            return runOfficial(isRemembered);
-        }
     }
 
     private Engine.Result runOfficial(boolean isRemembered) throws IOException, InterruptedException {

@@ -15,7 +15,6 @@ import bench.search.swarm.SwarmResult.Failure;
  * Looks for a failure that the official run of a test misses, in the runs of a {@link SwarmPlan}. Several run at a
  * time, but their results count in the order of the plan. So neither the number of cores nor the load changes what
  * the search finds. When it stops early, later runs may still be going on: closing their pool cancels them.
- * After an interrupt, it can go on with another pool.
  */
 public final class SwarmSearch {
 
