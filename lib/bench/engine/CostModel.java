@@ -2,8 +2,10 @@ package bench.engine;
 
 import module java.base;
 import bench.engine.Engine.Request;
+import bench.engine.sim.NodeRuntime;
 import bench.net.Network;
 import bench.program.ExecDiagnostics;
+import bench.program.NotSimulatableException;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.run.stress.Stress;
@@ -59,12 +61,13 @@ public enum CostModel {
 
     /** The kind is that of the process that answers, which a script may have started. */
     public static CostModel of(SimEngine engine, Request request) {
-        if (engine.sharesJvm(request)) {
-            return IN_JVM;
-        } else if (request.build().isPresent()) {
-            return MANAGED;
-        }
-        return engine.canStall(request) ? PATCHED_GO : of(engine.programs().answeringProgram(request));
+        return switch (engine.runtime(request)) {
+            case NodeRuntime.SharedJvm _ -> IN_JVM;
+            case NodeRuntime.PatchedGo _ -> PATCHED_GO;
+            case NodeRuntime.Preloaded process ->
+                    request.build().isPresent() ? MANAGED : of(process.answering().program());
+            case NodeRuntime.Unsupported(String reason) -> throw new NotSimulatableException(reason);
+        };
     }
 
     private static CostModel of(Path program) {

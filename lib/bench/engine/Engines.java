@@ -11,7 +11,6 @@ import bench.engine.sim.SimulationProbe;
 import bench.net.nemesis.Faults;
 import bench.node.LaunchSpec;
 import bench.program.Builder;
-import bench.program.NotSimulatableException;
 import bench.report.console.Summary;
 import bench.run.DebuggedRun;
 import bench.run.TestRun;
@@ -57,7 +56,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
 
     /** The simulator, unless the program does not fit into it, or does not answer there. */
     public Engine quickest(Request request) {
-        return whyNotSimulated(request).map(this::liveBecause).orElse(sim);
+        return sim.whyNotSimulated(request).map(this::liveBecause).orElse(sim);
     }
 
     /** Real time in place of the simulator. Its first run says why, and what is lost. */
@@ -70,7 +69,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
 
     /** Whether simulated runs can precede one of upstream Maelstrom. Prints a note if not. */
     public boolean canAddSimulatedRuns(Request request, PrintStream out) {
-        Optional<String> whyNot = whyNotSimulated(request);
+        Optional<String> whyNot = sim.whyNotSimulated(request);
         whyNot.ifPresent(why -> fallbacks().print(Fallback.toUpstreamAlone(why), out));
         return whyNot.isEmpty();
     }
@@ -78,18 +77,6 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
     /** Prints the fallbacks of all engines. */
     public FallbackPrinter fallbacks() {
         return sim.fallbacks();
-    }
-
-    private Optional<String> whyNotSimulated(Request request) {
-        try {
-            if (sim.sharesJvm(request)) {
-                return sim.refusalInJvm(request).flatMap(_ -> sim.whyNoProcesses(request));
-            }
-            return sim.programs().silence(request).map(why -> "In virtual time, %s %s.".formatted(
-                    request.file().getFileName(), SimulationProbe.firstClause(why)));
-        } catch (NotSimulatableException e) {
-            return Optional.of(SimEngine.describe(request, e));
-        }
     }
 
     /** Runs processes that may stand still in a debugger. */

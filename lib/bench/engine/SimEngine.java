@@ -3,11 +3,18 @@ package bench.engine;
 import module java.base;
 import bench.base.Context;
 import bench.engine.Engine.Request;
+import bench.engine.sim.NodeRuntime.PatchedGo;
+import bench.engine.sim.NodeRuntime.Preloaded;
+import bench.engine.sim.NodeRuntime.SharedJvm;
+import bench.engine.sim.NodeRuntime.Unsupported;
+import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.Player;
 import bench.engine.sim.ProcessParityCheck;
 import bench.engine.sim.ScriptCache;
 import bench.engine.sim.SimulationProbe;
 import bench.history.Journal;
+import bench.node.NodeFailure;
+import bench.node.external.ExternalSimNode;
 import bench.node.jvm.InJvmEligibility;
 import bench.node.jvm.JavaOptions;
 import bench.node.jvm.Purity;
@@ -26,24 +33,48 @@ public record SimEngine(SimulationProbe programs, ScriptCache scripts, FallbackP
         return "sim";
     }
 
-    @Override
-    public Optional<String> refusal(Request request) throws IOException {
-        if (!sharesJvm(request)) {
-            try {
-                player(request);
-                return Optional.empty();
-            } catch (NotSimulatableException e) {
-                return Optional.of(describe(request, e) + " (--engine live runs it in real time.)");
-            }
+    /** Decides how the nodes run. A script shares this JVM, unless that does not suit it and processes work. */
+    public NodeRuntime runtime(Request request) {
+        if (!request.usesHelper()) {
+            return programs.runtime(request);
         }
-        return refusalInJvm(request).map(why -> why + whyNoProcesses(request).map("\n"::concat).orElse(""));
+        Build build = request.build().orElseThrow();
+        if (context().isDebugged() || obstacles(request).isEmpty()) {
+            return new SharedJvm(build, Optional.empty());
+        }
+        NodeRuntime processes = programs.runtime(request);
+        return processes instanceof Unsupported(String reason) ? new SharedJvm(build, Optional.of(
+                name(request) + " needs a process for each node, but as a process, it " + reason)) : processes;
     }
 
-    /** Why a script that needs a process for each node does not get them; empty if it does, or is debugged. */
-    Optional<String> whyNoProcesses(Request request) {
-        return context().isDebugged() ? Optional.empty() : programs.misfit(request).map(misfit ->
-                "%s needs a process for each node, but as a process, it %s".formatted(
-                        request.file().getFileName(), misfit.getMessage()));
+    @Override
+    public Optional<String> refusal(Request request) throws IOException {
+        return switch (runtime(request)) {
+            case Unsupported(String reason) ->
+                    Optional.of("%s %s (--engine live runs it in real time.)".formatted(name(request), reason));
+            case SharedJvm jvm ->
+                    refusalInJvm(request).map(why -> why + jvm.whyNoProcesses().map("\n"::concat).orElse(""));
+            case PatchedGo _, Preloaded _ -> {
+                player(request); // reports a wrong --stall-at before the test begins
+                yield Optional.empty();
+            }
+        };
+    }
+
+    /** Why real time suits the program better: it does not fit into the simulator, or does not answer there. */
+    public Optional<String> whyNotSimulated(Request request) {
+        return switch (runtime(request)) {
+            case Unsupported(String reason) -> Optional.of(name(request) + " " + reason);
+            case SharedJvm jvm -> refusalInJvm(request).flatMap(_ -> jvm.whyNoProcesses());
+            case PatchedGo _, Preloaded _ -> silence(request)
+                    .map(failure -> "In virtual time, %s %s.".formatted(name(request), failure.headline()));
+        };
+    }
+
+    private Optional<NodeFailure> silence(Request request) {
+        NodeRuntime runtime = runtime(request);
+        programs.forgetIfSilent(request, runtime);
+        return runtime.silence();
     }
 
     /** Why the nodes of a script cannot be in one JVM at all, where a debugger can stop them. */
@@ -56,10 +87,12 @@ public record SimEngine(SimulationProbe programs, ScriptCache scripts, FallbackP
                 + "the node.");
     }
 
-    /** Whether all nodes are in this JVM. If that does not suit a script, they are processes, where these work. */
     public boolean sharesJvm(Request request) {
-        return request.usesHelper()
-                && (context().isDebugged() || obstacles(request).isEmpty() || programs.misfit(request).isPresent());
+        return runtime(request) instanceof SharedJvm;
+    }
+
+    public boolean canStall(Request request) {
+        return runtime(request) instanceof PatchedGo;
     }
 
     /** Prints why the nodes are not simulated in the best way, if they are not. The engine must not refuse them. */
@@ -68,19 +101,13 @@ public record SimEngine(SimulationProbe programs, ScriptCache scripts, FallbackP
     }
 
     private Optional<Fallback> fallback(Request request) {
-        if (!request.usesHelper()) {
-            return programs.whyUnpatched(request)
-                    .map(why -> Fallback.toPreloadedLibrary(request.file().getFileName().toString(), why));
-        } else if (context().isDebugged() || obstacles(request).isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(whyNoProcesses(request).map(why -> Fallback.toSharedJvm(obstacles(request), why))
-                .orElseGet(() -> Fallback.toProcesses(obstacles(request))));
-    }
-
-    /** Whether the nodes have goroutines that can stall under stress. */
-    public boolean canStall(Request request) {
-        return !sharesJvm(request) && programs.hasClockInside(request);
+        return switch (runtime(request)) {
+            case SharedJvm jvm -> jvm.whyNoProcesses().map(why -> Fallback.toSharedJvm(obstacles(request), why));
+            case Preloaded _ when request.usesHelper() -> Optional.of(Fallback.toProcesses(obstacles(request)));
+            case Preloaded process ->
+                    process.whyUnpatched().map(why -> Fallback.toPreloadedLibrary(name(request), why));
+            case PatchedGo _, Unsupported _ -> Optional.empty();
+        };
     }
 
     private static List<String> obstacles(Request request) {
@@ -90,14 +117,12 @@ public record SimEngine(SimulationProbe programs, ScriptCache scripts, FallbackP
 
     /** Why it is no use to run this program thousands of times; empty if nothing speaks against it. */
     public Optional<String> refusalOfMany(Request request) throws IOException {
-        Optional<String> refusal = refusal(request);
-        return refusal.isPresent() || sharesJvm(request) ? refusal
-                : programs.silence(request).map(why -> request.file().getFileName() + " " + why);
+        return refusal(request).or(() -> silence(request).map(failure -> name(request) + " " + failure.reason()));
     }
 
     @Override
     public Result run(Request request) throws IOException {
-        boolean sharesJvm = sharesJvm(request);
+        boolean sharesJvm = runtime(request) instanceof SharedJvm;
         context().out().println("Engine: sim (%svirtual time; --seed %d repeats this run)".formatted(
                 sharesJvm ? "in this JVM, " : "", request.options().seed()));
         printFallback(request, context().out());
@@ -130,7 +155,7 @@ public record SimEngine(SimulationProbe programs, ScriptCache scripts, FallbackP
 
     /** A failure that no official run has shown does not count if the script behaves differently as a process. */
     public Result confirmAsProcess(Request request, Result failure) {
-        if (!sharesJvm(request)) {
+        if (!(runtime(request) instanceof SharedJvm)) {
             return failure;
         }
         try (ProcessParityCheck check = ProcessParityCheck.begin(programs.builder(), request, player(request))) {
@@ -154,8 +179,8 @@ public record SimEngine(SimulationProbe programs, ScriptCache scripts, FallbackP
         return show(request, OutputStream.nullOutputStream());
     }
 
-    static String describe(Request request, NotSimulatableException why) {
-        return request.file().getFileName() + " " + why.getMessage();
+    private static String name(Request request) {
+        return request.file().getFileName().toString();
     }
 
     private Context context() {
@@ -164,11 +189,14 @@ public record SimEngine(SimulationProbe programs, ScriptCache scripts, FallbackP
 
     /** A player that runs this program as fast as possible. */
     public Player player(Request request) {
-        if (!request.options().stallAt().isEmpty() && !canStall(request)) {
-            throw new BuildException("--stall-at needs a Go program with the patched runtime, and %s is none"
-                    .formatted(request.file().getFileName()));
-        }
-        return new Player(sharesJvm(request) ? scripts.load(request.build().orElseThrow(), request.args())
-                : programs.nodes(request), context().patience());
+        List<String> stallAt = request.options().stallAt();
+        return new Player(switch (runtime(request)) {
+            case Unsupported(String reason) -> throw new NotSimulatableException(reason);
+            case PatchedGo go -> ExternalSimNode.patchedGo(programs.stallingAt(go, stallAt));
+            case NodeRuntime _ when !stallAt.isEmpty() -> throw new BuildException(
+                    "--stall-at needs a Go program with the patched runtime, and %s is none".formatted(name(request)));
+            case Preloaded process -> ExternalSimNode.preloaded(process.launch(), process.library());
+            case SharedJvm jvm -> scripts.load(jvm.build(), request.args());
+        }, context().patience());
     }
 }

@@ -5,12 +5,14 @@ import bench.base.Context;
 import bench.engine.Engine.Request;
 import bench.engine.replay.ReplayPlan;
 import bench.engine.replay.StackReplay;
+import bench.engine.sim.NodeRuntime.Preloaded;
+import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.Player;
 import bench.history.Event;
 import bench.history.Journal;
-import bench.node.LaunchSpec;
 import bench.node.NodeFactory;
 import bench.node.NodeFailure;
+import bench.node.external.ExternalSimNode;
 import bench.node.preload.hook.StackHook;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.Story;
@@ -63,9 +65,9 @@ public record SourceLocator(SimEngine engine, Request request) {
             return locate(stories, events, Optional.of(broken),
                     annotator -> List.of(story.withSource(sourceOfTraffic(story, broken, annotator))));
         }
-        Optional<String> turn = broken.loopingTurn();
-        if (!engine.sharesJvm(request) && (turn.isPresent() ? !engine.programs().hasClockInside(request)
-                : deafNodes(events).contains(broken.node()))) {
+        NodeRuntime runtime = engine.runtime(request);
+        if (broken.loopingTurn().isPresent() ? runtime instanceof Preloaded
+                : !(runtime instanceof NodeRuntime.SharedJvm) && deafNodes(events).contains(broken.node())) {
             return locate(stories, events, Optional.of(broken), annotator -> annotator.annotate(stories));
         }
         return Located.unchanged(stories);
@@ -92,11 +94,10 @@ public record SourceLocator(SimEngine engine, Request request) {
 
     private Located locate(List<Story> stories, Consumer<Journal> events, Optional<NodeFailure> broken,
                            Function<SourceAnnotator, List<Story>> annotation) {
-        boolean isInJvm = engine.sharesJvm(request);
-        Optional<LaunchSpec> preloaded = isInJvm ? Optional.empty() : engine.programs().preloadedLaunch(request);
+        NodeRuntime runtime = engine.runtime(request);
         if (context().isDebugged()) {
             return Located.unchanged(stories);
-        } else if (preloaded.isPresent() && !StackHook.existsFor(preloaded.get())) {
+        } else if (runtime instanceof Preloaded process && !StackHook.existsFor(process.launch())) {
             return without(stories, "stacks cannot be recorded for this kind of program (C, C++ and Rust need "
                     + "debug information)");
         }
@@ -108,7 +109,7 @@ public record SourceLocator(SimEngine engine, Request request) {
                 StackReplay.play(plan, request.options(), new Player(nodes, patience), stacks, loopingTurn);
         boolean isSame;
         try {
-            isSame = preloaded.isPresent() ? playWithHook(preloaded.get(), play)
+            isSame = runtime instanceof Preloaded process ? playWithHook(process, play)
                     : play.test(engine.player(request).nodes());
         } catch (IOException | UncheckedIOException e) {
             return without(stories, "stacks could not be recorded: " + e.getMessage());
@@ -124,9 +125,10 @@ public record SourceLocator(SimEngine engine, Request request) {
                 : annotator.whyNoLines());
     }
 
-    private boolean playWithHook(LaunchSpec launch, Predicate<NodeFactory> play) throws IOException {
-        try (StackHook hook = StackHook.open(launch, context(), engine.programs().builder().cache())) {
-            boolean isSame = play.test(engine.programs().nodes(request, hook));
+    private boolean playWithHook(Preloaded process, Predicate<NodeFactory> play) throws IOException {
+        try (StackHook hook = StackHook.open(process.launch(), context(), engine.programs().builder().cache())) {
+            boolean isSame = play.test(
+                    ExternalSimNode.preloaded(process.launch(), process.library(), Optional.of(hook)));
             hook.report();
             return isSame;
         }

@@ -44,6 +44,10 @@ public record LaunchSpec(List<String> words, Path folder, Map<String, String> en
         return new LaunchSpec(others, folder, environment);
     }
 
+    public Path program() {
+        return Path.of(words.getFirst());
+    }
+
     private static List<String> strings(Path file) throws IOException {
         return List.of(Files.readString(file).split("\0"));
     }

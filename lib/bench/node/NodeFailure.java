@@ -58,6 +58,11 @@ public record NodeFailure(Kind kind, String node, String reason, boolean isSimul
         this(Kind.PROTOCOL, node, reason);
     }
 
+    /** The reason, shortened to its first clause for a note of one line. Decisions go by the {@link #kind}. */
+    public String headline() {
+        return reason.split("[:;.] ")[0];
+    }
+
     public NodeFailure withReader(Optional<LaunchSpec> other) {
         return new NodeFailure(kind, node, reason, isSimulators, other, exitNanos, loopingTurn);
     }

@@ -4,6 +4,8 @@ import module java.base;
 import bench.base.io.LenientText;
 import bench.base.term.WaitNotice;
 import bench.engine.Engine.Request;
+import bench.engine.sim.NodeRuntime.Preloaded;
+import bench.engine.sim.NodeRuntime.Unsupported;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.format.Json;
@@ -19,7 +21,6 @@ import bench.node.go.GoPatchException;
 import bench.node.go.PatchedGoBuild;
 import bench.node.go.StallingBuild;
 import bench.node.preload.ShimBuild;
-import bench.node.preload.hook.StackHook;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.ElfFile;
@@ -50,8 +51,7 @@ public final class SimulationProbe {
      */
     private static final Duration CLOCK_PATIENCE = Duration.ofSeconds(3);
 
-    /** How the reason for not using the patched runtime begins if the node loops with it. */
-    private static final String LOOPS_WITH_CLOCK = "with that runtime, it has computed";
+    private static final String FIRST_ANSWER = "waiting for a first answer of the node";
 
     private static final Plan NOTHING = new Plan(List.of(), List.of(), List.of(), null);
 
@@ -61,7 +61,7 @@ public final class SimulationProbe {
     private static final int FIRST_LINE = 100;
 
     private final Builder builder;
-    private final Map<Tried, Fit> known = new HashMap<>();
+    private final Map<Tried, NodeRuntime> known = new HashMap<>();
     /** By the ordinary build, and the lines at which goroutines stall. */
     private final Map<List<Object>, LaunchSpec> stallingLaunches = new HashMap<>();
 
@@ -70,31 +70,23 @@ public final class SimulationProbe {
 
         private static Tried of(LaunchSpec launch) {
             try {
-                return new Tried(launch, Files.getLastModifiedTime(Path.of(launch.words().getFirst())));
+                return new Tried(launch, Files.getLastModifiedTime(launch.program()));
             } catch (IOException e) {
-                return new Tried(launch, null); // its start says what is wrong
+                return new Tried(launch, FileTime.fromMillis(0)); // its start says what is wrong
             }
         }
     }
 
-    /**
-     * How to start a node.
-     *
-     * @param library      what gives it virtual time; null if it has a clock for that inside
-     * @param silence      why it has not answered; null if it has. It may be wrong, or the simulator may
-     * @param whyUnpatched why a Go program has the library in place of the patched runtime; null for all others
-     * @param source       what was built with the patched runtime; null for all other programs
-     * @param answering    the process that reads the messages, which the launch may start through a script
-     */
-    private record Fit(LaunchSpec launch, Path library, String silence, String whyUnpatched, Program.GoPackage source,
-                       LaunchSpec answering) {
+    /** Why a Go program cannot use the patched runtime, and whether it has looped with it. */
+    private record Unpatched(String reason, boolean hasLooped) {
 
-        private Fit(LaunchSpec launch, Path library, String silence, String whyUnpatched) {
-            this(launch, library, silence, whyUnpatched, null, launch);
+        private Unpatched(GoPatchException cause) {
+            this(cause.getMessage(), false);
         }
 
-        private boolean answers() {
-            return silence == null;
+        private Unpatched(NodeFailure silence) {
+            this("with that runtime, it " + silence.headline(),
+                    silence.kind() == NodeFailure.Kind.LOOP || silence.kind() == NodeFailure.Kind.OVERLOAD);
         }
     }
 
@@ -110,189 +102,137 @@ public final class SimulationProbe {
         return builder;
     }
 
-    /** @throws NotSimulatableException if the program cannot live in virtual time */
-    public NodeFactory nodes(Request request) {
-        Fit fit = fit(request);
-        List<String> lines = request.options().stallAt();
-        return ExternalSimNode.factory(lines.isEmpty() ? fit.launch : stalling(fit, lines), fit.library);
-    }
-
-    private synchronized LaunchSpec stalling(Fit fit, List<String> lines) {
-        return stallingLaunches.computeIfAbsent(List.of(Tried.of(fit.launch), lines), _ ->
-                fit.launch.of(new StallingBuild(builder.context(), builder.cache(), fit.source).build(lines)));
-    }
-
-    /** Nodes of a program with a {@link #preloadedLaunch} that also load this hook. */
-    public NodeFactory nodes(Request request, StackHook hook) {
-        Fit fit = fit(request);
-        return ExternalSimNode.factory(fit.launch, fit.library, Optional.of(hook));
-    }
-
-    /** How a node is started with the preloaded library; empty if it has the patched Go runtime. */
-    public Optional<LaunchSpec> preloadedLaunch(Request request) {
-        return Optional.of(fit(request)).filter(fit -> fit.library != null).map(Fit::launch);
-    }
-
-    /** The executable of the process that reads a node's messages, such as an interpreter. */
     public Path answeringProgram(Request request) {
-        return Path.of(fit(request).answering.words().getFirst());
+        return patchedGo(request).orElseThrow().launch().program();
     }
 
-    /** Whether it is a program in Go with the simulator's clock inside. */
-    public boolean hasClockInside(Request request) {
-        return fit(request).library == null;
-    }
-
-    /** Empty unless the nodes run with the patched Go runtime. */
     public Optional<PatchedGo> patchedGo(Request request) {
-        Fit fit = fit(request);
-        return Optional.ofNullable(fit.source).map(source -> new PatchedGo(source, fit.launch));
+        return runtime(request) instanceof NodeRuntime.PatchedGo go
+                ? Optional.of(new PatchedGo(go.source(), go.launch())) : Optional.empty();
     }
 
-    /** Why a program cannot live in virtual time on this machine; empty if it can. */
-    public Optional<NotSimulatableException> misfit(Request request) {
-        try {
-            fit(request);
-            return Optional.empty();
-        } catch (NotSimulatableException e) {
-            return Optional.of(e);
+    public static String firstClause(String silence) {
+        return new NodeFailure("", silence).headline();
+    }
+
+    /** How to start a build of the program whose goroutines stall at these lines. */
+    public synchronized LaunchSpec stallingAt(NodeRuntime.PatchedGo go, List<String> lines) {
+        return lines.isEmpty() ? go.launch() : stallingLaunches.computeIfAbsent(List.of(Tried.of(go.launch()), lines),
+                _ -> go.launch().of(new StallingBuild(builder.context(), builder.cache(), go.source()).build(lines)));
+    }
+
+    /** Has a silent program tried again, since the user may fix it. A fixed Go package is known by its newer build. */
+    public synchronized void forgetIfSilent(Request request, NodeRuntime runtime) {
+        if (runtime.silence().isPresent() && !(request.program() instanceof Program.GoPackage)) {
+            known.values().remove(runtime);
         }
     }
 
-    /**
-     * Why a Go program runs with the preloaded library; empty if it has the patched runtime, or is not in Go.
-     *
-     * @throws NotSimulatableException if it cannot live in virtual time
-     */
-    public Optional<String> whyUnpatched(Request request) {
-        return Optional.ofNullable(fit(request).whyUnpatched);
-    }
-
-    /**
-     * Why a node does not answer in virtual time; empty if it does.
-     *
-     * @throws NotSimulatableException if it cannot live there
-     */
-    public Optional<String> silence(Request request) {
-        Fit fit = fit(request);
-        if (fit.silence != null && !(request.program() instanceof Program.GoPackage)) {
-            known.values().remove(fit); // somebody may fix it before the next test. A Go build then has a newer file
-        }
-        return Optional.ofNullable(fit.silence);
-    }
-
-    private synchronized Fit fit(Request request) {
+    /** How the nodes run if each is a process. */
+    public synchronized NodeRuntime runtime(Request request) {
         TestOptions options = request.options();
         if (!(request.program() instanceof Program.GoPackage source)) {
-            return remember(request.launch(builder), launch -> fit(launch, options, null));
+            return remember(request.launch(builder), launch -> probe(launch, options, Optional.empty()));
         }
-        Fit withClock;
+        NodeRuntime patched;
         try {
-            withClock = fitWithClock(request.launchWithClock(builder.context()), source, options);
+            patched = probePatched(request.launchWithClock(builder.context()), source, options);
         } catch (GoPatchException e) { // an error in the source ends the command here, in the ordinary build
-            return remember(request.launch(builder), launch -> fit(launch, options, e.getMessage()));
+            return remember(request.launch(builder), launch -> probe(launch, options, Optional.of(new Unpatched(e))));
         }
-        return withClock.answers() ? withClock
-                : remember(request.launch(builder), launch -> fitWithLibraryInstead(withClock, launch, options));
-    }
-
-    /** What keeps a clock inside from working may not matter to a library. If it does, the first reason stands. */
-    private Fit fitWithLibraryInstead(Fit withClock, LaunchSpec launch, TestOptions options) {
-        try {
-            Fit withLibrary = fit(launch, options, whySilent(withClock));
-            return withLibrary.answers() ? withLibrary : withClock;
-        } catch (NotSimulatableException e) {
-            return withClock;
+        if (patched.silence().isEmpty()) {
+            return patched;
         }
-    }
-
-    private static String whySilent(Fit withClock) {
-        return "with that runtime, it " + firstClause(withClock.silence);
-    }
-
-    /** What a node did, without the advice that follows in a {@link #silence}. */
-    public static String firstClause(String silence) {
-        return silence.split("[:;.] ")[0];
-    }
-
-    private Fit remember(LaunchSpec launch, Function<LaunchSpec, Fit> fitting) {
-        Tried program = Tried.of(launch);
-        Fit fit = known.get(program);
-        if (fit == null) {
-            fit = fitting.apply(launch);
-            known.put(program, fit);
-        }
-        return fit;
-    }
-
-    /** Tries a program with a clock inside. */
-    private Fit fitWithClock(LaunchSpec built, Program.GoPackage source, TestOptions options) {
-        return remember(built, launch -> {
-            NodeFailure broken = new Trial(launch, null).failure(options, 1);
-            return new Fit(launch, null, silence(broken, launch, null, options), null, source, launch);
+        // What keeps the patched runtime from working may not matter to a library. If it does, the first reason stands.
+        return remember(request.launch(builder), launch -> {
+            NodeRuntime other = probe(launch, options, patched.silence().map(Unpatched::new));
+            return other instanceof Unsupported || other.silence().isPresent() ? patched : other;
         });
     }
 
-    /** Why a program does not answer its first message, also if it has neighbours; null if it does. */
-    private String silence(NodeFailure broken, LaunchSpec launch, Path library, TestOptions options) {
-        int nodes = options.settings().nodes().size();
-        boolean answers = broken == null || nodes > 1 && !broken.isSimulators()
-                && new Trial(launch, library).failure(options, nodes) == null;
-        return answers ? null : broken.reason();
+    /** An unsupported program is tried again, because the user may install what is missing. */
+    private NodeRuntime remember(LaunchSpec launch, Function<LaunchSpec, NodeRuntime> probe) {
+        Tried program = Tried.of(launch);
+        NodeRuntime runtime = known.containsKey(program) ? known.get(program) : probe.apply(launch);
+        if (!(runtime instanceof Unsupported)) {
+            known.put(program, runtime);
+        }
+        return runtime;
     }
 
-    /** @param whySourceIsUnpatched why Go source cannot use the patched runtime; null if --bin names something else */
-    private Fit fit(LaunchSpec typed, TestOptions options, String whySourceIsUnpatched) {
+    private NodeRuntime probePatched(LaunchSpec built, Program.GoPackage source, TestOptions options) {
+        return remember(built, launch -> {
+            Trial trial = new Trial(ExternalSimNode.patchedGo(launch), options, shortPatience(), FIRST_ANSWER);
+            return new NodeRuntime.PatchedGo(source, launch, trial.failure(1).filter(trial::persistsWithNeighbours));
+        });
+    }
+
+    /** @param source why Go source cannot use the patched runtime; empty if --bin names something else */
+    private NodeRuntime probe(LaunchSpec typed, TestOptions options, Optional<Unpatched> source) {
         LaunchSpec launch = typed;
         String subject = "";
         for (int i = 0; i < MOST_TRIALS; i++) {
-            String whyUnpatched = i == 0 ? whySourceIsUnpatched : null;
-            if (whyUnpatched == null && isPatchable(launch)) {
+            Optional<Unpatched> unpatched = i == 0 ? source : Optional.empty();
+            if (unpatched.isEmpty() && isPatchable(launch)) {
                 try {
-                    return rebuiltWithClock(launch, options);
+                    NodeRuntime patched = rebuiltWithClock(launch, options);
+                    if (patched.silence().isEmpty()) {
+                        return patched;
+                    }
+                    unpatched = patched.silence().map(Unpatched::new);
                 } catch (GoPatchException e) {
-                    whyUnpatched = e.getMessage();
+                    unpatched = Optional.of(new Unpatched(e));
                 }
             }
+            Optional<String> whyUnpatched = unpatched.map(Unpatched::reason);
             Path library;
             try {
                 library = new ShimBuild(builder.context(), builder.cache()).library().file();
                 launch = dynamic(launch);
             } catch (NotSimulatableException e) {
-                throw misfit(subject, whyUnpatched, e.getMessage());
+                return unsupported(subject, whyUnpatched, e.getMessage());
             }
-            boolean loops = whyUnpatched != null && whyUnpatched.startsWith(LOOPS_WITH_CLOCK);
-            Trial trial = new Trial(launch, library, loops);
-            NodeFailure broken = trial.failure(options, 1);
-            if (broken == null) {
-                LaunchSpec direct = trial.answering.orElse(launch);
-                boolean isSame = direct.words().equals(launch.words());
-                boolean isSlower = isSame || isOwnScript(launch)
-                        || new Trial(direct, library).failure(options, 1) != null;
-                return new Fit(isSlower ? launch : direct, library, null,
-                        isSame ? whyUnpatched : whyStartedIsUnpatched(direct, whyUnpatched), null, direct);
-            } else if (!broken.isSimulators()) {
-                return new Fit(launch, library, silence(broken, launch, library, options), whyUnpatched);
-            } else if (broken.reader().isEmpty()) {
-                throw misfit(subject, whyUnpatched, broken.reason());
+            NodeFactory nodes = ExternalSimNode.preloaded(launch, library);
+            Trial trial = unpatched.filter(Unpatched::hasLooped).isEmpty() ? new Trial(nodes, options)
+                    : new Trial(nodes, options, shortPatience(), "trying the looping node with the preloaded library");
+            Optional<NodeFailure> broken = trial.failure(1);
+            if (broken.isEmpty()) {
+                return fastest(launch, trial.answering.orElse(launch), library, options, whyUnpatched);
+            } else if (!broken.get().isSimulators()) {
+                return new Preloaded(launch, library, launch, whyUnpatched,
+                        broken.filter(trial::persistsWithNeighbours));
+            } else if (broken.get().reader().isEmpty()) {
+                return unsupported(subject, whyUnpatched, broken.get().reason());
             }
-            launch = broken.reader().get();
-            subject = "starts " + Path.of(launch.words().getFirst()).getFileName() + ", which ";
+            launch = broken.get().reader().get();
+            subject = "starts " + launch.program().getFileName() + ", which ";
         }
-        throw new NotSimulatableException("starts one program after the other");
+        return new Unsupported("starts one program after the other");
+    }
+
+    /** Starts nodes as the process that has answered, if that works without the command that started it. */
+    private Preloaded fastest(LaunchSpec command, LaunchSpec answering, Path library, TestOptions options,
+                              Optional<String> whyUnpatched) {
+        if (answering.words().equals(command.words())) {
+            return new Preloaded(command, library, answering, whyUnpatched, Optional.empty());
+        }
+        boolean needsCommand = isOwnScript(command)
+                || new Trial(ExternalSimNode.preloaded(answering, library), options).failure(1).isPresent();
+        String why = whyUnpatched.orElse(
+                "another program starts the node. Name the node's source, as in --bin ./cmd/node");
+        return new Preloaded(needsCommand ? command : answering, library, answering,
+                isPatchable(answering) ? Optional.of(why) : Optional.empty(), Optional.empty());
     }
 
     /** Joins the reasons why a program can use neither the patched runtime, if it is in Go, nor the library. */
-    private static NotSimulatableException misfit(String subject, String whyUnpatched, String whyNoLibrary) {
-        return new NotSimulatableException(subject + (whyUnpatched == null ? whyNoLibrary
-                : "cannot use the patched Go runtime: %s\nWithout that runtime, it %s".formatted(whyUnpatched,
-                        whyNoLibrary)));
+    private static Unsupported unsupported(String subject, Optional<String> whyUnpatched, String whyNoLibrary) {
+        return new Unsupported(subject + whyUnpatched
+                .map("cannot use the patched Go runtime: %s\nWithout that runtime, it "::formatted).orElse("")
+                + whyNoLibrary);
     }
 
-    /** The reason for the process that answers, if the command has started it; null if it is not in Go. */
-    private static String whyStartedIsUnpatched(LaunchSpec answering, String whyCommandIsUnpatched) {
-        return !isPatchable(answering) ? null : Objects.requireNonNullElse(whyCommandIsUnpatched,
-                "another program starts the node. Name the node's source, as in --bin ./cmd/node");
+    private Duration shortPatience() {
+        return Collections.min(List.of(CLOCK_PATIENCE, builder.context().patience()));
     }
 
     /** Whether Go has built the program. One with the race detector is meant for real time. */
@@ -302,7 +242,7 @@ public final class SimulationProbe {
 
     private static Optional<GoBuildInfo> goProgram(LaunchSpec launch) {
         try {
-            return GoBuildInfo.of(Path.of(launch.words().getFirst()));
+            return GoBuildInfo.of(launch.program());
         } catch (IOException e) {
             return Optional.empty(); // it can be started and not read
         }
@@ -311,19 +251,15 @@ public final class SimulationProbe {
     /**
      * Builds a Go program again, with the patched runtime, and tries it.
      *
-     * @throws GoPatchException if its source is not the same any more, or it does not build or answer
+     * @throws GoPatchException if its source is not the same any more, or it does not build
      */
-    private Fit rebuiltWithClock(LaunchSpec launch, TestOptions options) {
+    private NodeRuntime rebuiltWithClock(LaunchSpec launch, TestOptions options) {
         GoBuildInfo program = goProgram(launch).orElseThrow();
         if (!program.isCurrent()) {
             throw new GoPatchException(program.whyNotCurrent(builder.context()));
         }
         Path patched = PatchedGoBuild.onPath(builder.context(), builder.cache()).build(program.program());
-        Fit fit = fitWithClock(launch.of(patched), program.program(), options);
-        if (!fit.answers()) {
-            throw new GoPatchException(whySilent(fit));
-        }
-        return fit;
+        return probePatched(launch.of(patched), program.program(), options);
     }
 
     /**
@@ -333,7 +269,7 @@ public final class SimulationProbe {
      */
     private LaunchSpec dynamic(LaunchSpec launch) {
         try {
-            Path file = Path.of(launch.words().getFirst());
+            Path file = launch.program();
             Optional<GoBuildInfo> program = GoBuildInfo.of(file);
             if (program.filter(GoBuildInfo::looksForRaces).isPresent()) {
                 throw new NotSimulatableException(
@@ -380,40 +316,44 @@ public final class SimulationProbe {
     private final class Trial {
 
         private final NodeFactory factory;
+        private final TestOptions options;
         private final Duration patience;
         private final String activity;
         private Optional<LaunchSpec> answering = Optional.empty();
 
-        private Trial(LaunchSpec launch, Path library) {
-            this(launch, library, false);
+        private Trial(NodeFactory factory, TestOptions options) {
+            this(factory, options, builder.context().patience(), FIRST_ANSWER);
         }
 
-        /** @param hasLooped whether it is a Go program that has looped with a clock inside */
-        private Trial(LaunchSpec launch, Path library, boolean hasLooped) {
-            this.factory = ExternalSimNode.factory(launch, library);
-            Duration usual = builder.context().patience();
-            this.patience = library == null || hasLooped ? Collections.min(List.of(CLOCK_PATIENCE, usual)) : usual;
-            this.activity = hasLooped ? "trying the looping node with the preloaded library"
-                    : "waiting for a first answer of the node";
+        private Trial(NodeFactory factory, TestOptions options, Duration patience, String activity) {
+            this.factory = factory;
+            this.options = options;
+            this.patience = patience;
+            this.activity = activity;
+        }
+
+        private boolean persistsWithNeighbours(NodeFailure alone) {
+            int nodes = options.settings().nodes().size();
+            return nodes == 1 || alone.isSimulators() || failure(nodes).isPresent();
         }
 
         /**
-         * Why the program may not work in virtual time; null if it does. Nodes get the workload's setup only after all
+         * Why the program may not work in virtual time. Nodes get the workload's setup only after all
          * have answered init, so a mistake from then on is their own, and the test will show it.
          */
-        private NodeFailure failure(TestOptions options, int nodes) {
+        private Optional<NodeFailure> failure(int nodes) {
             Set<String> requestTypes = ConcurrentHashMap.newKeySet();
-            NodeFailure broken = run(options, nodes, (_, event) -> {
+            NodeFailure broken = run(nodes, (_, event) -> {
                 if (event instanceof Event.Send send && Message.isClient(send.src())) {
                     requestTypes.add(Json.tree(send.body()).path("type").asString(""));
                 }
             }).broken();
             boolean gotSetup = Optional.ofNullable(options.newWorkload().setup())
                     .filter(setup -> requestTypes.contains(setup.path("type").asString())).isPresent();
-            return broken != null && (broken.isSimulators() || !gotSetup) ? broken : null;
+            return Optional.ofNullable(broken).filter(failure -> failure.isSimulators() || !gotSetup);
         }
 
-        private TestRun.Outcome run(TestOptions options, int nodes, Journal journal) {
+        private TestRun.Outcome run(int nodes, Journal journal) {
             TestOptions idle = options.withNodes(options.settings().nodes().subList(0, nodes)).withPlan(NOTHING);
             try (NodeDisks disks = NodeDisks.temporary();
                     WaitNotice _ = WaitNotice.of(builder.context().err(), activity)) {

@@ -37,8 +37,7 @@ public final class ExternalSimNode extends SimulatedNode {
     /** After so many turns, the 2 ms pay off that it takes to keep the program on the simulator's processor. */
     private static final int TURNS_TO_SHARE = 200;
 
-    private final LaunchSpec launch;
-    private final Path library;
+    private final Starter starter;
     private final Optional<StackHook> hook;
     private final NodeContext around;
     private final LivelockGuard overload;
@@ -59,29 +58,38 @@ public final class ExternalSimNode extends SimulatedNode {
     private volatile boolean isRunning;
     private volatile String handling = "";
 
-    private ExternalSimNode(LaunchSpec launch, Path library, Optional<StackHook> hook, NodeContext around) {
+    /** Starts a node's process at a moment of its clock. */
+    private interface Starter {
+        SteppedProcess start(NodeContext around, long nanos, Optional<StackHook.Trace> trace) throws IOException;
+    }
+
+    private ExternalSimNode(Starter starter, Optional<StackHook> hook, NodeContext around) {
         super(around.loop());
-        this.launch = launch;
-        this.library = library;
+        this.starter = starter;
         this.hook = hook;
         this.around = around;
         this.overload = new LivelockGuard(around.id(), around.loop(), around.patience());
     }
 
-    /**
-     * Makes nodes of a program.
-     *
-     * @param library the library that gives a program virtual time; null if a program in Go was built with a clock for
-     *                that inside
-     */
-    public static NodeFactory factory(LaunchSpec launch, Path library) {
-        return factory(launch, library, Optional.empty());
+    /** Makes nodes of a Go program that was built with the patched runtime. */
+    public static NodeFactory patchedGo(LaunchSpec launch) {
+        return factory((around, nanos, _) -> new GoRuntimeProcess(around, launch, nanos), Optional.empty());
     }
 
-    /** @param hook records the stacks of a program with a library; its nodes must then have a stack listener */
-    public static NodeFactory factory(LaunchSpec launch, Path library, Optional<StackHook> hook) {
+    /** Makes nodes of a program that gets virtual time from this library. */
+    public static NodeFactory preloaded(LaunchSpec launch, Path library) {
+        return preloaded(launch, library, Optional.empty());
+    }
+
+    /** @param hook records the program's stacks; its nodes must then have a stack listener */
+    public static NodeFactory preloaded(LaunchSpec launch, Path library, Optional<StackHook> hook) {
+        return factory((around, nanos, trace) -> new PreloadProcess(around, launch, library, nanos,
+                environment -> trace.ifPresent(own -> own.install(environment))), hook);
+    }
+
+    private static NodeFactory factory(Starter starter, Optional<StackHook> hook) {
         // A virtual thread would need another one to wait for a socket.
-        return NodeFactory.of(around -> new ExternalSimNode(launch, library, hook, around), Thread::ofPlatform);
+        return NodeFactory.of(around -> new ExternalSimNode(starter, hook, around), Thread::ofPlatform);
     }
 
     /** Only starts the process. It has its first turn when it gets its first message, so all nodes start together. */
@@ -95,9 +103,7 @@ public final class ExternalSimNode extends SimulatedNode {
             if (hook.isPresent()) {
                 trace = Optional.of(hook.get().newTrace(around.stacks().orElseThrow()));
             }
-            process = library == null ? new GoRuntimeProcess(around, launch, startNanos)
-                    : new PreloadProcess(around, launch, library, startNanos,
-                            environment -> trace.ifPresent(own -> own.install(environment)));
+            process = starter.start(around, startNanos, trace);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

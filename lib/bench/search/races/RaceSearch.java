@@ -99,12 +99,12 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
     /** Each process gets a log, numbered in the order of their starts. A race build has stalls of its own. */
     private NodeFactory nodes(Path logs) {
         AtomicInteger starts = new AtomicInteger();
-        return ExternalSimNode.factory(launch, null).madeBy(around -> {
+        return ExternalSimNode.patchedGo(launch).madeBy(around -> {
             Map<String, String> environment = new HashMap<>(launch.environment());
             environment.put("GOGC", GC_PERCENT);
             environment.put("GORACE", "atexit_sleep_ms=0 log_path=\"%s/%06d\"".formatted(logs, starts.addAndGet(1)));
             LaunchSpec own = new LaunchSpec(launch.of(binary.file()).words(), launch.folder(), environment);
-            return ExternalSimNode.factory(own, null).create(around.withoutStalls());
+            return ExternalSimNode.patchedGo(own).create(around.withoutStalls());
         });
     }
 

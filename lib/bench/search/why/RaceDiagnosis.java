@@ -2,6 +2,7 @@ package bench.search.why;
 
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
+import bench.engine.sim.NodeRuntime;
 import bench.history.Journal;
 import bench.report.explain.Hints;
 import bench.report.explain.Stories;
@@ -19,8 +20,9 @@ public final class RaceDiagnosis {
      * stalls, requests reach the store in another order, and it may answer with the newest value by chance.
      */
     public static boolean isRace(SimEngine engine, Request failing) {
-        return failing.options().stress() && engine.canStall(failing) && engine.player(failing).withoutStalls()
-                .play(failing.options(), Journal.NOBODY).asVariant().reason().isValid()
+        return failing.options().stress() && engine.runtime(failing) instanceof NodeRuntime.PatchedGo
+                && engine.player(failing).withoutStalls().play(failing.options(), Journal.NOBODY)
+                        .asVariant().reason().isValid()
                 && !hasStaleRead(engine, failing);
     }
 

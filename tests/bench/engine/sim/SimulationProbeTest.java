@@ -498,7 +498,7 @@ class SimulationProbeTest {
         Path library = new ShimBuild(Contexts.in(folder), Contexts.cache(Contexts.installation().cache())).library()
                 .file();
         LaunchSpec launch = new LaunchSpec(List.of("python3", "-c", "while True: pass"), folder, System.getenv());
-        NodeFactory nodes = ExternalSimNode.factory(launch, library);
+        NodeFactory nodes = ExternalSimNode.preloaded(launch, library);
         CompletableFuture<Thread> simulator = new CompletableFuture<>();
         Player player = new Player(nodes.madeBy(around -> {
             simulator.complete(Thread.currentThread());
