@@ -11,13 +11,11 @@ public record Words(List<String> all) {
     private static final Pattern PROGRAM = Pattern.compile(
             "^(?:.*\\bmaelstrom\\s+(?=(?:test|why)\\s+-)|(?:[$%>]\\s+)?(?:(?:\\S*/)?maelstrom\\s+)?)");
     private static final Pattern COMMAND = Pattern.compile("(?i:test)|(?:\\w+\\s+)?--?\\w.*");
-    private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|\\\\'|\\S)+");
-    private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'|\\\\(')");
 
     /** The words of a command in a file, or of a line of it that may go on behind a backslash. */
     public static List<String> pasted(String line) {
-        return WORD.matcher(PROGRAM.matcher(line).replaceFirst("").replaceFirst("\\s*\\\\$", "")).results()
-                .map(word -> QUOTED.matcher(word.group()).replaceAll("$1$2$3")).toList();
+        String command = PROGRAM.matcher(line).replaceFirst("").replaceFirst("\\s*\\\\$", "");
+        return ShellSplitter.split(command, _ -> { }); // its --bin is not used, and may contain variables
     }
 
     /** The options in a command that was pasted whole: without prompt, {@code maelstrom test}, and program. */
