@@ -104,15 +104,6 @@ public final class Crew implements AutoCloseable {
         /** A command is short and uses only the fast compiler; thousands of runs are worth the other one. */
         private static final String FULL_COMPILER = "-XX:TieredStopAtLevel=4";
 
-        /**
-         * The start-up archive also has what a short command has taught the JVM: that hardly a method is worth the full
-         * compiler. So the first runs are fast. A JVM that learns by itself compiles for some ten seconds, and then
-         * needs a third of the time for a run of a script. After so many runs, there are probably many more to come.
-         */
-        private static final int FIRST_RUNS = 1_000;
-        private static final String LEARNING =
-                "-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining";
-
         /** Nothing else is known of such a run. Maybe a signal meant for all has ended the process. */
         public static final String PROCESS_ENDED = "a node ended the whole process";
 
@@ -123,8 +114,7 @@ public final class Crew implements AutoCloseable {
         private Process process;
         private BufferedReader answers;
         private Writer jobs;
-        private boolean hasAnswered;
-        private int runs;
+        private boolean hasBeenReady;
 
         private Worker(int number) throws IOException {
             this.number = number;
@@ -133,8 +123,7 @@ public final class Crew implements AutoCloseable {
 
         private void start() throws IOException {
             ProcessBuilder builder = context.process(command).redirectError(ProcessBuilder.Redirect.INHERIT);
-            String options = runs < FIRST_RUNS ? FULL_COMPILER : FULL_COMPILER + " " + LEARNING;
-            builder.environment().merge(Context.JAVA_OPTIONS, options, (given, ours) -> ours + " " + given);
+            builder.environment().merge(Context.JAVA_OPTIONS, FULL_COMPILER, (given, ours) -> ours + " " + given);
             builder.environment().put(NUMBER, Integer.toString(number));
             process = launcher.start(builder);
             answers = process.inputReader();
@@ -143,17 +132,11 @@ public final class Crew implements AutoCloseable {
 
         /** Plays a run. If the script ends the whole process, that run is broken, and the next has a new one. */
         private Tally play(long run) throws IOException {
-            if (runs++ == FIRST_RUNS) {
-                close();
-                start();
-            }
             String answer = ask(run, false);
             try {
-                Tally result = Tally.parse(String.valueOf(answer));
-                hasAnswered = true;
-                return result;
+                return Tally.parse(String.valueOf(answer));
             } catch (IllegalArgumentException e) {
-                if (!hasAnswered) {
+                if (!hasBeenReady) {
                     Children.kill(process);
                     throw new IOException("a process that should run seeds ended"
                             + (answer == null ? "" : ", and said: " + answer));
@@ -188,7 +171,12 @@ public final class Crew implements AutoCloseable {
             } catch (IOException e) {
                 // The process has ended; its output may say why.
             }
-            return answers.readLine();
+            String answer = answers.readLine();
+            if (SeedWorker.READY.equals(answer)) {
+                hasBeenReady = true;
+                return answers.readLine();
+            }
+            return answer;
         }
 
         /** Ends the process, which must be idle. */

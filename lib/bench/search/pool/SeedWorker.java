@@ -18,6 +18,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record SeedWorker(SimEngine engine, Request program) {
 
+    /** The line before the first run. It distinguishes a node that ends the JVM from a worker that cannot start. */
+    public static final String READY = "ready";
+
     static final JsonMapper JSON = JsonMapper.shared();
 
     /**
@@ -52,6 +55,8 @@ public record SeedWorker(SimEngine engine, Request program) {
                 if (number != null && !engine.sharesJvm(request)) {
                     CpuAffinity.stay(Integer.parseInt(number));
                 }
+                out.println(READY);
+                out.flush();
             }
             if (job.isToBeStored()) {
                 out.println(engine.silently(request).store().orElseThrow());

@@ -8,6 +8,7 @@ import bench.base.Context;
 import bench.base.os.CommandLauncher;
 import bench.run.result.Reason;
 import bench.search.pool.Crew;
+import bench.search.pool.SeedWorker;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Tally;
 import bench.search.seeds.Variants;
@@ -50,19 +51,34 @@ class CrewTest {
         }
     }
 
-    /** What a JVM has learned from a short command makes long sweeps slow. */
     @Test
-    void aLongSweepGetsAProcessThatLearnsAnewAndLosesNoRun() throws Exception {
+    void aNodeThatEndsTheProcessInItsFirstRunBreaksOnlyThatRun() throws Exception {
+        List<String> runs = new ArrayList<>();
+        try (Crew crew = crew("read -r order; echo %s; mkdir '%s' 2>/dev/null && exit; echo '%s'; cat"
+                .formatted(SeedWorker.READY, folder.resolve("ended"), ANSWER))) {
+            crew.play(Stream.of(Seeds.parse("1..2")), run -> runs.add(run.toLine()), _ -> { });
+        }
+        assertEquals(List.of(Tally.ofBroken(1, Crew.Worker.PROCESS_ENDED).toLine(), ANSWER), runs);
+    }
+
+    @Test
+    void aWorkerThatCannotStartIsNotBlamedOnANode() throws Exception {
+        try (Crew crew = crew("read -r order; echo 'no memory'")) {
+            assertEquals("a process that should run seeds ended, and said: no memory", assertThrows(IOException.class,
+                    () -> crew.play(Stream.of(Seeds.only(1)), _ -> { }, _ -> { })).getMessage());
+        }
+    }
+
+    @Test
+    void aLongSweepKeepsItsWarmProcess() throws Exception {
         Path started = folder.resolve("started");
-        try (Crew crew = crew("echo \"$MAELSTROM_JAVA_OPTIONS\" >>'%s'; while read -r order; do echo '%s'; done"
+        try (Crew crew = crew("echo >>'%s'; while read -r order; do echo '%s'; done"
                 .formatted(started, ANSWER))) {
             int[] runs = {0};
             crew.play(Stream.of(Seeds.parse("1..1500")), _ -> runs[0]++, _ -> { });
             assertEquals(1500, runs[0]);
         }
-        List<Boolean> learning = Files.readAllLines(started).stream()
-                .map(options -> options.contains("-AOTReplayTraining")).toList();
-        assertEquals(List.of(false, true), learning);
+        assertEquals(1, Files.readAllLines(started).size());
     }
 
     /** Otherwise a sweep would count only the seeds of the other workers, and call them valid. */
