@@ -1,7 +1,7 @@
 package bench.check;
 
 import module java.base;
-import bench.base.io.Resource;
+import bench.base.io.Paragraph;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
 
@@ -33,19 +33,18 @@ public record Anomaly(String name, String noun, String meaning, List<String> hin
     private static final Map<String, Anomaly> BY_NAME = new HashMap<>();
 
     static {
-        Stream.of(Resource.text("bench/check/anomalies.txt").split("\n\n")).skip(1).forEach(Anomaly::read);
+        Paragraph.read("bench/check/anomalies.txt").forEach(Anomaly::read);
     }
 
     private static final Set<String> LISTS = Set.of("anomaly-types", "bad-error-types");
     private static final Set<String> COUNTS = Set.of("lost-count", "duplicated-count");
 
     /** Reads some anomalies, and what is the same for all of them. */
-    private static void read(String text) {
-        List<String> hint = new ArrayList<>(
-                text.lines().filter(line -> line.startsWith(" ")).map(String::strip).toList());
+    private static void read(Paragraph entry) {
+        List<String> hint = new ArrayList<>(entry.body());
         Set<String> causes = !hint.isEmpty() && hint.getFirst().startsWith(FOLLOWS_FROM)
                 ? Set.of(hint.removeFirst().substring(FOLLOWS_FROM.length()).split(", ")) : Set.of();
-        text.lines().map(HEAD::matcher).filter(Matcher::matches).forEach(head -> {
+        entry.headings().stream().map(HEAD::matcher).filter(Matcher::matches).forEach(head -> {
             String name = head.group(1);
             BY_NAME.put(name, new Anomaly(name, Objects.requireNonNullElse(head.group(2), name), head.group(3),
                     hint.stream().map(line -> line.replace("{name}", name)).toList(), causes));

@@ -2,7 +2,7 @@ package bench.program;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.io.Resource;
+import bench.base.io.Paragraph;
 import bench.base.term.Printable;
 import java.util.jar.Attributes;
 
@@ -57,7 +57,7 @@ public final class ExecDiagnostics {
     /** A line has endings, a colon, and the text for them. */
     private static Map<String, String> paragraph(int number) {
         Map<String, String> texts = new HashMap<>();
-        Resource.text("bench/program/endings.txt").split("\n\n")[number].lines().map(line -> line.split(": ", 2))
+        Paragraph.read("bench/program/endings.txt").get(number).lines().stream().map(line -> line.split(": ", 2))
                 .forEach(line -> Stream.of(line[0].split(" ")).forEach(ending -> texts.put(ending, line[1])));
         return texts;
     }

@@ -1,7 +1,7 @@
 package bench.node.jvm;
 
 import module java.base;
-import bench.base.io.Resource;
+import bench.base.io.Paragraph;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.constantpool.MethodRefEntry;
 
@@ -18,8 +18,8 @@ public final class Purity {
     private static final Map<String, String> REASONS = new HashMap<>();
 
     static {
-        for (String paragraph : Resource.text("bench/node/jvm/impure.txt").split("\n\n")) {
-            List<String> lines = paragraph.lines().toList();
+        for (Paragraph paragraph : Paragraph.read("bench/node/jvm/impure.txt")) {
+            List<String> lines = paragraph.lines();
             lines.stream().skip(1).flatMap(line -> Stream.of(line.split(" ")))
                     .forEach(name -> REASONS.put(name, lines.getFirst()));
         }
