@@ -10,9 +10,9 @@
 //SOURCES *.java
 //SOURCES **/*.java
 //FILES bench/check/=check/*.txt
-//FILES bench/cli/course/=cli/course/*.txt
 //FILES bench/cli/course/starters/=cli/course/starters/*
 //FILES bench/cli/help/=cli/help/*.txt
+//FILES bench/course/=course/*.txt
 //FILES bench/node/go/=node/go/*.go
 //FILES bench/node/go/=node/go/*.txt
 //FILES bench/node/jvm/=node/jvm/*.txt

@@ -7,7 +7,7 @@ import bench.base.Version;
 import bench.check.Status;
 import bench.cli.compare.Comparison;
 import bench.cli.compare.ComparisonTable;
-import bench.cli.course.Progress;
+import bench.course.Progress;
 import bench.history.Journal;
 import bench.report.StoredRun;
 import bench.run.result.Reason;

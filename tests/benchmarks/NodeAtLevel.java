@@ -1,9 +1,9 @@
 import module java.base;
 import bench.base.io.FileTree;
 import bench.base.shell.Words;
-import bench.cli.course.Catalogue.Challenge;
-import bench.cli.course.Catalogue;
-import bench.cli.course.OwnTest;
+import bench.course.Catalogue.Challenge;
+import bench.course.Catalogue;
+import bench.course.OwnTest;
 import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.Engines;

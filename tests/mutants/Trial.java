@@ -1,6 +1,6 @@
 import module java.base;
 import bench.check.Status;
-import bench.cli.course.Catalogue;
+import bench.course.Catalogue;
 
 /**
  * Simulates mutants of scripts until a run fails. It is a process of its own, because a mutant may loop for ever or

@@ -1,6 +1,6 @@
 import module java.base;
 import bench.base.shell.Words;
-import bench.cli.course.Catalogue;
+import bench.course.Catalogue;
 import bench.history.Journal;
 import bench.run.TestOptions;
 import bench.scenario.CommandWriter;

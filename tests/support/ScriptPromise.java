@@ -3,7 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.Status;
-import bench.cli.course.Catalogue;
+import bench.course.Catalogue;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;

@@ -42,7 +42,7 @@ public final class SimulatedLauncher implements Node.Launcher {
         this.logs = logs;
         this.patience = patience;
         this.budget = new RunBudget(loop, options.settings().nodes().size());
-        if (options.plan() != null && options.plan().fork() != null) {
+        if (options.hasPlan() && options.plan().fork() != null) {
             long newSeed = options.plan().fork().seed();
             loop.at(options.plan().fork().nanos(), () ->
                     IntStream.range(0, dice.size()).forEach(i -> dice.get(i).reseed(newSeed ^ i)));

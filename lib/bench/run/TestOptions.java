@@ -5,8 +5,8 @@ import bench.check.Requirement;
 import bench.net.nemesis.Fates.Latency;
 import bench.run.stress.Stress;
 import bench.workload.CustomRequests;
-import bench.workload.Workload;
 import bench.workload.Workload.Settings;
+import bench.workload.Workload;
 import bench.workload.Workloads;
 
 /**
@@ -36,15 +36,30 @@ public record TestOptions(String workload, Settings settings, long timeLimitSeco
     public static final String MODELS = "strict-serializable";
     public static final String TOPOLOGY = "grid";
     public static final int NEMESIS_INTERVAL = 10;
+    public static final int TIME_LIMIT = 60;
+    public static final int RATE = 5;
     public static final int TXN_LENGTH = 4;
     public static final int WRITES_PER_KEY = 16;
     public static final String CONCURRENCY = "1n";
     public static final String DISTRIBUTION = "constant";
 
+    public static TestOptionsBuilder builder(String workload) {
+        return new TestOptionsBuilder(workload);
+    }
+
+    public TestOptionsBuilder toBuilder() {
+        return new TestOptionsBuilder(this);
+    }
+
+    /** Whether the run follows the steps of a {@link #plan}. Otherwise clients and the nemesis draw them at random. */
+    public boolean hasPlan() {
+        return plan != null;
+    }
+
     /** What clients do in this test, and how it is judged. */
     public Workload newWorkload() {
         boolean isKnown = Workloads.names().contains(workload);
-        return plan == null || isKnown && !plan.hasOwnRequests() ? Workloads.create(workload, settings)
+        return !hasPlan() || isKnown && !plan.hasOwnRequests() ? Workloads.create(workload, settings)
                 : new CustomRequests(isKnown ? Optional.of(Workloads.create(workload, settings)) : Optional.empty());
     }
 
@@ -58,64 +73,58 @@ public record TestOptions(String workload, Settings settings, long timeLimitSeco
     }
 
     public TestOptions withSeed(long seed) {
-        return with(settings, seed, plan);
+        return toBuilder().seed(seed).buildUnchecked();
     }
 
     public TestOptions withPlan(Plan plan) {
-        return with(settings, seed, plan);
+        return toBuilder().plan(plan).buildUnchecked();
     }
 
     /** The same with other nodes. Each has as many clients as before, if all had the same number. */
     public TestOptions withNodes(List<String> nodes) {
         int before = settings.nodes().size();
         int clients = settings.concurrency();
-        return with(settings.with(nodes, clients % before == 0 ? clients / before * nodes.size() : clients,
-                settings.latency()), seed, plan);
+        return toBuilder().nodes(nodes).clients(clients % before == 0 ? clients / before * nodes.size() : clients)
+                .buildUnchecked();
     }
 
     public TestOptions withClients(int count) {
-        return with(settings.with(settings.nodes(), count, settings.latency()), seed, plan);
+        return toBuilder().clients(count).buildUnchecked();
     }
 
     public TestOptions withKeys(int count) {
-        return with(new Settings(settings.nodes(), settings.concurrency(), settings.latency(),
-                settings.topology(), count, settings.maxTxnLength(), settings.maxWritesPerKey(),
-                settings.consistencyModels()), seed, plan);
+        return toBuilder().keyCount(count).buildUnchecked();
     }
 
     public TestOptions withStallsAt(List<String> lines) {
-        return new TestOptions(workload, settings, timeLimitSeconds, rate, nemesis, nemesisIntervalSeconds,
-                availability, limits, seed, stress, lines, without, required, plan);
+        return toBuilder().stallAt(lines).buildUnchecked();
     }
 
     public TestOptions withoutFaults() {
-        return new TestOptions(workload, settings, timeLimitSeconds, rate, new LinkedHashSet<>(),
-                nemesisIntervalSeconds, availability, limits, seed, stress, stallAt, without, required, plan);
+        return toBuilder().nemesis(List.of()).buildUnchecked();
     }
 
     /** The same at another rate, without faults, latency and limits. */
     public TestOptions hurried(double rate) {
-        return new TestOptions(workload, settings.with(settings.nodes(), settings.concurrency(), Latency.NONE), 1,
-                rate, Collections.emptySortedSet(), nemesisIntervalSeconds, null, Limits.NONE, seed, false,
-                stallAt, without, Set.of(), null);
+        return withLatency(Latency.NONE).toBuilder().timeLimitSeconds(1).rate(rate).nemesis(List.of())
+                .availability(null).limits(Limits.NONE).stress(false).required(Set.of()).plan(null).buildUnchecked();
     }
 
-    private TestOptions with(Settings settings, long seed, Plan plan) {
-        return new TestOptions(workload, settings, timeLimitSeconds, rate, nemesis, nemesisIntervalSeconds,
-                availability, limits, seed, stress, stallAt, without, required, plan);
+    public TestOptions withLatency(Latency latency) {
+        return toBuilder().latencyMillis(latency.meanMillis()).latencyDistribution(latency.distribution())
+                .buildUnchecked();
     }
 
     /** The same under stress, without fly.io's limits, which hold for the official run only. */
     public TestOptions stressed(long timeLimitSeconds, double rate, double nemesisIntervalSeconds) {
-        return new TestOptions(workload, settings, timeLimitSeconds, rate, nemesis, nemesisIntervalSeconds,
-                availability, Limits.NONE, seed, true, stallAt, without, required, plan);
+        return toBuilder().timeLimitSeconds(timeLimitSeconds).rate(rate).nemesisIntervalSeconds(nemesisIntervalSeconds)
+                .limits(Limits.NONE).stress(true).buildUnchecked();
     }
 
     /** As official, but short. A few operations say how late a read can be, but little of an average. */
     public TestOptions shortened(long timeLimitSeconds) {
-        return new TestOptions(workload, settings, timeLimitSeconds, rate, nemesis, nemesisIntervalSeconds,
-                availability, new Limits(null, null, limits.maxLatencyMillis()), seed, stress, stallAt, without,
-                required, plan);
+        return toBuilder().timeLimitSeconds(timeLimitSeconds).limits(new Limits(null, null, limits.maxLatencyMillis()))
+                .buildUnchecked();
     }
 
     /** fly.io's limits for a broadcast, which Maelstrom does not judge; null means no limit. */

@@ -219,7 +219,7 @@ public final class TestRun {
     private List<Phase> phases() {
         List<Phase> phases = new ArrayList<>();
         phases.add(this::startNodes);
-        if (options.plan() != null) {
+        if (options.hasPlan()) {
             phases.add(this::replay);
         } else {
             int extraRounds = stress.extraRounds(workload);

@@ -31,6 +31,23 @@ public final class CommandWriter {
         return withLimits(options).followedBy(args);
     }
 
+    /** {@link #withoutSeed} in every order of {@code --without}, sorted order first. Earlier releases wrote any. */
+    public static Stream<List<String>> spellings(TestOptions options, List<String> args) {
+        return permutations(options.without().stream().sorted().toList()).map(order -> {
+            CommandWriter command = withLimits(options);
+            if (!order.isEmpty()) {
+                command.words.set(command.words.indexOf("--without") + 1, order);
+            }
+            return command.followedBy(args);
+        });
+    }
+
+    private static Stream<String> permutations(List<String> names) {
+        return names.size() < 2 ? Stream.of(String.join(",", names)) : names.stream().flatMap(first ->
+                permutations(names.stream().filter(name -> !name.equals(first)).toList())
+                        .map(rest -> first + "," + rest));
+    }
+
     private static CommandWriter withLimits(TestOptions options) {
         CommandWriter command = new CommandWriter(options, ",");
         command.add("--max-msgs-per-op", options.limits().maxMsgsPerOp(), null);
@@ -60,12 +77,12 @@ public final class CommandWriter {
         Settings settings = options.settings();
         List<String> nodes = settings.nodes();
         add("-w", options.workload(), null);
-        if (options.plan() != null || !nodes.equals(IntStream.range(0, nodes.size()).mapToObj(i -> "n" + i).toList())) {
+        if (options.hasPlan() || !nodes.equals(IntStream.range(0, nodes.size()).mapToObj(i -> "n" + i).toList())) {
             add("--nodes", String.join(",", nodes), null);
         } else {
             add("--node-count", nodes.size(), null);
         }
-        if (options.plan() == null) {
+        if (!options.hasPlan()) {
             add("--time-limit", options.timeLimitSeconds(), null);
             add("--rate", options.rate(), null);
             add("--max-txn-length", settings.maxTxnLength(), TestOptions.TXN_LENGTH);
@@ -77,7 +94,7 @@ public final class CommandWriter {
         }
         addFlag("--stress", options.stress()); // also for a plan, because the services go by it
         options.stallAt().forEach(line -> add("--stall-at", line, null));
-        add("--without", String.join(",", options.without()), "");
+        add("--without", String.join(",", new TreeSet<>(options.without())), "");
         boolean isEven = settings.concurrency() % nodes.size() == 0;
         add("--concurrency", isEven ? settings.concurrency() / nodes.size() + "n" : settings.concurrency(),
                 TestOptions.CONCURRENCY);

@@ -37,6 +37,6 @@ public record RecordedRun(RunResult result, ScheduleRecorder schedule, List<Even
 
     /** The same run as a test with a plan. */
     public TestOptions scenario() {
-        return test().plan() != null ? test() : test().withPlan(schedule.plan(test(), result.history()));
+        return test().hasPlan() ? test() : test().withPlan(schedule.plan(test(), result.history()));
     }
 }

@@ -9,7 +9,7 @@ public final class Resource {
     }
 
     /**
-     * The text of a file, such as {@code bench/cli/course/levels.txt}. {@code Bench.java} says which files there are.
+     * The text of a file, such as {@code bench/course/levels.txt}. {@code Bench.java} says which files there are.
      */
     public static String text(String name) {
         try (InputStream in = Resource.class.getClassLoader().getResourceAsStream(name)) {

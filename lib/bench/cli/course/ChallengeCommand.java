@@ -4,9 +4,11 @@ import static bench.base.UsageException.require;
 
 import module java.base;
 import bench.base.shell.Words;
-import bench.cli.course.Catalogue.Challenge;
-import bench.cli.help.CompletionCommand;
+import bench.cli.options.Completions;
 import bench.cli.test.TestCommand;
+import bench.course.Catalogue.Challenge;
+import bench.course.Catalogue;
+import bench.course.OwnTest;
 import bench.program.Program;
 import bench.program.ShellWords;
 import bench.run.TestOptions;
@@ -23,7 +25,7 @@ import picocli.CommandLine.Parameters;
 public final class ChallengeCommand extends TestCommand {
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "LEVEL",
-            completionCandidates = CompletionCommand.OfLevels.class,
+            completionCandidates = Completions.OfLevels.class,
             description = "A level such as 3d or broadcast-efficient-1.")
     private String word;
 
@@ -42,7 +44,7 @@ public final class ChallengeCommand extends TestCommand {
         require(isLevel || !Files.isRegularFile(context().resolve(word)),
                 "The level comes first: maelstrom challenge 3c "
                 + ShellWords.join(List.of(word)));
-        challenge = Levels.require(word);
+        challenge = Catalogue.require(word);
         if (typed().all().size() == 1) {
             new Levels(context()).print(challenge);
             return ExitCode.OK;

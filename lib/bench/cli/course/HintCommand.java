@@ -3,7 +3,10 @@ package bench.cli.course;
 import module java.base;
 import bench.check.Status;
 import bench.cli.Subcommand;
-import bench.cli.help.CompletionCommand;
+import bench.cli.options.Completions;
+import bench.course.Catalogue;
+import bench.course.Lesson;
+import bench.course.Progress;
 import bench.report.FinishedRun;
 import bench.report.StoredRun;
 import bench.report.explain.Story;
@@ -15,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "hint", description = "Shows the next hint for a level, by default the level that you tried last.")
 public final class HintCommand extends Subcommand {
 
-    @Parameters(arity = "0..1", paramLabel = "LEVEL", completionCandidates = CompletionCommand.OfLevels.class,
+    @Parameters(arity = "0..1", paramLabel = "LEVEL", completionCandidates = Completions.OfLevels.class,
             description = "A level such as 3c or broadcast-fault-tolerant.")
     private String level;
 
@@ -25,7 +28,7 @@ public final class HintCommand extends Subcommand {
         Optional<StoredRun> latest = StoredRun.latest(context().absoluteFolder().resolve("store"));
         Optional<FinishedRun> failure = latest.isEmpty() ? Optional.empty() : failureOf(latest.get());
         Optional<Catalogue.Challenge> challenge = level == null ? suggested(latest, failure, progress)
-                : Optional.of(Levels.require(level));
+                : Optional.of(Catalogue.require(level));
         failure.filter(run -> challenge.isEmpty() || challenge.get().workload().equals(run.workload()))
                 .ifPresent(this::print);
         challenge.ifPresentOrElse(each -> hint(each.level(), progress), () -> context().out().println(
@@ -46,7 +49,7 @@ public final class HintCommand extends Subcommand {
     }
 
     private void hint(String of, Progress progress) {
-        Levels.Lesson lesson = Levels.Lesson.of(of);
+        Lesson lesson = Lesson.of(of);
         int shown = progress.hints().getOrDefault(of, 0);
         List<String> hints = lesson.hints();
         if (shown < hints.size()) {

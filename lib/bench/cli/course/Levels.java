@@ -2,11 +2,11 @@ package bench.cli.course;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.UsageException;
-import bench.base.io.Resource;
 import bench.base.shell.Words;
 import bench.base.term.TerminalStream;
-import bench.base.text.Misspelling;
+import bench.course.Catalogue;
+import bench.course.Lesson;
+import bench.course.Progress;
 import bench.run.result.Figures;
 
 /** The levels: what each asks, hints for it, and which of them the scripts of this folder have passed. */
@@ -105,43 +105,6 @@ public final class Levels {
                     .isAfter(LocalDateTime.parse(pass.at()).plusSeconds(1).atZone(ZoneId.systemDefault()).toInstant());
         } catch (IOException e) {
             return false; // the file is gone; the pass remains
-        }
-    }
-
-    /** The level that somebody has typed. If there is none, names those it stands for, the nearest, or all. */
-    public static Catalogue.Challenge require(String word) {
-        Optional<Catalogue.Challenge> level = Catalogue.named(word);
-        if (level.isPresent()) {
-            return level.get();
-        }
-        List<Catalogue.Challenge> all = Catalogue.levels();
-        Optional<String> nearest = Misspelling.nearest(word, all.stream().map(Catalogue.Challenge::name).toList());
-        String parts = levels(all.stream().filter(each -> each.level().matches("\\Q" + word + "\\E\\D")
-                || each.workload().equals(word)));
-        throw new UsageException(!parts.isEmpty() ? "The levels of " + word + " are " + parts
-                : "There is no level " + word + "; " + nearest.map(name -> "did you mean " + name + "?")
-                        .orElse("there are " + levels(all.stream())));
-    }
-
-    private static String levels(Stream<Catalogue.Challenge> challenges) {
-        return challenges.map(Catalogue.Challenge::level).collect(Collectors.joining(", "));
-    }
-
-    /** What a learner is told about a level, from {@code levels.txt}. None of the hints is a solution. */
-    public record Lesson(String level, String title, String asks, List<String> hints) {
-
-        public static Lesson of(String level) {
-            return Stream.of(Resource.text("bench/cli/course/levels.txt").split("\n\n"))
-                    .filter(section -> section.startsWith(level + " ")).findFirst().map(Lesson::parse).orElseThrow();
-        }
-
-        /** A head, a line that is indented, and a paragraph after a hyphen for each hint. */
-        private static Lesson parse(String section) {
-            String[] parts = section.stripTrailing().split("\n- ");
-            String[] head = parts[0].split("[ \n]+", 2);
-            String[] titleAndAsks = head[1].split("\n +");
-            return new Lesson(head[0], titleAndAsks[0], titleAndAsks[1],
-                    Stream.of(parts).skip(1).map(hint -> hint.replaceAll("\n +", "\n")).toList());
         }
     }
 }

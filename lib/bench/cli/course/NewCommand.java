@@ -5,8 +5,10 @@ import bench.base.UsageException;
 import bench.base.io.AtomicFile;
 import bench.base.io.Resource;
 import bench.cli.Subcommand;
-import bench.cli.help.CompletionCommand;
 import bench.cli.help.WorkloadPage;
+import bench.cli.options.Completions;
+import bench.course.Catalogue;
+import bench.course.OwnTest;
 import bench.program.ShellWords;
 import bench.run.storage.Store;
 import bench.workload.Workloads;
@@ -25,7 +27,7 @@ public final class NewCommand extends Subcommand {
     private Path file;
 
     @Option(names = {"-w", "--workload"}, paramLabel = "NAME",
-            completionCandidates = CompletionCommand.OfWorkloads.class,
+            completionCandidates = Completions.OfWorkloads.class,
             description = "The workload of the script. Default: the workload in the file's name.")
     private String workload;
 

@@ -3,10 +3,6 @@ package bench.cli.help;
 import module java.base;
 import bench.base.UsageException;
 import bench.cli.Subcommand;
-import bench.cli.course.Catalogue.Challenge;
-import bench.cli.course.Catalogue;
-import bench.engine.Engines;
-import bench.workload.Workloads;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -73,26 +69,5 @@ public final class CompletionCommand extends Subcommand {
 
     private static String described(String... description) {
         return description.length == 0 ? "" : " -d '" + description[0].replace("'", "\\'").replace("%n", " ") + "'";
-    }
-
-    /** What a shell may offer for {@code -w}. */
-    public static final class OfWorkloads extends ArrayList<String> {
-        OfWorkloads() {
-            super(Workloads.names());
-        }
-    }
-
-    public static final class OfEngines extends ArrayList<String> {
-        OfEngines() {
-            super(Engines.NAMES);
-        }
-    }
-
-    public static final class OfLevels implements Iterable<String> {
-        @Override
-        public Iterator<String> iterator() {
-            return Catalogue.levels().stream()
-                    .map(Challenge::level).iterator();
-        }
     }
 }

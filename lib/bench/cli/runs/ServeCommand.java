@@ -3,10 +3,10 @@ package bench.cli.runs;
 import module java.base;
 import bench.base.UsageException;
 import bench.cli.Subcommand;
-import bench.cli.course.Catalogue;
-import bench.cli.course.Levels;
 import bench.cli.scorecard.Scorecard;
 import bench.cli.test.TestCommand;
+import bench.course.Catalogue;
+import bench.course.Lesson;
 import bench.report.RunSummary.Level;
 import bench.report.RunSummary;
 import bench.report.html.StoreServer;
@@ -59,7 +59,7 @@ public final class ServeCommand extends Subcommand {
     private static Level level(Catalogue.Challenge challenge) {
         String best = Scorecard.BEST_PUBLISHED.get(challenge.name());
         List<String> test = CommandWriter.withoutSeed(TestCommand.parse(challenge.options()), List.of());
-        return new Level(challenge.level(), Levels.Lesson.of(challenge.level()).title(), RunSummary.optionsOf(test),
+        return new Level(challenge.level(), Lesson.of(challenge.level()).title(), RunSummary.optionsOf(test),
                 best == null ? null : Double.valueOf(best), NOTES.getOrDefault(challenge.name(), ""));
     }
 }

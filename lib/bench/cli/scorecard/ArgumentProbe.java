@@ -3,7 +3,7 @@ package bench.cli.scorecard;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.LenientText;
-import bench.cli.course.OwnTest;
+import bench.course.OwnTest;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.go.GoSource;
 

@@ -1,9 +1,9 @@
 package bench.cli.scorecard;
 
 import module java.base;
-import bench.cli.course.Catalogue.Challenge;
-import bench.cli.course.Catalogue;
-import bench.cli.course.OwnTest;
+import bench.course.Catalogue.Challenge;
+import bench.course.Catalogue;
+import bench.course.OwnTest;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.ProgramFinder.Sign;
 

@@ -2,7 +2,7 @@ package bench.cli.scorecard;
 
 import module java.base;
 import bench.base.Context;
-import bench.cli.course.Catalogue.Challenge;
+import bench.course.Catalogue.Challenge;
 import bench.program.ExecDiagnostics;
 import bench.program.discover.NodeRecognizer;
 import bench.program.discover.ProgramFinder.Found;

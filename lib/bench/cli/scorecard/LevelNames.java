@@ -1,8 +1,8 @@
 package bench.cli.scorecard;
 
 import module java.base;
-import bench.cli.course.Catalogue.Challenge;
-import bench.cli.course.Catalogue;
+import bench.course.Catalogue.Challenge;
+import bench.course.Catalogue;
 
 /** Reads levels from the names of programs and folders: {@code ch3a}, {@code kafka_b}, {@code txn-single-node}. */
 final class LevelNames {

@@ -5,7 +5,7 @@ import static bench.base.UsageException.requireRange;
 
 import module java.base;
 import bench.cli.Subcommand;
-import bench.cli.help.CompletionCommand;
+import bench.cli.options.Completions;
 import bench.cli.print.JUnitFile;
 import bench.history.format.Json;
 import bench.report.ClassroomTable;
@@ -26,7 +26,7 @@ public final class ScorecardCommand extends Subcommand {
             + "folders, or a folder with a folder for each person, give a table with one row per person.")
     private List<Path> folders = new ArrayList<>();
 
-    @Option(names = "--engine", paramLabel = "ENGINE", completionCandidates = CompletionCommand.OfEngines.class,
+    @Option(names = "--engine", paramLabel = "ENGINE", completionCandidates = Completions.OfEngines.class,
             description = "jepsen, live or sim; by default, the engine that 'test' would choose.")
     private String engine;
 

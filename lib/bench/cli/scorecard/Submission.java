@@ -3,7 +3,7 @@ package bench.cli.scorecard;
 import module java.base;
 import bench.base.Context;
 import bench.check.Status;
-import bench.cli.course.Catalogue.Challenge;
+import bench.course.Catalogue.Challenge;
 import bench.program.ShellWords;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.ProgramFinder;

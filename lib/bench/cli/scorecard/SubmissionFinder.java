@@ -2,9 +2,9 @@ package bench.cli.scorecard;
 
 import module java.base;
 import bench.base.Context;
-import bench.cli.course.Catalogue.Challenge;
 import bench.cli.scorecard.Candidate.Evidence;
 import bench.cli.scorecard.WorkloadDetector.Probed;
+import bench.course.Catalogue.Challenge;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.ExecDiagnostics;

@@ -13,11 +13,10 @@ import bench.base.shell.Words;
 import bench.base.term.StatusLine.ProgressBar;
 import bench.base.text.Nouns;
 import bench.cli.Subcommand;
-import bench.cli.course.Catalogue;
-import bench.cli.course.Levels;
-import bench.cli.help.CompletionCommand;
+import bench.cli.options.Completions;
 import bench.cli.options.Validation;
 import bench.cli.print.SoakTable;
+import bench.course.Catalogue;
 import bench.engine.Engine.Request;
 import bench.net.nemesis.Faults;
 import bench.program.ShellWords;
@@ -61,7 +60,7 @@ public final class SoakCommand extends Subcommand {
     private static final String NEMESIS = "--nemesis";
     private static final String ALL = "all";
 
-    @Parameters(paramLabel = "LEVEL", completionCandidates = CompletionCommand.OfLevels.class,
+    @Parameters(paramLabel = "LEVEL", completionCandidates = Completions.OfLevels.class,
             description = "Levels (3d) or their names. Default: all of them. The last argument may be a script, as "
                     + "in: soak 3c my_broadcast.java")
     private List<String> levels = new ArrayList<>();
@@ -143,7 +142,7 @@ public final class SoakCommand extends Subcommand {
         List<Soak.Task> tasks = new ArrayList<>();
         for (String level : !levels.isEmpty() ? levels
                 : Catalogue.challenges().stream().map(Catalogue.Challenge::level).toList()) {
-            List<String> command = new ArrayList<>(List.of("soak", Levels.require(level).name()));
+            List<String> command = new ArrayList<>(List.of("soak", Catalogue.require(level).name()));
             if (!nemesis.equals(ALL)) {
                 command.addAll(List.of(NEMESIS, nemesis));
             }

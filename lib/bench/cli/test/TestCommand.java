@@ -12,9 +12,7 @@ import bench.base.shell.Words;
 import bench.base.term.StatusLine.ProgressBar;
 import bench.check.Status;
 import bench.cli.Subcommand;
-import bench.cli.course.OwnTest;
-import bench.cli.course.Progress;
-import bench.cli.help.CompletionCommand;
+import bench.cli.options.Completions;
 import bench.cli.options.HuntOptions;
 import bench.cli.options.OutputOptions;
 import bench.cli.options.TestArguments;
@@ -23,6 +21,8 @@ import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.DeterminismPrinter;
 import bench.cli.print.SweepPrinter;
 import bench.cli.watch.WatchLoop;
+import bench.course.OwnTest;
+import bench.course.Progress;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.Engines;
@@ -75,7 +75,7 @@ public class TestCommand extends Subcommand {
             + "includes, is saved; on sim or live, unless --engine is given.")
     private boolean watch;
 
-    @Option(names = "--engine", paramLabel = "ENGINE", completionCandidates = CompletionCommand.OfEngines.class,
+    @Option(names = "--engine", paramLabel = "ENGINE", completionCandidates = Completions.OfEngines.class,
             description = OURS + "jepsen (upstream Maelstrom), live (processes in real time) or sim (deterministic "
                     + "virtual time).")
     private String engine;

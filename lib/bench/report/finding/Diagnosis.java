@@ -41,7 +41,7 @@ public record Diagnosis(TestOptions test, Stories stories, List<Incident> incide
         findings(failures, isValid ? Severity.WARNING : Severity.ERROR).forEach(all::add);
         findings(stories.explain(advice), Severity.WARNING)
                 .map(each -> !isValid && each.kind() == Kind.HANG ? each.with(Severity.ERROR) : each).forEach(all::add);
-        if (test.plan() == null && Judge.overall(verdicts) != Status.INVALID) {
+        if (!test.hasPlan() && Judge.overall(verdicts) != Status.INVALID) {
             Coverage.gap(test, stories.run.history, verdicts).ifPresent(gap ->
                     all.add(Finding.of(Kind.UNTESTED, Severity.NOTE, "this run proves little, because " + gap)));
         }

@@ -82,12 +82,12 @@ public final class RequirementChecker {
 
     /** A scenario's own requests may change anything, and may expect errors. */
     private boolean hasOwnRequests() {
-        return options.plan() != null && options.plan().hasOwnRequests();
+        return options.hasPlan() && options.plan().hasOwnRequests();
     }
 
     /** Whether requests failed, and the history has all faults. It lacks the single messages that a scenario loses. */
     private boolean hasFailuresToCheck() {
-        return history.clientOps().anyMatch(op -> op.error() != null) && !hasOwnRequests() && (options.plan() == null
+        return history.clientOps().anyMatch(op -> op.error() != null) && !hasOwnRequests() && (!options.hasPlan()
                 || options.plan().mishaps().stream().noneMatch(Mishap.Loss.class::isInstance));
     }
 

@@ -52,7 +52,7 @@ final class SeededStress implements Stress {
      */
     @Override
     public void scheduleSetup(EventLoop loop, Runnable setup) {
-        long steps = test.plan() == null ? new SplittableRandom(test.seed()).nextInt(MOST_SETUP_STEPS + 1)
+        long steps = !test.hasPlan() ? new SplittableRandom(test.seed()).nextInt(MOST_SETUP_STEPS + 1)
                 : test.plan().beginNanos() / SETUP_STEP_NANOS;
         loop.at(Math.min(steps, MOST_SETUP_STEPS) * SETUP_STEP_NANOS, setup);
     }
@@ -100,7 +100,7 @@ final class SeededStress implements Stress {
     /** After a very long partition, a node with exponential backoff needs as long again. A replay keeps its times. */
     @Override
     public long recoveryNanos() {
-        return test.plan() == null && test.timeLimitSeconds() > LONG_SECONDS
+        return !test.hasPlan() && test.timeLimitSeconds() > LONG_SECONDS
                 ? TimeUnit.SECONDS.toNanos(test.timeLimitSeconds()) : TestRun.RECOVERY_NANOS;
     }
 

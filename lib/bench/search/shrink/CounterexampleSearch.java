@@ -78,7 +78,7 @@ public final class CounterexampleSearch {
     private CounterexampleSearch(RecordedRun large, Player player, Listener listener, Budget budget) {
         this.large = large;
         this.whole = large.scenario();
-        this.staysFair = large.test().plan() == null || Fairness.isFair(whole, whole.settings().nodes());
+        this.staysFair = !large.test().hasPlan() || Fairness.isFair(whole, whole.settings().nodes());
         this.steps = staysFair ? Fairness.shrinkablePart(whole) : whole;
         this.symptoms = Symptoms.of(large);
         this.player = player;
@@ -149,7 +149,7 @@ public final class CounterexampleSearch {
 
     private boolean showsSameBug(TestOptions test) {
         return tried.computeIfAbsent(test, _ -> {
-            listener.trying(test.plan() == null ? large.result().operations() : test.plan().calls().size(),
+            listener.trying(!test.hasPlan() ? large.result().operations() : test.plan().calls().size(),
                     tried.size() + 1);
             RecordedRun run = RecordedRun.of(test, player);
             RunResult result = run.result();

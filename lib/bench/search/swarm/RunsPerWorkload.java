@@ -59,10 +59,6 @@ public record RunsPerWorkload(List<TestOptions> tests, int fewestFailures, Optio
     }
 
     private static TestOptions withRandomLatency(TestOptions test) {
-        Workload.Settings settings = test.settings().with(test.settings().nodes(), test.settings().concurrency(),
-                StressConfiguration.Reordered.LATENCY);
-        return new TestOptions(test.workload(), settings, test.timeLimitSeconds(), test.rate(), test.nemesis(),
-                test.nemesisIntervalSeconds(), test.availability(), test.limits(), test.seed(), test.stress(),
-                test.stallAt(), test.without(), test.required(), test.plan());
+        return test.withLatency(StressConfiguration.Reordered.LATENCY);
     }
 }

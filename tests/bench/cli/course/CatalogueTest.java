@@ -3,8 +3,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.cli.course.Catalogue;
-import bench.cli.course.OwnTest;
+import bench.course.Catalogue;
+import bench.course.OwnTest;
 import bench.program.BuildException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

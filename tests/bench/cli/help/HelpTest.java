@@ -2,8 +2,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.cli.course.Catalogue;
-import bench.cli.course.Levels.Lesson;
+import bench.course.Catalogue;
+import bench.course.Lesson;
 import bench.history.Event;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

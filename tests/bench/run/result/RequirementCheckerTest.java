@@ -6,7 +6,7 @@ import module java.base;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
-import bench.cli.course.Catalogue;
+import bench.course.Catalogue;
 import bench.run.TestOptions;
 import bench.run.result.Coverage;
 import bench.run.result.Reason;

@@ -3,7 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.cli.course.Catalogue;
+import bench.course.Catalogue;
 import bench.net.nemesis.Fates.Latency.Distribution;
 import bench.net.nemesis.Faults;
 import bench.run.TestOptions;

@@ -1,7 +1,7 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
-import bench.cli.course.Catalogue;
+import bench.course.Catalogue;
 import bench.run.TestOptions;
 import bench.search.swarm.IdEntropyEstimator;
 import bench.search.swarm.RunsPerWorkload;

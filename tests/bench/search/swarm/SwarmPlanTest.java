@@ -2,7 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.cli.course.Catalogue;
+import bench.course.Catalogue;
 import bench.engine.CostModel;
 import bench.run.TestOptions;
 import bench.search.swarm.SwarmPlan;

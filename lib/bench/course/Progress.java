@@ -1,4 +1,4 @@
-package bench.cli.course;
+package bench.course;
 
 import module java.base;
 import bench.base.Context;
@@ -7,6 +7,7 @@ import bench.base.io.AtomicFile;
 import bench.base.io.LenientText;
 import bench.base.term.Printable;
 import bench.check.Status;
+import bench.course.Catalogue;
 import bench.engine.Engine;
 import bench.run.result.Figures;
 import bench.run.storage.Store;

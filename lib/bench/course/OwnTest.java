@@ -1,8 +1,9 @@
-package bench.cli.course;
+package bench.course;
 
 import module java.base;
 import bench.base.io.LenientText;
 import bench.base.shell.Words;
+import bench.course.Catalogue;
 import bench.program.ShellWords;
 import bench.workload.Workloads;
 

@@ -1,12 +1,16 @@
-package bench.cli.course;
+package bench.course;
 
 import module java.base;
+import bench.base.UsageException;
 import bench.base.io.LenientText;
 import bench.base.io.Resource;
 import bench.base.shell.Words;
+import bench.base.text.Misspelling;
 import bench.check.Requirement;
 import bench.program.BuildException;
 import bench.program.ShellWords;
+import bench.run.TestOptions;
+import bench.scenario.CommandReader;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.JsonNode;
@@ -25,7 +29,7 @@ public final class Catalogue {
     /** Where devbox puts the words that follow {@code devbox run NAME --}. */
     private static final String MORE_WORDS = " \"$@\"";
 
-    private static final List<Challenge> LEVELS = Resource.text("bench/cli/course/official_tests.txt").lines()
+    private static final List<Challenge> LEVELS = Resource.text("bench/course/official_tests.txt").lines()
             .filter(line -> !line.startsWith("#")).map(line -> line.split(" ", 4))
             .map(parts -> new Challenge(parts[0], parts[1], Requirement.named(List.of(parts[2].split(","))), parts[3]))
             .toList();
@@ -70,6 +74,11 @@ public final class Catalogue {
 
         public List<String> options() {
             return words().without("--bin").all();
+        }
+
+        /** The official test, with the level's requirements. */
+        public TestOptions test() {
+            return CommandReader.read(options()).builder(workload()).required(requirements).build();
         }
 
         /** The option that makes the official test a test of the level. */
@@ -138,6 +147,25 @@ public final class Catalogue {
         return LEVELS.stream()
                 .filter(challenge -> challenge.level().equalsIgnoreCase(level) || challenge.name().equals(word))
                 .findFirst();
+    }
+
+    /** The level that somebody has typed. If there is none, names those it stands for, the nearest, or all. */
+    public static Challenge require(String word) {
+        Optional<Challenge> level = named(word);
+        if (level.isPresent()) {
+            return level.get();
+        }
+        List<Challenge> all = levels();
+        Optional<String> nearest = Misspelling.nearest(word, all.stream().map(Challenge::name).toList());
+        String parts = levels(all.stream().filter(each -> each.level().matches("\\Q" + word + "\\E\\D")
+                || each.workload().equals(word)));
+        throw new UsageException(!parts.isEmpty() ? "The levels of " + word + " are " + parts
+                : "There is no level " + word + "; " + nearest.map(name -> "did you mean " + name + "?")
+                        .orElse("there are " + levels(all.stream())));
+    }
+
+    private static String levels(Stream<Challenge> challenges) {
+        return challenges.map(Challenge::level).collect(Collectors.joining(", "));
     }
 
     /**
