@@ -217,6 +217,7 @@ class LoggedExceptionsTest {
             build   | > Compiling serde v1.0.228
                     | SyntaxError: Unexpected identifier 'handler'
                     | Received {"src": "c1", "dest": "n0"}
+                    | 2026/12/01 10:00:00 Sent {"src":"n0","dest":"c0","body":{"in_reply_to":1,"type":"init_ok"}}
             """)
     void whatALogMeansIsSaidWhereItsWordsSaySomethingElse(String cause, String line) {
         Optional<String> said = LoggedMistakes.cause("started\n0.912 s  " + line + "\n");
