@@ -5,6 +5,7 @@ import bench.history.Journal;
 import bench.net.EventLoop;
 import bench.net.nemesis.Fates.Delays;
 import bench.net.nemesis.Fates.Dice;
+import bench.net.nemesis.Fates.Latency;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.client.Stagger;
@@ -79,10 +80,15 @@ final class SeededStress implements Stress {
         return true;
     }
 
-    /** Messages of other links overtake a late one. A bug may need an order that only one of these mixes produces. */
+    /**
+     * Messages of other links overtake a late one. A bug may need an order that only one of these mixes produces. A
+     * slow link keeps its messages in order, so there is none where a random latency would reorder them.
+     */
     @Override
     public Delays messageDelays(RandomGenerator random) {
-        return DELAYS.get(random.nextInt(DELAYS.size()));
+        Delays delays = DELAYS.get(random.nextInt(DELAYS.size()));
+        return test.settings().latency().distribution() == Latency.Distribution.CONSTANT ? delays
+                : new Delays(delays.messages(), 0);
     }
 
     /** Where final reads decide: starting the nodes takes longer than simulating a second of their work. */

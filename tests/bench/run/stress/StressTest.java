@@ -9,6 +9,7 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.net.Message;
 import bench.run.TestOptions;
+import bench.run.stress.Stress;
 import bench.scenario.Steps;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,19 @@ class StressTest {
         List<Long> times = run(test, Journal.NOBODY).outcome().history().invocations().filter(op -> !op.isFinal())
                 .map(Op::time).toList();
         assertTrue(times.size() - Set.copyOf(times).size() > times.size() / 2, "of " + times.size() + " operations");
+    }
+
+    /** A slow link would put the messages back in order. */
+    @Test
+    void linksAreSlowOnlyAtAConstantLatency() {
+        assertTrue(hasSlowLinks("constant"));
+        assertFalse(hasSlowLinks("exponential"));
+    }
+
+    private static boolean hasSlowLinks(String distribution) {
+        Stress stress = Stress.of(test("-w broadcast --stress --latency 2 --latency-dist " + distribution, 1));
+        RandomGenerator random = new SplittableRandom(1);
+        return Stream.generate(() -> stress.messageDelays(random)).limit(100).anyMatch(delays -> delays.links() > 0);
     }
 
     /** The node gossips on a timer only, so each message between nodes shows a tick. */
