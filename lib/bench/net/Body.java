@@ -1,7 +1,6 @@
 package bench.net;
 
 import bench.history.format.Json;
-import bench.history.format.MessageText;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The body of a message. Nodes and the journal take it as text, so only clients and services pay for its tree. */
@@ -16,10 +15,10 @@ public final class Body {
     }
 
     public static Body of(ObjectNode json) {
-        return new Body(MessageText.of(json), json);
+        return new Body(Json.text(json), json);
     }
 
-    /** @param text a JSON object as {@link MessageText} writes it */
+    /** @param text a JSON object as {@link Json#text} writes it */
     public static Body of(String text) {
         return new Body(text, null);
     }

@@ -4,7 +4,10 @@ import module java.base;
 
 /**
  * Keeps threads and processes that take turns on one processor. Waking another processor for each turn takes longer
- * than the turn: up to three times as long for a whole run. This does nothing where Linux's taskset is missing.
+ * than the turn. This does nothing where Linux's taskset is missing.
+ *
+ * <p>On two cores, {@code maelstrom challenge 3d tests/benchmarks/nodes/all_levels.go --engine sim} takes 7.1 s (8.6 s
+ * of CPU time), and 10.4 s (11.0 s) without pinning.
  */
 public final class CpuAffinity {
 

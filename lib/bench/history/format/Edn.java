@@ -31,13 +31,13 @@ public final class Edn {
         String indent = "\n" + " ".repeat(column + 1);
         switch (value) {
             case Map<?, ?> map when column + line.length() >= WIDTH ->
-                    Json.join("{", map.entrySet(), "," + indent, "}", out, entry -> {
+                    join("{", map.entrySet(), "," + indent, "}", out, entry -> {
                         String key = write(entry.getKey());
                         out.append(key).append(' ');
                         print(entry.getValue(), column + key.length() + 2, out);
                     });
             case Collection<?> items when column + line.length() >= WIDTH ->
-                    Json.join("[", items, indent, "]", out, item -> print(item, column + 1, out));
+                    join("[", items, indent, "]", out, item -> print(item, column + 1, out));
             case OpError error -> print(error.value(), column, out);
             case null, default -> out.append(line);
         }
@@ -82,8 +82,8 @@ public final class Edn {
     private static void writeOther(Object value, StringBuilder out) {
         switch (value) {
             case null -> out.append("nil");
-            case String text -> Json.quote(text, out);
-            case Map<?, ?> map -> Json.join("{", map.entrySet(), ", ", "}", out, entry -> {
+            case String text -> out.append(Json.write(text));
+            case Map<?, ?> map -> join("{", map.entrySet(), ", ", "}", out, entry -> {
                 write(entry.getKey(), out);
                 out.append(' ');
                 write(entry.getValue(), out);
@@ -94,6 +94,17 @@ public final class Edn {
             case Double number when number.isInfinite() -> out.append(number > 0 ? "##Inf" : "##-Inf");
             default -> out.append(value); // numbers and booleans print as EDN already
         }
+    }
+
+    private static <T> void join(String start, Collection<T> items, String separator, String end, StringBuilder out,
+                                 Consumer<T> write) {
+        String before = start;
+        for (T item : items) {
+            out.append(before);
+            write.accept(item);
+            before = separator;
+        }
+        out.append(items.isEmpty() ? start + end : end);
     }
 
     /** The value that the text consists of. Throws an {@link IllegalArgumentException} if it is not exactly one. */

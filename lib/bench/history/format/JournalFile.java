@@ -7,7 +7,10 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.history.format.PlainJsonReader.Envelope;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -23,31 +26,45 @@ public final class JournalFile {
     private JournalFile() {
     }
 
+    /** Each method throws an {@link UncheckedIOException} if the stream fails. */
     public static final class Writer implements Journal, Closeable {
 
-        private final LineWriter out;
-        private StringBuilder line;
+        private final JsonGenerator out;
 
         /** Closes the stream when it is closed itself. */
-        public Writer(OutputStream out) {
-            this.out = new LineWriter(out);
+        public Writer(OutputStream stream) {
+            out = Json.MAPPER.writer().withRootValueSeparator("")
+                    .with(JsonWriteFeature.ESCAPE_NON_ASCII) // UTF-8 cannot store the lone surrogates that nodes log
+                    .createGenerator(new OutputStreamWriter(stream, StandardCharsets.UTF_8));
         }
 
-        public void flush() throws IOException {
-            out.flush();
+        public void flush() {
+            writing(out::flush);
         }
 
         @Override
-        public void close() throws IOException {
-            out.close();
+        public void close() {
+            writing(out::close);
         }
 
         @Override
         public void record(long nanos, Event event) {
-            line = out.line().append("{\"t\":").append(nanos);
+            writing(() -> line(nanos, event));
+        }
+
+        private static void writing(Runnable action) {
+            try {
+                action.run();
+            } catch (JacksonIOException e) {
+                throw new UncheckedIOException(e.getCause());
+            }
+        }
+
+        private void line(long nanos, Event event) {
+            out.writeStartObject().writeNumberProperty("t", nanos);
             switch (event) {
                 case Event.Send(long id, String src, String dest, String body) ->
-                        message("send", id, src, dest).line.append(",\"body\":").append(body); // which is JSON already
+                        message("send", id, src, dest).out.writeName("body").writeRawValue(body); // already JSON
                 case Event.Recv(long id, String src, String dest) -> message("recv", id, src, dest);
                 case Event.Lost(long id, String src, String dest, Event.Cause why) ->
                         message("lost", id, src, dest).field("why", lowerCase(why));
@@ -61,29 +78,20 @@ public final class JournalFile {
                         .field("fault", fault).field("state", begins ? "begin" : "end").field("value", target.value());
                 case Event.Operation(Op op, String node, String client) -> operation(op, node, client);
             }
-            try {
-                line.append('}');
-                out.endLine();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            out.writeEndObject().writeRaw('\n');
         }
 
         private Writer message(String event, long id, String src, String dest) {
-            line.append(",\"event\":\"").append(event).append("\",\"id\":").append(id);
-            Json.quote(src, line.append(",\"src\":"));
-            Json.quote(dest, line.append(",\"dest\":"));
+            out.writeStringProperty("event", event).writeNumberProperty("id", id)
+                    .writeStringProperty("src", src).writeStringProperty("dest", dest);
             return this;
         }
 
         private void operation(Op op, String node, String client) {
-            line.append(",\"event\":\"op\",\"index\":").append(op.index()).append(",\"type\":\"")
-                    .append(op.type().label()).append("\",\"process\":").append(op.process());
-            Json.quote(node, line.append(",\"node\":"));
-            Json.quote(client, line.append(",\"client\":"));
-            Json.quote(op.f(), line.append(",\"f\":"));
-            Json.write(op.value(), line.append(",\"value\":"));
-            ifAny("error", op.error());
+            out.writeStringProperty("event", "op").writeNumberProperty("index", op.index())
+                    .writeStringProperty("type", op.type().label()).writeNumberProperty("process", op.process());
+            field("node", node).field("client", client).field("f", op.f()).field("value", op.value())
+                    .ifAny("error", op.error());
             op.flags().forEach(flag -> field(flag, true));
         }
 
@@ -94,7 +102,7 @@ public final class JournalFile {
         }
 
         private Writer field(String name, Object value) {
-            Json.write(value, line.append(",\"").append(name).append("\":"));
+            Json.write(value, out.writeName(name));
             return this;
         }
     }

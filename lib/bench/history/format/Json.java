@@ -3,6 +3,11 @@ package bench.history.format;
 import module java.base;
 import bench.history.Op;
 import bench.history.OpError;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.io.JsonStringEncoder;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -12,16 +17,24 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class Json {
 
-    private static final char DELETE = 0x7f;
-    private static final char LAST_CONTROL = 0x9f;
+    /** Has no limit on nesting: a node's value may be at the reader's limit, and is written inside other values. */
+    static final JsonMapper MAPPER = new JsonMapper(JsonFactory.builder()
+            .streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(Integer.MAX_VALUE).build())
+            .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE).build());
+
+    /** The control characters and lone surrogates that JSON allows in a string. */
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\x7f-\\x9f\\p{Cs}]");
 
     private Json() {
     }
 
+    /** One line that is safe for a terminal and can be stored as UTF-8. */
     public static String write(Object value) {
-        StringBuilder out = new StringBuilder();
-        write(value, out);
-        return out.toString();
+        StringWriter text = new StringWriter();
+        try (JsonGenerator out = MAPPER.createGenerator(text)) {
+            write(value, out);
+        }
+        return UNPRINTABLE.matcher(text.toString()).replaceAll(c -> "\\\\u%04x".formatted(c.group().codePointAt(0)));
     }
 
     /** The same for people, on several lines. */
@@ -29,120 +42,39 @@ public final class Json {
         return JsonMapper.shared().readTree(write(value)).toPrettyString();
     }
 
-    static void write(Object value, StringBuilder out) {
-        if (value instanceof Long number) { // the most frequent values are not worth a switch
-            out.append(number.longValue());
-        } else if (value instanceof String text) {
-            quote(text, out);
-        } else if (value instanceof Keyword keyword) {
-            quote(keyword.name(), out);
-        } else if (value instanceof List<?> items) {
-            out.append('[');
-            for (int i = 0, size = items.size(); i < size; i++) {
-                write(items.get(i), i == 0 ? out : out.append(','));
-            }
-            out.append(']');
-        } else {
-            writeOther(value, out);
-        }
-    }
-
-    private static void writeOther(Object value, StringBuilder out) {
+    static void write(Object value, JsonGenerator out) {
         switch (value) {
-            case Enum<?> constant -> quote(constant.toString(), out);
-            case Map<?, ?> map -> join("{", map.entrySet(), ",", "}", out, entry -> {
-                quote(entry.getKey() instanceof Keyword key ? key.name() : String.valueOf(entry.getKey()), out);
-                out.append(':');
-                write(entry.getValue(), out);
-            });
-            case Collection<?> items -> write(new ArrayList<>(items), out);
+            case null -> out.writeNull();
+            case Long number -> out.writeNumber(number);
+            case String text -> out.writeString(text);
+            case Keyword keyword -> out.writeString(keyword.name());
+            case Collection<?> items -> {
+                out.writeStartArray();
+                items.forEach(item -> write(item, out));
+                out.writeEndArray();
+            }
+            case Map<?, ?> map -> {
+                out.writeStartObject();
+                map.forEach((key, item) ->
+                        write(item, out.writeName(key instanceof Keyword word ? word.name() : String.valueOf(key))));
+                out.writeEndObject();
+            }
             case Op op -> write(Edn.read(Edn.write(op)), out); // the same fields as in EDN
             case OpError error -> write(error.value(), out);
-            case Double number when !Double.isFinite(number) -> quote(number.toString(), out); // from a node's 1e400
-            case null, default -> out.append(value); // null, numbers and booleans print as JSON already
+            case Number _, Boolean _, JsonNode _ -> out.writePOJO(value);
+            default -> out.writeString(value.toString());
         }
     }
 
-    static <T> void join(String start, Collection<T> items, String separator, String end, StringBuilder out,
-                         Consumer<T> write) {
-        String before = start;
-        for (T item : items) {
-            out.append(before);
-            write.accept(item);
-            before = separator;
-        }
-        out.append(items.isEmpty() ? start + end : end);
-    }
-
-    /** Appends a string in quotes that is safe for a terminal and can be stored as UTF-8. */
+    /** Appends a string in quotes. */
     public static void quote(String text, StringBuilder out) {
-        if (needsNoEscape(text)) {
-            out.append('"').append(text).append('"');
-        } else if (!quoteAscii(text, out)) {
-            quoteAny(text, out);
-        }
-    }
-
-    /** The short way for a logged message, which is full of quotes. Returns false unless it is printable ASCII. */
-    private static boolean quoteAscii(String text, StringBuilder out) {
-        byte[] quoted = new byte[2 * text.length()];
-        int length = 0;
-        for (char c : text.toCharArray()) {
-            if (c < ' ' || c >= DELETE) {
-                return false;
-            } else if (c == '"' || c == '\\') {
-                quoted[length++] = '\\';
-            }
-            quoted[length++] = (byte) c;
-        }
-        out.append('"').append(new String(quoted, 0, length, StandardCharsets.ISO_8859_1)).append('"');
-        return true;
-    }
-
-    private static void quoteAny(String text, StringBuilder out) {
+        JsonStringEncoder.getInstance().quoteAsString(text, out.append('"'));
         out.append('"');
-        int plainStart = 0;
-        for (int i = plainUntil(text, 0); i < text.length(); i = plainUntil(text, plainStart)) {
-            int c = text.codePointAt(i);
-            out.append(text, plainStart, i);
-            plainStart = i + Character.charCount(c);
-            switch (c) {
-                case '"' -> out.append("\\\"");
-                case '\\' -> out.append("\\\\");
-                case '\n' -> out.append("\\n");
-                case '\r' -> out.append("\\r");
-                case '\t' -> out.append("\\t");
-                default -> {
-                    if (isPlain(c)) {
-                        out.appendCodePoint(c);
-                    } else {
-                        out.append("\\u%04x".formatted(c));
-                    }
-                }
-            }
-        }
-        out.append(text, plainStart, text.length()).append('"');
     }
 
-    /** Whether a text is printable ASCII without quotes and backslashes, as most are. */
-    static boolean needsNoEscape(String text) {
-        return plainUntil(text, 0) == text.length();
-    }
-
-    private static int plainUntil(String text, int start) {
-        for (int i = start; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c < ' ' || c >= DELETE || c == '"' || c == '\\') {
-                return i;
-            }
-        }
-        return text.length();
-    }
-
-    private static boolean isPlain(int c) {
-        boolean isControl = c < ' ' || c >= DELETE && c <= LAST_CONTROL;
-        boolean isLoneSurrogate = c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE;
-        return !isControl && !isLoneSurrogate;
+    /** The body of a message as compact text. */
+    public static String text(JsonNode body) {
+        return MAPPER.writeValueAsString(body);
     }
 
     /** Parses the body of a message. */

@@ -2,13 +2,11 @@ package bench.node.jvm;
 
 import module java.base;
 import bench.base.term.Printable;
-import bench.history.format.MessageText;
 import bench.history.format.PlainJsonReader;
 import bench.net.StdoutLine;
 import bench.node.NodeContext;
 import bench.node.SimulatedNode;
 import java.lang.reflect.Proxy;
-import tools.jackson.databind.JsonNode;
 
 /**
  * A node that is an instance of a script in this JVM. Script and simulator take turns: the script runs until it waits
@@ -142,8 +140,7 @@ final class ScriptNode extends SimulatedNode {
                 Object json = script.hasOwnHelper() ? null : PlainJsonReader.read((String) args[0]).orElse(null);
                 yield json != null ? json : InvocationHandler.invokeDefault(host, method, args);
             }
-            case "format" -> script.hasOwnHelper() ? InvocationHandler.invokeDefault(host, method, args)
-                    : MessageText.of((JsonNode) args[0]);
+            case "format" -> InvocationHandler.invokeDefault(host, method, args);
             case "arrivedNanos" -> arrivedNanos;
             case "nanoTime" -> clock.now();
             case "random" -> around.random();

@@ -36,7 +36,7 @@ class EdnTest {
 
     @Test
     void nothingThatANodeSaysCannotBeStoredOrSteersATerminal() {
-        for (String odd : List.of("half of a pair: \ud800", "\u001b[31mred", "\u009b", "\u0000")) {
+        for (String odd : List.of("half of a pair: \ud800", "\u001b[31mred", "\u009b", "\u0000", "\b\f")) {
             String edn = Edn.write(odd);
             assertTrue(edn.chars().allMatch(c -> c >= ' ' && c < 0x7f), edn);
             assertEquals(odd, Edn.read(edn));

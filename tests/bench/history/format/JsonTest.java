@@ -23,6 +23,11 @@ class JsonTest {
     }
 
     @Test
+    void onlyUnprintableCharactersAreEscaped() {
+        assertEquals("\"é😀 \\u001b\\u009b\\ud800\"", Json.write("é😀 \033\233\ud800"));
+    }
+
+    @Test
     void anOperationHasItsFields() {
         assertEquals("{\"index\":2,\"time\":5,\"type\":\"ok\",\"process\":0,\"f\":\"add\",\"value\":7}",
                 Json.write(new Op(2, 5, Op.Type.OK, 0, "add", 7L, null, List.of())));
