@@ -1,7 +1,7 @@
 package bench.report.explain;
 
 import module java.base;
-import bench.base.io.Resource;
+import bench.base.io.Paragraph;
 import bench.check.Anomaly;
 
 /**
@@ -12,9 +12,9 @@ import bench.check.Anomaly;
  */
 public record Hint(Optional<String> name, List<String> lines) {
 
-    private static final Map<String, String> TEXTS = Stream.of(Resource.text("bench/report/explain/hints.txt")
-                    .split("\n\n")).skip(1).map(entry -> entry.replace("\n    ", " ").split(":.*\n", 2))
-            .collect(Collectors.toMap(nameAndText -> nameAndText[0], nameAndText -> nameAndText[1]));
+    private static final Map<String, String> TEXTS = Paragraph.read("bench/report/explain/hints.txt").stream()
+            .collect(Collectors.toMap(entry -> entry.headings().getFirst().split(":")[0],
+                    entry -> String.join("\n", entry.body())));
 
     /** The entry with this name, with these values in it. */
     public static Hint named(String name, Object... values) {

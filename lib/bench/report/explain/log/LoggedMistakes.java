@@ -1,7 +1,7 @@
 package bench.report.explain.log;
 
 import module java.base;
-import bench.base.io.Resource;
+import bench.base.io.Paragraph;
 import bench.base.term.Printable;
 import bench.check.Phrases;
 import bench.history.Event;
@@ -30,10 +30,9 @@ public final class LoggedMistakes implements Journal {
     private static final Map<Pattern, String> CAUSES = new LinkedHashMap<>();
 
     static {
-        Stream.of(Resource.text("bench/report/explain/causes.txt").split("\n\n")).skip(1).forEach(text -> {
-            List<String> lines = text.lines().filter(line -> !line.startsWith("#")).toList();
-            CAUSES.put(Pattern.compile(String.join("|", lines.subList(0, lines.size() - 1))), lines.getLast().strip());
-        });
+        for (Paragraph entry : Paragraph.read("bench/report/explain/causes.txt")) {
+            CAUSES.put(Pattern.compile(String.join("|", entry.headings())), entry.body().getFirst());
+        }
     }
 
     /** An exception in a log. */
