@@ -5,7 +5,6 @@ import module java.base;
 import bench.base.Context;
 import bench.check.Status;
 import bench.check.Verdict;
-import bench.cli.test.TestCommand;
 import bench.engine.sim.Player;
 import bench.history.Event;
 import bench.history.Journal;
@@ -18,6 +17,7 @@ import bench.run.TestOptions;
 import bench.run.TestRun.Observer;
 import bench.run.TestRun;
 import bench.run.result.Judge;
+import bench.scenario.CommandReader;
 import bench.scenario.Scenario;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import javax.tools.JavaCompiler;
@@ -233,7 +233,7 @@ final class Scripts {
     /** Maelstrom's options for a program of this name. */
     static TestOptions parse(String name, List<String> options, long seed) {
         TestOptions parsed = PARSED.computeIfAbsent(Stream.concat(Stream.of("--bin", name), options.stream()).toList(),
-                TestCommand::parse);
+                CommandReader::parse);
         return options.contains("--seed") ? parsed : parsed.withSeed(seed);
     }
 }

@@ -10,7 +10,6 @@ import bench.base.os.ShutdownHook;
 import bench.base.shell.Words;
 import bench.check.Status;
 import bench.cli.compare.CompareCommand;
-import bench.cli.course.ChallengeCommand;
 import bench.cli.course.HintCommand;
 import bench.cli.course.NewCommand;
 import bench.cli.help.CapabilitiesPrinter;
@@ -26,6 +25,7 @@ import bench.cli.runs.ReportCommand;
 import bench.cli.runs.RunsCommand;
 import bench.cli.runs.ServeCommand;
 import bench.cli.scorecard.ScorecardCommand;
+import bench.cli.test.ChallengeCommand;
 import bench.cli.test.SeedsCommand;
 import bench.cli.test.SoakCommand;
 import bench.cli.test.TestCommand;
@@ -36,7 +36,6 @@ import bench.engine.Engines;
 import bench.engine.jepsen.RealMaelstrom;
 import bench.program.BuildException;
 import bench.program.BuildMemo;
-import bench.program.Builder;
 import bench.program.Cache;
 import bench.program.InstallException;
 import bench.run.storage.Store;
@@ -71,10 +70,9 @@ public final class Cli {
 
     private Cli(Context context, CommandLauncher launcher, BuildMemo builds, Runnable beforeRealTime) {
         this.context = context;
-        this.cache = Cache.at(context.installation().cache(), context.err()).with(builds);
-        this.maelstrom = RealMaelstrom.find(context, cache);
-        this.engines = new Engines(new Builder(context, cache, context.home().resolve("lib/bin/jbang")), maelstrom,
-                beforeRealTime);
+        this.engines = Engines.of(context, builds, beforeRealTime);
+        this.cache = engines.builder().cache();
+        this.maelstrom = engines.maelstrom();
         this.processes = new TestProcess(context, launcher);
     }
 

@@ -2,6 +2,7 @@ package bench.cli;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.shell.Words;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
@@ -14,6 +15,12 @@ public abstract class Subcommand implements Callable<Integer> {
 
     @Spec
     public CommandSpec spec;
+
+    /** The arguments that follow the name of the command. */
+    protected Words typed() {
+        List<String> all = spec.root().commandLine().getParseResult().originalArgs();
+        return new Words(all.subList(1, all.size()));
+    }
 
     protected Context context() {
         return cli.context;

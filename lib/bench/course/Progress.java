@@ -8,9 +8,9 @@ import bench.base.io.LenientText;
 import bench.base.term.Printable;
 import bench.check.Status;
 import bench.course.Catalogue;
-import bench.engine.Engine;
 import bench.run.result.Figures;
 import bench.run.storage.Store;
+import bench.verify.TestResult;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -116,8 +116,8 @@ public record Progress(Map<String, Pass> passed, Map<String, Integer> hints, Str
     }
 
     /** Notes how a script did at a level, and says what to do next. The tests of a scorecard may end together. */
-    public static synchronized void note(Context context, String level, Path script, String engine,
-                                         Engine.Result result) throws IOException {
+    public static synchronized void note(Context context, String level, Path script, TestResult result)
+            throws IOException {
         Progress progress = in(context).withLast(level);
         if (result.ending() != Status.VALID) {
             progress.keepIn(context);
@@ -127,7 +127,7 @@ public record Progress(Map<String, Pass> passed, Map<String, Integer> hints, Str
         Figures figures = result.figures();
         String warnings = result.findings().warning();
         progress.passed.put(level, new Pass(context.shown(script).toString(),
-                LocalDateTime.now().truncatedTo(ChronoUnit.SECONDS).toString(), engine, figures.msgsPerOp(),
+                LocalDateTime.now().truncatedTo(ChronoUnit.SECONDS).toString(), result.engine(), figures.msgsPerOp(),
                 figures.medianMillis(), figures.maxMillis(), warnings.isEmpty() ? null : warnings));
         progress.keepIn(context);
         List<Catalogue.Challenge> levels = Catalogue.levels();

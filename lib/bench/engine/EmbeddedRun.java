@@ -2,6 +2,7 @@ package bench.engine;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.io.TemporaryFolder;
 import bench.base.os.BackgroundTask;
 import bench.base.os.ShutdownHook;
 import bench.base.term.TerminalStream;
@@ -44,6 +45,8 @@ final class EmbeddedRun {
     private final Request request;
     private final TestOptions options;
     private final Engine engine;
+    private final Optional<SourceLocator> locator;
+    private final Optional<TemporaryFolder> scratch;
     private final Store store;
     private final Recording recording;
     /** Goes on printing after a signal. */
@@ -57,12 +60,21 @@ final class EmbeddedRun {
         TestRun.Outcome run(Function<String, Path> disks, Journal journal, Console console) throws IOException;
     }
 
-    EmbeddedRun(Context context, Request request, Engine engine) {
+    EmbeddedRun(Context context, Request request, SimEngine engine) throws IOException {
+        this(context, request, engine, Optional.of(new SourceLocator(engine, request)));
+    }
+
+    /** @param locator finds source lines by replaying the run, if the engine can do that */
+    EmbeddedRun(Context context, Request request, Engine engine, Optional<SourceLocator> locator) throws IOException {
         Context untilInterrupted = context.printingTo(Console.untilInterrupted(context.out()));
         this.request = request;
         this.options = request.options();
         this.engine = engine;
-        this.store = Store.create(context.absoluteFolder(), options.workload());
+        this.locator = locator;
+        this.scratch = request.has(RunFlag.UNSTORED) ? Optional.of(TemporaryFolder.create("gossip-glomers"))
+                : Optional.empty();
+        this.store = Store.create(scratch.map(TemporaryFolder::path).orElse(context.absoluteFolder()),
+                options.workload());
         this.recording = new Recording(store.journal());
         this.terminal = context;
         this.out = untilInterrupted.out();
@@ -72,7 +84,7 @@ final class EmbeddedRun {
 
     /** Runs the test. It can be called only once. */
     Engine.Result run(Runner runner) throws IOException {
-        try (out; recording) {
+        try (TemporaryFolder _ = scratch.orElse(null); out; recording) {
             TestRun.Outcome outcome = play(runner);
             try (ShutdownHook _ = ShutdownHook.of(recording::close)) { // Ctrl-C may come right after the verdict
                 return judge(outcome);
@@ -81,12 +93,13 @@ final class EmbeddedRun {
     }
 
     private TestRun.Outcome play(Runner runner) throws IOException {
-        Request.Prints prints = request.prints();
-        try (NodeLogs logs = new NodeLogs(store, prints.stderr() ? out : null);
+        boolean logsSent = request.has(RunFlag.LOG_NET_SEND);
+        boolean logsReceived = request.has(RunFlag.LOG_NET_RECV);
+        try (NodeLogs logs = new NodeLogs(store, request.has(RunFlag.LOG_STDERR) ? out : null);
                 NodeDisks disks = NodeDisks.in(store.folder())) {
             List<Journal> listeners = new ArrayList<>(List.of(recording, logs));
-            if (prints.netSend() || prints.netRecv()) {
-                listeners.add(new NetLog(out, prints.netSend(), prints.netRecv()));
+            if (logsSent || logsReceived) {
+                listeners.add(new NetLog(out, logsSent, logsReceived));
             }
             return runner.run(disks::of, new LogLimit(Journal.all(listeners), terminal.limits().logMegabytes()),
                     console);
@@ -107,6 +120,10 @@ final class EmbeddedRun {
         Findings findings = diagnose(result, stories).and(StoredRun.incompleteness(recording))
                 .and(Stream.of(trouble.stream().toList(), outcome.notes(), StricterCheck.notes(result.reason()))
                         .flatMap(List::stream).map(Finding::note).toList());
+        if (scratch.isPresent()) {
+            return new Engine.Result(result.reason().ending(), Optional.empty(), Optional.empty(), Optional.of(result),
+                    result.gaveUp(), findings, Optional.empty());
+        }
         FinishedRun run = new FinishedRun(options.workload(), test, storeResults(result, findings), findings);
         console.endLine();
         summary.print(result, new Summary.Shown(run, stories, stories.run.log, store.folder()));
@@ -161,10 +178,10 @@ final class EmbeddedRun {
     private Findings withSource(Findings findings) {
         List<Finding> wanted = findings.problems().stream()
                 .filter(each -> Set.of(Kind.DEAF_NODE, Kind.HANG, Kind.VIOLATION).contains(each.kind())).toList();
-        if (!(engine instanceof SimEngine sim) || wanted.isEmpty()) {
+        if (locator.isEmpty() || wanted.isEmpty()) {
             return findings;
         }
-        SourceLocator.Located located = new SourceLocator(sim, request)
+        SourceLocator.Located located = locator.get()
                 .locate(wanted.stream().map(Finding::evidence).toList(), recording::replay);
         boolean hasLine = findings.problems().getFirst().location().isPresent();
         return new Findings(findings.ranked().stream().map(each ->
@@ -174,9 +191,8 @@ final class EmbeddedRun {
 
     /** Adds the line at which a node loops, or floods the network. */
     private Story withSource(Story story, NodeFailure broken) {
-        return engine instanceof SimEngine sim
-                ? new SourceLocator(sim, request).locateBroken(story, broken, recording::replay).stories().getFirst()
-                : story;
+        return locator.map(each -> each.locateBroken(story, broken, recording::replay).stories().getFirst())
+                .orElse(story);
     }
 
     /** Completes the journal, too. */

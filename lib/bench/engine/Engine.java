@@ -25,8 +25,23 @@ import bench.scenario.Scenario;
 /** One way to run a test. */
 public interface Engine {
 
-    /** What {@code --engine} calls it. */
+    /** What {@code --engine} calls it. This is a label for results; decisions use the methods below. */
     String name();
+
+    /** Whether a seed determines a run, so that runs can be searched, shrunk and replayed. */
+    default boolean isRepeatable() {
+        return true;
+    }
+
+    /** Whether its verdict comes from other checkers than the bench's, so that it can confirm a simulated search. */
+    default boolean hasOwnCheckers() {
+        return false;
+    }
+
+    /** Whether a run ends with Maelstrom's closing line, which its caller then must not print. */
+    default boolean printsClosingLine(Request request) {
+        return false;
+    }
 
     /** Why it cannot do what is asked; empty if it can. */
     Optional<String> refusal(Request request) throws IOException;
@@ -94,11 +109,6 @@ public interface Engine {
         public Map<String, Integer> cases() {
             return checked.map(RunResult::cases).orElseGet(TreeMap::new);
         }
-
-        /** The page that shows the run, if there is one. */
-        public Optional<Path> report() {
-            return store.map(folder -> folder.resolve("report.html")).filter(Files::exists);
-        }
     }
 
     /**
@@ -106,32 +116,16 @@ public interface Engine {
      * and {@link Program#isCommand} tells a command. The arguments are those for every node.
      */
     record Request(Program program, LazyBinaries executable, boolean isCommand, Optional<Build> build,
-                   List<String> args,
-                   TestOptions options, Prints prints) {
+                   List<String> args, TestOptions options, Set<RunFlag> flags) {
 
         private static final String IN_FOLDER = "cd \"$1\" && shift && exec \"$@\"";
 
-        /**
-         * What is printed of the nodes' own lines and of their messages.
-         *
-         * @param lastWords whether nodes may end by themselves, because some programs write only then
-         * @param goesOn    whether other runs follow a valid one, so that it does not have the last word
-         */
-        public record Prints(boolean stderr, boolean netSend, boolean netRecv, boolean lastWords, boolean goesOn) {
-        }
-
-        /** What a test of this program is, if nothing is said about how to run it. */
-        public static Request of(String bin, Builder builder, List<String> args, TestOptions options) {
-            return of(Program.parse(bin, builder.context()), Program.isCommand(bin, builder.context()), builder, args,
-                    options,
-                    new Prints(false, false, false, false, false));
-        }
-
         /** Builds the program. */
-        public static Request of(Program program, boolean isCommand, Builder builder, List<String> args,
-                                 TestOptions options, Prints prints) {
-            return new Request(program, new LazyBinaries(program, builder), isCommand, builder.build(program),
-                    Stream.concat(program.args().stream(), args.stream()).toList(), options, prints);
+        public static Request of(String bin, Builder builder, List<String> args, TestOptions options) {
+            Program program = Program.parse(bin, builder.context());
+            return new Request(program, new LazyBinaries(program, builder), Program.isCommand(bin, builder.context()),
+                    builder.build(program), Stream.concat(program.args().stream(), args.stream()).toList(), options,
+                    Set.of());
         }
 
         /** What was named, absolute: a script, or another program. */
@@ -145,18 +139,20 @@ public interface Engine {
 
         /** The same for somebody who looks at the nodes with a debugger, which tells on stderr where it listens. */
         public Request forDebugger() {
-            return new Request(program, executable, isCommand, build, args, options.withoutFaults(),
-                    new Prints(true, prints.netSend(), prints.netRecv(), prints.lastWords(), false));
+            return withOptions(options.withoutFaults()).with(Set.of(RunFlag.LOG_STDERR));
         }
 
         public Request withOptions(TestOptions other) {
-            return new Request(program, executable, isCommand, build, args, other, prints);
+            return new Request(program, executable, isCommand, build, args, other, flags);
         }
 
-        /** The same, but other runs follow if it is valid. */
-        public Request goingOn() {
-            return new Request(program, executable, isCommand, build, args, options, new Prints(prints.stderr,
-                    prints.netSend, prints.netRecv, prints.lastWords, true));
+        public Request with(Set<RunFlag> more) {
+            return new Request(program, executable, isCommand, build, args, options,
+                    Stream.concat(flags.stream(), more.stream()).collect(Collectors.toUnmodifiableSet()));
+        }
+
+        public boolean has(RunFlag flag) {
+            return flags.contains(flag);
         }
 
         /** An executable and its arguments, with which the real Maelstrom starts a node from any folder. */
@@ -201,7 +197,7 @@ public interface Engine {
             String bin = !startsHere() ? file().toString() : ShellWords.join(Stream.concat(program.words().stream(),
                     args.stream().skip(program.args().size())).toList());
             StoredCommand test = new StoredCommand(engine.name(), options.plan() == null
-                    ? CommandWriter.write(options, engine instanceof SimEngine, List.of("--bin", bin), separate)
+                    ? CommandWriter.write(options, engine.isRepeatable(), List.of("--bin", bin), separate)
                     : List.of("test", "--scenario", store.writeScenario(
                             new Scenario("", options, separate, "").write()).toString(), "--bin", bin));
             store.writeTest(test);

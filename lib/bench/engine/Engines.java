@@ -10,7 +10,9 @@ import bench.engine.sim.ScriptCache;
 import bench.engine.sim.SimulationProbe;
 import bench.net.nemesis.Faults;
 import bench.node.LaunchSpec;
+import bench.program.BuildMemo;
 import bench.program.Builder;
+import bench.program.Cache;
 import bench.report.console.Summary;
 import bench.run.DebuggedRun;
 import bench.run.TestRun;
@@ -24,7 +26,7 @@ import bench.run.TestRun;
 public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine jepsen, Optional<Path> maelstrom,
                       Runnable beforeRealTime) {
 
-    public static final List<String> NAMES = List.of("jepsen", "live", "sim");
+    public static final List<String> NAMES = Stream.of(EngineKind.values()).map(EngineKind::toString).toList();
 
     public Engines(Builder builder, Optional<Path> maelstrom) {
         this(builder, maelstrom, () -> { });
@@ -36,18 +38,35 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
                 new JepsenEngine(builder, maelstrom, new Summary(builder.context())), maelstrom, beforeRealTime);
     }
 
+    /** The engines of the context's installation. */
+    public static Engines of(Context context, BuildMemo builds, Runnable beforeRealTime) {
+        Cache cache = Cache.at(context.installation().cache(), context.err()).with(builds);
+        return new Engines(new Builder(context, cache, context.home().resolve("lib/bin/jbang")),
+                RealMaelstrom.find(context, cache), beforeRealTime);
+    }
+
+    public Context context() {
+        return builder.context();
+    }
+
     /** Whether upstream Maelstrom is installed, with all programs that it calls. */
     public boolean haveMaelstrom() {
         return maelstrom.isPresent() && RealMaelstrom.needs(builder.context()).isEmpty();
     }
 
-    /** The engine of this name; for null the real judge where it is installed, else the quickest. */
-    public Engine choose(String name, Request request) {
-        return Stream.of(jepsen, live, sim).filter(engine -> engine.name().equals(name)).findFirst()
-                .orElseGet(() -> haveMaelstrom() ? jepsen : insteadOfUpstream(request));
+    public Engine get(EngineKind kind) {
+        return switch (kind) {
+            case JEPSEN -> jepsen;
+            case LIVE -> live;
+            case SIM -> sim;
+        };
     }
 
-    private Engine insteadOfUpstream(Request request) {
+    /** Upstream Maelstrom where it is installed, or else the quickest engine. */
+    public Engine preferred(Request request) {
+        if (haveMaelstrom()) {
+            return jepsen;
+        }
         Context context = builder.context();
         maelstrom.flatMap(_ -> RealMaelstrom.needs(context))
                 .ifPresent(missing -> fallbacks().print(Fallback.toBenchAlone(missing), context.out()));
@@ -68,9 +87,9 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
     }
 
     /** Whether simulated runs can precede one of upstream Maelstrom. Prints a note if not. */
-    public boolean canAddSimulatedRuns(Request request, PrintStream out) {
+    public boolean canAddSimulatedRuns(Request request) {
         Optional<String> whyNot = sim.whyNotSimulated(request);
-        whyNot.ifPresent(why -> fallbacks().print(Fallback.toUpstreamAlone(why), out));
+        whyNot.ifPresent(why -> fallbacks().print(Fallback.toUpstreamAlone(why), context().out()));
         return whyNot.isEmpty();
     }
 
@@ -101,6 +120,11 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
         }
 
         @Override
+        public boolean isRepeatable() {
+            return false;
+        }
+
+        @Override
         public Optional<String> refusal(Request request) {
             return request.options().nemesis().stream().filter(Faults.OF_CLOCKS::contains).findFirst()
                     .map(fault -> Words.invalid("--nemesis", fault,
@@ -113,10 +137,10 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
             LaunchSpec launch = request.launch(builder);
             context.out().println("Engine: live (processes, in real time)");
             note.accept(context.out());
-            return new EmbeddedRun(context, request, this).run((disks, journal, console) -> {
+            return new EmbeddedRun(context, request, this, Optional.empty()).run((disks, journal, console) -> {
                 TestRun run = isDebugged ? DebuggedRun.of(request.options(), launch, disks, journal, console)
                         : TestRun.live(request.options(), launch, disks, journal, console);
-                return run.run(request.prints().lastWords() ? FAREWELL : Duration.ZERO);
+                return run.run(request.has(RunFlag.LET_NODES_END) ? FAREWELL : Duration.ZERO);
             });
         }
     }

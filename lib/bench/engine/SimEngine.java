@@ -140,7 +140,7 @@ public record SimEngine(SimulationProbe programs, ScriptCache scripts, FallbackP
                     String.join(" ", ignored)));
         }
         Player player = player(request);
-        boolean canWait = request.prints().goesOn(); // then this run does not have the last word
+        boolean canWait = request.has(RunFlag.PROVISIONAL); // then this run does not have the last word
         try (ProcessParityCheck check = ProcessParityCheck.begin(programs.builder(), request, player)) {
             Result result = new EmbeddedRun(context(), request, this).run(
                     (disks, journal, console) -> {

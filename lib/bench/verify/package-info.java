@@ -1,2 +1,2 @@
-/** Runs one test without the command line: a specification goes in, and a {@link TestResult} comes out. */
+/** Runs a test without the command line: {@link TestService} turns a {@link TestSpec} into a {@link TestResult}. */
 package bench.verify;

@@ -65,7 +65,8 @@ class CommandWriterTest {
     @Test
     void thereIsAnExampleOfEveryOption() {
         Set<String> examples = Stream.of(EXAMPLES.split("\\s+")).collect(Collectors.toSet());
-        assertEquals(List.of(), new CommandLine(new TestCommand()).getCommandSpec().mixins().get("test").options()
+        assertEquals(List.of(), new CommandLine(new TestCommand()).getCommandSpec().mixins().get("flags")
+                .mixins().get("test").options()
                 .stream().map(OptionSpec::names).filter(names -> Collections.disjoint(List.of(names), examples))
                 .map(List::of).toList());
     }

@@ -26,7 +26,7 @@ public final class Levels {
     }
 
     /** All of them, in at most 100 columns. Those who have finished fly.io's are done, whatever comes after. */
-    void print() {
+    public void print() {
         List<Catalogue.Challenge> all = Catalogue.levels();
         List<Catalogue.Challenge> flyIos = Catalogue.challenges();
         for (Catalogue.Challenge challenge : all) {

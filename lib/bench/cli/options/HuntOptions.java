@@ -10,6 +10,8 @@ import bench.base.io.LenientText;
 import bench.run.TestOptions;
 import bench.scenario.Scenario;
 import bench.search.seeds.Seeds;
+import bench.verify.TestSpec.Rule;
+import bench.verify.TestSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -24,12 +26,12 @@ public final class HuntOptions {
     private static final List<String> SIM_ONLY =
             List.of("--check-determinism", "--seeds", "--exhaustive", "--scenario", "--shrink", "--debug");
 
-    @Spec(Spec.Target.MIXEE)
+    @Spec
     private CommandSpec spec;
 
     @Option(names = "--once", description = OURS + "runs only the official test. By default, a search with randomized "
             + "runs looks for bugs that one run can miss, except with --seed, --scenario or --engine live.")
-    public boolean once;
+    private boolean once;
 
     @Option(names = "--other-runs", paramLabel = "N", description = OURS
             + "the number of randomized runs. Default: the variable " + OTHER_RUNS
@@ -39,15 +41,15 @@ public final class HuntOptions {
     @Option(names = "--search-seed", paramLabel = "N", description = OURS + "the seed that determines the official run "
             + "and all randomized runs, on every machine. Default: random, or " + FIXED_SEED
             + " where the variable CI is set.")
-    public Long searchSeed;
+    private Long searchSeed;
 
     @Option(names = "--grade", hidden = true, description = OURS + "grades a submission: the search has a fixed seed, "
             + "can fail the test before upstream Maelstrom runs, and remembers no failure.")
-    public boolean grade;
+    private boolean grade;
 
     @Option(names = "--check-determinism", description = OURS + "runs the same seed in two JVMs, and compares the "
             + "events (sim).")
-    public boolean checkDeterminism;
+    private boolean checkDeterminism;
 
     @Option(names = "--seeds", paramLabel = "FROM..TO", description = OURS + "runs these seeds on all cores, and stops "
             + "at the first failure (sim). Only a failing run is stored. With --scenario, each seed drops or delays a "
@@ -56,11 +58,11 @@ public final class HuntOptions {
 
     @Option(names = "--keep-going", description = OURS + "with --seeds, continues after a failure. The first 20 "
             + "failing runs are stored.")
-    public boolean keepGoing;
+    private boolean keepGoing;
 
     @Option(names = "--shard", paramLabel = "PART", description = OURS + "with --seeds, runs one shard of the seeds, "
             + "such as 3/16, and prints one line of JSON. 'maelstrom seeds' merges these lines.")
-    public String shard;
+    private String shard;
 
     @Option(names = "--scenario", paramLabel = "FILE", description = OURS + "replays the scenario in FILE (sim). "
             + "Options given here override those in the file.")
@@ -68,11 +70,11 @@ public final class HuntOptions {
 
     @Option(names = "--shrink", description = OURS + "reduces a failing run to a small scenario that still fails for "
             + "the same reason (sim).")
-    public boolean shrink;
+    private boolean shrink;
 
     @Option(names = "--shrink-time", paramLabel = "SECONDS", defaultValue = "30",
             description = OURS + "the time limit for shrinking. Default: ${DEFAULT-VALUE}.")
-    public int shrinkSeconds;
+    private int shrinkSeconds;
 
     @Option(names = "--exhaustive", description = OURS + "with --scenario, tries every way to drop or delay messages "
             + "between nodes and services: first one message, then two, and so on, until a run fails (sim). See "
@@ -90,7 +92,7 @@ public final class HuntOptions {
     @Option(names = "--debug", description = OURS + "waits for a debugger; a breakpoint in the script stops the whole "
             + "cluster and its clock (sim). Other programs run live, without time-outs and faults: start them with a "
             + "debugger of their own.")
-    public boolean debug;
+    private boolean debug;
 
     /** What {@code --exhaustive} tries at most: runs with this many messages lost or late, for this long. */
     public record Bounds(int messages, Duration time) {
@@ -105,7 +107,7 @@ public final class HuntOptions {
     }
 
     /** How many runs follow a valid one; empty if the plan of the search decides. */
-    public OptionalInt otherRuns(Context context) {
+    private OptionalInt otherRuns(Context context) {
         String otherRuns = this.otherRuns != null ? this.otherRuns : context.environment().get(OTHER_RUNS);
         if (otherRuns == null || otherRuns.isBlank()) {
             return OptionalInt.empty();
@@ -115,10 +117,50 @@ public final class HuntOptions {
         return OptionalInt.of(Integer.parseInt(otherRuns.strip()));
     }
 
-    /** The seed of a search; empty for a random one. */
-    public Optional<Long> searchSeed(Context context) {
+    /**
+     * Adds what these options say about a single test.
+     *
+     * @param singleRun the option that asks for one run without a search, if there is one
+     */
+    public TestSpec configure(TestSpec test, Optional<String> singleRun, Context context) {
+        TestSpec all = grade ? test.with(Rule.GRADED, Rule.NO_MEMORY) : test;
+        all = debug ? all.with(Rule.DEBUGGED) : all;
+        all = shrink ? all.withShrinkTime(shrinkTime()) : all;
+        if (once || singleRun.isPresent()) {
+            return all.with(Rule.ONCE);
+        }
+        OptionalInt runs = otherRuns(context);
+        all = runs.isPresent() ? all.withRandomizedRuns(runs.getAsInt()) : all;
+        if (searchSeed != null) {
+            return all.withSearchSeed(searchSeed);
+        }
         boolean isPipeline = !List.of("", "false", "0").contains(context.environment().getOrDefault("CI", ""));
-        return Optional.ofNullable(searchSeed).or(() -> Optional.of(FIXED_SEED).filter(_ -> grade || isPipeline));
+        return grade || isPipeline ? all.withOptions(all.options().withSeed(FIXED_SEED)).with(Rule.THOROUGH) : all;
+    }
+
+    /** Refuses options that would have no effect beside the others. */
+    public void check(Optional<String> singleRun) {
+        require(searchSeed == null || !once && singleRun.isEmpty(),
+                "--search-seed repeats a search, and with " + singleRun.orElse("--once") + " there is none");
+        require(!checkDeterminism || seeds == null && !exhaustive, "--check-determinism compares two runs of one "
+                + "--seed, so it cannot be combined with " + ofMany().orElse(""));
+    }
+
+    public Set<String> names() {
+        return spec.optionsMap().keySet();
+    }
+
+    public Duration shrinkTime() {
+        return Duration.ofSeconds(shrinkSeconds);
+    }
+
+    public boolean keepsGoing() {
+        return keepGoing;
+    }
+
+    /** The stdout of a shard is JSON, so nothing else may be printed there. */
+    public boolean isShard() {
+        return shard != null;
     }
 
     /** The option that makes a run something other than its test, if there is one. */

@@ -8,11 +8,9 @@ import bench.base.Context;
 import bench.base.os.Browser;
 import bench.cli.print.JUnitFile;
 import bench.cli.print.JsonFile;
-import bench.engine.Engine.Request;
-import bench.engine.Engine;
+import bench.engine.RunFlag;
 import bench.verify.TestResult;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The options on what a test prints of its nodes, and on who gets its result: a browser, a pipeline, a command. */
 public final class OutputOptions {
@@ -29,7 +27,7 @@ public final class OutputOptions {
     @Option(names = "--let-nodes-end", description = OURS + "closes stdin at the end, and kills only nodes that are "
             + "still running 5 s later. This lets programs write leak reports, coverage or profiles when they exit "
             + "(live).")
-    public boolean letNodesEnd;
+    private boolean letNodesEnd;
 
     @Option(names = "--open", description = OURS + "opens the report in a browser when the test has ended.")
     private boolean open;
@@ -41,7 +39,7 @@ public final class OutputOptions {
     private Path json;
 
     @Option(names = "--store-to", paramLabel = "FILE", hidden = true,
-            description = OURS + "writes engine and folders of the last run to FILE, for commands that start this one.")
+            description = OURS + "writes the result to FILE, for commands that start this one.")
     private Path storeTo;
 
     /** @param ofMany the option that asks for many runs in place of one, if there is one */
@@ -62,30 +60,28 @@ public final class OutputOptions {
         return storeTo != null;
     }
 
-    public Request.Prints prints() {
-        return new Request.Prints(logStderr, logNetSend, logNetRecv, letNodesEnd, false);
+    public Set<RunFlag> flags() {
+        Map<RunFlag, Boolean> given = Map.of(RunFlag.LOG_STDERR, logStderr, RunFlag.LOG_NET_SEND, logNetSend,
+                RunFlag.LOG_NET_RECV, logNetRecv, RunFlag.LET_NODES_END, letNodesEnd);
+        return given.keySet().stream().filter(given::get).collect(Collectors.toSet());
     }
 
-    /** @param notes those about fallbacks */
-    public void handOn(Context context, Engine engine, Engine.Result result, List<String> notes,
-                       Optional<TestResult.Search> search, Supplier<TestResult> forFiles) throws IOException {
+    /** Gives the result of a test that has run to everybody who has asked for it. */
+    public void publish(Context context, TestResult result) throws IOException {
         result.report().filter(_ -> open).ifPresent(report -> Browser.open(context, report.toUri().toString()));
         if (storeTo != null && (result.store().isPresent() || !result.findings().problems().isEmpty())) {
-            Files.write(storeTo, List.of(engine.name(), JsonMapper.shared().writeValueAsString(result.findings()),
-                    result.ofOfficial().store().map(Path::toString).orElse(""),
-                    result.store().map(Path::toString).orElse(""),
-                    search.map(ran -> ran.seed() + " " + ran.runs()).orElse(""), String.join("\n", notes)));
+            Files.writeString(storeTo, result.toJson());
         }
-        handOn(context, forFiles);
+        writeFiles(context, result);
     }
 
-    /** The same for a test that did not begin, or broke off. */
-    public void handOn(Context context, Supplier<TestResult> forFiles) {
+    /** Writes the files of {@code --junit} and {@code --json}, which a test that did not begin has, too. */
+    public void writeFiles(Context context, TestResult result) {
         if (junit != null) {
-            new JUnitFile(junit).write(List.of(forFiles.get()), context.err());
+            new JUnitFile(junit).write(List.of(result), context.err());
         }
         if (json != null) {
-            new JsonFile(json).write(forFiles.get(), context.err());
+            new JsonFile(json).write(result, context.err());
         }
     }
 }

@@ -9,19 +9,18 @@ import bench.program.ShellWords;
 import bench.report.console.SourcePrinter;
 import bench.report.console.Summary;
 import bench.report.explain.Story;
+import bench.report.finding.Finding;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.result.Figures;
 import bench.run.result.Judge;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
-import bench.run.result.StricterCheck;
-import bench.scenario.Scenario;
-import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.ShrinkResult;
+import bench.verify.TestEvent;
 
 /** Prints how a failing run was shrunk, its scenario, and the commands that repeat it. */
-public final class CounterexamplePrinter implements CounterexampleSearch.Listener {
+public final class CounterexamplePrinter {
 
     /** Where to look if a run is only too slow, or sends too much: no single step is to blame for that. */
     public static final String LIMITS = "The report shows which messages were sent, and the paths of the slowest "
@@ -37,7 +36,6 @@ public final class CounterexamplePrinter implements CounterexampleSearch.Listene
         this.line = new StatusLine(out);
     }
 
-    @Override
     public void trying(long operations, int run) {
         line.show(() -> "Shrinking: %s, %s".formatted(Nouns.count(operations, "operation"), Nouns.count(run, "run")));
     }
@@ -62,14 +60,15 @@ public final class CounterexamplePrinter implements CounterexampleSearch.Listene
     }
 
     /** Prints a scenario, and a warning if its replay did not fail for the expected reason. */
-    public void scenario(Scenario scenario, Reason expected, Reason actual) {
+    public void scenario(TestEvent.ScenarioFound found) {
         out.println();
-        scenario.write().lines().forEach(text -> out.println("    " + text));
-        if (!expected.isSharedBy(actual)) {
-            notRepeated(expected, actual);
+        found.scenario().write().lines().forEach(text -> out.println("    " + text));
+        if (!found.expected().isSharedBy(found.actual())) {
+            notRepeated(found.expected(), found.actual());
         }
         out.println();
-        StricterCheck.notes(actual).forEach(new Summary(context)::note);
+        found.findings().with(Finding.Severity.NOTE)
+                .forEach(note -> new Summary(context).note(note.evidence().title()));
     }
 
     /** Prints the source lines of the first explanation that has any. */
@@ -80,11 +79,6 @@ public final class CounterexamplePrinter implements CounterexampleSearch.Listene
                     new SourcePrinter(out).print(source);
                     out.println();
                 });
-    }
-
-    /** Says why there are no source lines. */
-    public void noSource(String note) {
-        out.printf("%s%n%n", note);
     }
 
     /** No replay can show what no seed decides. */
@@ -133,10 +127,6 @@ public final class CounterexamplePrinter implements CounterexampleSearch.Listene
         String shown = context.shown(scenario).toString();
         out.println("Scenario    " + shown);
         out.println("Replay      maelstrom test --scenario " + ShellWords.join(List.of(shown, "--bin", bin)));
-    }
-
-    public void report(Path report) {
-        out.println("Report      " + context.shown(report));
     }
 
     /** Says whether a run ended as its scenario expects. */

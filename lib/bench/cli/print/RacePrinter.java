@@ -15,13 +15,6 @@ public record RacePrinter(Context context) {
     /** One missing lock causes many races, and more would hide the verdict. */
     private static final int MOST_SHOWN = 3;
 
-    /** The first race in a few words, for the test's result; empty if there is none. */
-    public Optional<String> summary(RaceResult result) {
-        return result.all().stream().findFirst().map(race -> "a data race %sat %s".formatted(
-                result.isFatal() ? "on a map " : "", Stream.of(race.earlier(), race.later()).map(this::place).distinct()
-                        .collect(Collectors.joining(" and "))));
-    }
-
     /** Prints what was found, and what it means. */
     public void print(RaceResult result) {
         TerminalStream out = context.out();

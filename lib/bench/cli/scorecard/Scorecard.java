@@ -9,7 +9,6 @@ import bench.base.term.Printable;
 import bench.base.term.TerminalStream;
 import bench.base.term.WaitNotice;
 import bench.check.Status;
-import bench.cli.test.FailureMemory;
 import bench.cli.test.TestProcess;
 import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
@@ -18,6 +17,7 @@ import bench.course.Progress;
 import bench.program.Builder;
 import bench.program.ShellWords;
 import bench.run.result.Figures;
+import bench.verify.FailureMemory;
 import bench.verify.TestResult;
 
 /**

@@ -9,17 +9,13 @@ import bench.base.shell.Words;
 import bench.base.term.WaitNotice;
 import bench.check.Status;
 import bench.cli.Cli;
-import bench.history.format.EdnMap;
 import bench.program.BuildMemo;
 import bench.program.Cache;
 import bench.program.ShellWords;
-import bench.report.StoredRun;
 import bench.report.finding.Findings;
-import bench.run.result.Figures;
 import bench.search.pool.Crew;
 import bench.search.seeds.Variants;
 import bench.verify.TestResult;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Runs a nested {@code maelstrom test} or {@code challenge}, in a child process or in this JVM. */
 public final class TestProcess {
@@ -86,20 +82,15 @@ public final class TestProcess {
             String complaint = Files.readString(errors).lines().filter(line -> !line.startsWith(Cache.WAITING))
                     .filter(WaitNotice.LINE.asMatchPredicate().negate())
                     .collect(Collectors.joining("\n")).strip();
-            List<String> run = Files.readAllLines(note);
+            String run = Files.readString(note);
             if (run.isEmpty()) {
                 return ending == Status.VALID || complaint.isEmpty()
                         ? new TestResult(test, program, "", ending, Findings.NONE, time)
                         : TestResult.unfinished(test, program, ending, complaint, time);
             }
-            Optional<StoredRun> official = stored(run.get(2));
-            Optional<StoredRun> decisive = stored(run.get(3));
-            relay(program, String.join("\n", run.subList(5, run.size())));
-            return new TestResult(test, program, run.getFirst(), ending,
-                    JsonMapper.shared().readValue(run.get(1), Findings.class), time, decisive.map(StoredRun::folder),
-                    decisive.map(each -> each.asFarAsItIsReadable().results()).orElse(EdnMap.NONE),
-                    official.map(each -> each.asFarAsItIsReadable().figures()).orElse(Figures.NONE),
-                    search(run.get(4)));
+            TestResult result = TestResult.fromJson(run).named(test, program);
+            relay(program, String.join("\n", result.notes()));
+            return result;
         } finally {
             Files.deleteIfExists(note);
             Files.deleteIfExists(errors);
@@ -112,17 +103,6 @@ public final class TestProcess {
         if (!notes.isEmpty() && relayed.add(text)) {
             context.err().println(text);
         }
-    }
-
-    /** The line has a seed and a number of runs, or nothing. */
-    private static Optional<TestResult.Search> search(String line) {
-        String[] words = line.split(" ");
-        return line.isEmpty() ? Optional.empty()
-                : Optional.of(new TestResult.Search(Long.parseLong(words[0]), Integer.parseInt(words[1])));
-    }
-
-    private static Optional<StoredRun> stored(String folder) {
-        return folder.isEmpty() ? Optional.empty() : Optional.of(new StoredRun(Path.of(folder)));
     }
 
     private static Path temporary(String suffix) throws IOException {
@@ -144,7 +124,7 @@ public final class TestProcess {
     /** {@code --debug}: the same command in a JVM that waits for a debugger; a breakpoint stops all nodes. */
     int debug(Words words, Path script) throws IOException, InterruptedException {
         int port = freePort();
-        ProcessBuilder builder = context.process(command(words.startingWith("test"))).inheritIO();
+        ProcessBuilder builder = context.process(command(words)).inheritIO();
         builder.environment().put(Context.JAVA_OPTIONS,
                 "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:" + port);
         context.out().println("Debugger: waiting on port " + port + " once Java says so. Attach an IDE (remote JVM, "

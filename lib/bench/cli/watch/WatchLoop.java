@@ -10,11 +10,11 @@ import bench.base.term.Stty;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.check.Status;
-import bench.engine.Engine;
 import bench.program.BuildException;
 import bench.program.Program;
 import bench.program.discover.WatchedFiles;
 import bench.run.result.Figures;
+import bench.verify.TestResult;
 
 /**
  * {@code --watch}: runs a test again whenever one of its files is saved, or a key asks for it, until somebody quits.
@@ -35,11 +35,11 @@ public final class WatchLoop {
     private boolean again;
     private boolean quits;
     private volatile Status ending = Status.BROKEN;
-    private volatile Engine.Result last;
+    private volatile TestResult last;
 
     /** Builds and runs the program once. */
     public interface Attempt {
-        Engine.Result run(long seed) throws IOException, InterruptedException;
+        TestResult run(long seed) throws IOException, InterruptedException;
     }
 
     /** @param seed of the first run, and of the others until somebody asks for the next one */
@@ -106,7 +106,7 @@ public final class WatchLoop {
     }
 
     private void openReport() {
-        Optional.ofNullable(last).flatMap(Engine.Result::report).ifPresentOrElse(
+        Optional.ofNullable(last).flatMap(TestResult::report).ifPresentOrElse(
                 report -> Browser.open(context, report.toUri().toString()),
                 () -> out.println("There is no report yet."));
     }
@@ -146,7 +146,7 @@ public final class WatchLoop {
     /** Runs the test once and prints how it went. An interrupt ends it. */
     private void test(long seed) {
         try {
-            Engine.Result result = attempt.run(seed);
+            TestResult result = attempt.run(seed);
             ending = result.ending();
             if (ending.isJudged()) { // a run that broke has no figures
                 if (last != null) {
@@ -167,7 +167,7 @@ public final class WatchLoop {
     }
 
     /** Such as {@code lost: 36 → 0; messages 4 → 1.1 an operation}; empty if the figures are the same. */
-    private static String changes(Engine.Result before, Engine.Result after) {
+    private static String changes(TestResult before, TestResult after) {
         List<String> parts = new ArrayList<>();
         TreeSet<String> anomalies = new TreeSet<>(before.cases().keySet());
         anomalies.addAll(after.cases().keySet());

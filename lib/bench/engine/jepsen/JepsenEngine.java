@@ -12,6 +12,7 @@ import bench.check.Verdict;
 import bench.check.kafka.CommittedOffsetsChecker;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
+import bench.engine.RunFlag;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Recording;
@@ -64,9 +65,28 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
         return "jepsen";
     }
 
+    @Override
+    public boolean isRepeatable() {
+        return false;
+    }
+
+    @Override
+    public boolean hasOwnCheckers() {
+        return true;
+    }
+
+    @Override
+    public boolean printsClosingLine(Request request) {
+        return !isQuiet(request);
+    }
+
     /** An installed Maelstrom is asked by running it: later versions have more faults. */
     @Override
     public Optional<String> refusal(Request request) {
+        if (!request.options().without().isEmpty()) {
+            return Optional.of(Words.invalid("--engine", name(),
+                    "Upstream Maelstrom always tries all operations; --without needs sim or live"));
+        }
         return request.options().nemesis().stream()
                 .filter(fault -> maelstrom.isEmpty() && !fault.equals(EVERY_VERSIONS_FAULT)).findFirst()
                 .map(fault -> Words.invalid("--nemesis", fault,
@@ -118,7 +138,7 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
     }
 
     /** Whether Maelstrom's output goes to a file, because a requirement may contradict its closing line. */
-    public static boolean isQuiet(Request request) {
+    private static boolean isQuiet(Request request) {
         return !request.options().required().isEmpty();
     }
 
@@ -144,8 +164,8 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
     private List<String> command(Path installed, Request request) throws IOException {
         List<String> node = request.program(builder);
         List<String> command = new ArrayList<>(starter(installed));
-        Request.Prints log = request.prints();
-        command.addAll(CommandWriter.forMaelstrom(request.options(), log.stderr(), log.netSend(), log.netRecv()));
+        command.addAll(CommandWriter.forMaelstrom(request.options(), request.has(RunFlag.LOG_STDERR),
+                request.has(RunFlag.LOG_NET_SEND), request.has(RunFlag.LOG_NET_RECV)));
         command.addAll(List.of("--bin", node.getFirst()));
         if (node.size() > 1) {
             command.add("--");

@@ -1,17 +1,13 @@
-package bench.cli.test;
+package bench.verify;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.term.StatusLine.ProgressBar;
 import bench.base.term.WaitNotice;
 import bench.check.Status;
-import bench.cli.print.CounterexamplePrinter;
-import bench.cli.print.RacePrinter;
-import bench.cli.print.SwarmPrinter;
-import bench.cli.test.FailureDisplay.Shown;
 import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
+import bench.engine.RunFlag;
 import bench.engine.SimEngine;
 import bench.report.finding.Finding;
 import bench.run.TestOptions;
@@ -21,10 +17,15 @@ import bench.search.RecordedRun;
 import bench.search.SearchProgress;
 import bench.search.pool.SimulationPool;
 import bench.search.races.RaceResult;
+import bench.search.swarm.IdEntropyEstimator;
 import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
+import bench.verify.ConclusiveRun;
+import bench.verify.FailureDisplay.Shown;
+import bench.verify.TestEvent.Notice;
 import bench.verify.TestResult;
+import bench.verify.TestSpec.Rule;
 
 /**
  * Judges a node in the simulator: by its remembered failure, the official run, a {@link SwarmSearch}, and in Go a
@@ -32,14 +33,15 @@ import bench.verify.TestResult;
  */
 final class SwarmPhase {
 
+    /** Stands for the official run if a failure came before it. */
+    private static final Engine.Result NOT_RUN = new Engine.Result(Status.UNKNOWN);
+
     private final Context context;
     private final SimEngine engine;
     private final FailureDisplay display;
-    private final SwarmPrinter printer;
-    private final OptionalInt wanted;
+    private final TestSpec spec;
+    private final TestListener listener;
     private final Optional<FailureMemory> memory;
-    private final boolean isSeedGiven;
-    private final boolean isThorough;
     private Request request;
     private int cores;
     private int played;
@@ -51,22 +53,15 @@ final class SwarmPhase {
         SwarmResult play(int count, SimulationPool pool, SearchProgress progress) throws InterruptedException;
     }
 
-    /**
-     * @param wanted      how many randomized runs; empty for as many as the plan has
-     * @param isSeedGiven whether somebody wants to repeat a search, which then comes before a remembered failure
-     * @param isThorough  whether to wait for a first race build, so that the verdict does not depend on the cache
-     */
-    SwarmPhase(FailureDisplay display, OptionalInt wanted, Optional<FailureMemory> memory, boolean isSeedGiven,
-               boolean isThorough) {
-        this.context = display.context();
-        this.engine = display.engine();
+    SwarmPhase(FailureDisplay display) {
+        this.context = display.engines().context();
+        this.engine = display.engines().sim();
         this.display = display;
-        this.printer = new SwarmPrinter(context.out());
-        this.wanted = wanted;
-        this.memory = memory;
-        this.isSeedGiven = isSeedGiven;
-        this.isThorough = isThorough;
+        this.spec = display.spec();
+        this.listener = display.listener();
         this.request = display.request();
+        this.memory = spec.has(Rule.NO_MEMORY) ? Optional.empty()
+                : Optional.of(FailureMemory.of(context, spec, request, listener));
         this.cores = context.processors();
     }
 
@@ -94,7 +89,7 @@ final class SwarmPhase {
     /** The remembered run comes first, unless the seed of the search is given. It may serve as the official run. */
     private Engine.Result searchWithReplay(TestOptions run, boolean hasOfficialRun)
             throws IOException, InterruptedException {
-        if (isSeedGiven) {
+        if (spec.has(Rule.SEARCH_FIRST)) {
             Engine.Result result = search(hasOfficialRun, false);
             return result.ending() == Status.VALID ? replay(run).orElse(result) : result;
         } else if (hasOfficialRun && isLikeOfficial(run)) {
@@ -117,12 +112,17 @@ final class SwarmPhase {
             return Optional.empty();
         }
         engine.printFallback(request, context.out());
-        return show(failed.get(), this::printStillFails, true)
-                .map(result -> result.after(new Engine.Result(Status.UNKNOWN)));
+        return show(failed.get(), this::reportStillFails, true).map(result -> result.after(NOT_RUN));
     }
 
-    private void printStillFails() {
-        printer.stillFails(context.shown(memory.orElseThrow().commandFile()));
+    private void reportStillFails() {
+        listener.on(new TestEvent.RememberedRunFails(memory.orElseThrow().commandFile()));
+    }
+
+    private Finding reportUndecided() {
+        Finding warning = Finding.warning(Finding.Kind.SEARCH, "the replay of the remembered failure had no verdict");
+        listener.on(new TestEvent.RememberedRunUndecided(warning, memory.orElseThrow().folder()));
+        return warning;
     }
 
     private Optional<RecordedRun> failing(TestOptions test) {
@@ -145,13 +145,13 @@ final class SwarmPhase {
     private Engine.Result settle(Optional<TestOptions> scenario, Engine.Result valid) {
         FailureMemory kept = memory.orElseThrow();
         if (scenario.flatMap(this::failing).isPresent()) {
-            Finding warning = printer.scenarioStillFails();
-            new CounterexamplePrinter(context).stored(kept.scenarioFile(), display.bin());
+            Finding warning = Finding.warning(Finding.Kind.SEARCH, "the remembered scenario still fails");
+            listener.on(new TestEvent.RememberedScenarioFails(warning, kept.scenarioFile()));
             return valid.with(List.of(warning));
         } else if (isUndecided) {
-            return valid.with(List.of(printer.noVerdict(context.shown(kept.folder()))));
+            return valid.with(List.of(reportUndecided()));
         }
-        printer.fixed();
+        listener.on(Notice.REMEMBERED_FAILURE_FIXED);
         kept.forget();
         return valid;
     }
@@ -163,7 +163,20 @@ final class SwarmPhase {
      */
     private Engine.Result search(boolean hasOfficialRun, boolean isRemembered)
             throws IOException, InterruptedException {
+        Optional<Engine.Result> verdict = attempt(hasOfficialRun, isRemembered);
+        if (verdict.isPresent()) {
+            return verdict.get();
+        }
+        listener.on(Notice.RESTARTING_SERIALLY);
+        cores = 1;
+        return attempt(hasOfficialRun, isRemembered).orElseThrow();
+    }
+
+    /** Empty if a run fails only in parallel with others. */
+    private Optional<Engine.Result> attempt(boolean hasOfficialRun, boolean isRemembered)
+            throws IOException, InterruptedException {
         TestOptions test = request.options();
+        OptionalInt wanted = spec.randomizedRuns();
         SwarmSearch search = new SwarmSearch(test, RunsPerWorkload.of(test, engine.player(request)),
                 CostModel.of(engine, request));
         int count = wanted.orElse(search.plan().size());
@@ -172,37 +185,33 @@ final class SwarmPhase {
             engine.printFallback(request, context.out()); // otherwise the official run prints it
         }
 
-        boolean failsEarly = hasEarlyRuns && play(search::playEarlyRuns, count).showsBug();
         Part rest = wanted.isPresent() ? search::playUntil : (_, pool, progress) -> search.playPlan(pool, progress);
-        Optional<Engine.Result> official = hasOfficialRun && !failsEarly
-                ? Optional.of(runOfficial(isRemembered)) : Optional.empty();
+        if (hasEarlyRuns && play(search::playEarlyRuns, count).showsBug()) {
+            return fail(play(rest, count), Optional.empty()).map(this::confirmAsProcess);
+        }
+        Optional<Engine.Result> official = hasOfficialRun ? Optional.of(runOfficial(isRemembered)) : Optional.empty();
         if (official.isPresent() && official.get().ending() != Status.VALID) {
-            return official.get();
+            return official;
         }
-        Optional<RaceCheck> raceCheck = failsEarly ? Optional.empty() : RaceCheck.begin(engine, request, isThorough);
+        Optional<RaceCheck> raceCheck = RaceCheck.begin(display.engines(), request, spec.has(Rule.THOROUGH));
         SwarmResult others = play(rest, count);
-        Optional<Engine.Result> verdict = others.showsBug() ? fail(others, official)
-                : raceCheck.isPresent() ? checkRaces(raceCheck.get(), others, official)
-                : Optional.of(judge(others, Optional.empty(), official));
-
-        if (verdict.isEmpty()) {
-            printer.beginsAgainAlone();
-            cores = 1;
-            return search(hasOfficialRun, isRemembered);
+        if (others.showsBug()) {
+            return fail(others, official);
         }
-        return failsEarly ? confirmAsProcess(verdict.get()) : verdict.get();
+        return raceCheck.isPresent() ? checkRaces(raceCheck.get(), others, official)
+                : Optional.of(judge(others, Optional.empty(), official));
     }
 
     private Engine.Result runOfficial(boolean isRemembered) throws IOException, InterruptedException {
-        Engine.Result result = ConclusiveRun.of(request.goingOn(), engine, context.out());
+        Engine.Result result = ConclusiveRun.of(request.with(Set.of(RunFlag.PROVISIONAL)), engine, listener);
         boolean fails = result.ending().isFailure() && !result.gaveUp();
         if (fails && isRemembered) {
-            printStillFails();
+            reportStillFails();
         } else if (fails) {
             TestOptions failed = result.checked().orElseThrow().test();
-            memory.ifPresent(kept -> kept.keep(failed, failed, display.args()));
+            memory.ifPresent(kept -> kept.keep(failed, failed, spec.args()));
         } else if (isRemembered && result.ending() != Status.VALID) {
-            printer.noVerdict(context.shown(memory.orElseThrow().folder()));
+            reportUndecided();
         }
         return result;
     }
@@ -218,14 +227,14 @@ final class SwarmPhase {
 
     /** Each part has a pool of its own, whose threads give their cores back when it ends. */
     private SwarmResult play(Part part, int count) throws InterruptedException {
-        ProgressBar bar = new ProgressBar(context.out(), count, "runs");
+        listener.on(new TestEvent.SearchBegan(count));
         try (SimulationPool pool = new SimulationPool(cores, () -> engine.player(request));
                 WaitNotice notice = WaitNotice.of(context.err(), "searching with randomized runs")) {
             SwarmResult result = part.play(count, pool, (done, failures) -> {
                 notice.postpone();
-                bar.update(done, failures);
+                listener.on(new TestEvent.SearchAdvanced(done, failures));
             });
-            bar.clear();
+            listener.on(Notice.PROGRESS_ENDED);
             played = result.played();
             return result;
         }
@@ -239,48 +248,41 @@ final class SwarmPhase {
             throws IOException, InterruptedException {
         Optional<RaceResult> races = check.play(cores);
         Optional<RecordedRun> harm = races.isEmpty() || races.get().isFatal() ? Optional.empty()
-                : check.provoke(races.get(), wanted, cores);
+                : check.provoke(races.get(), spec.randomizedRuns(), cores);
         if (harm.isEmpty()) {
             return Optional.of(judge(others, races, official));
         }
         Runnable headline = () -> {
-            printer.seed(summary());
-            printer.failed("a run fails when goroutines stall at a data race", official.isPresent());
-            new RacePrinter(context).printHarmful(races.get());
+            reportFailure("a run fails when goroutines stall at a data race", official);
+            listener.on(new TestEvent.RacesChecked(races.get(), true));
         };
         return display.show(harm.get(), headline, cores == 1)
-                .map(shown -> shown.result().after(official.orElseGet(() -> new Engine.Result(Status.UNKNOWN))));
+                .map(shown -> shown.result().after(official.orElse(NOT_RUN)));
     }
 
-    /** Prints the verdict if the randomized runs show no bug. A data race is a warning, unless it is on a map. */
+    /** The verdict if the randomized runs show no bug. A data race is a warning, unless it is on a map. */
     private Engine.Result judge(SwarmResult others, Optional<RaceResult> races, Optional<Engine.Result> official) {
-        RacePrinter racePrinter = new RacePrinter(context);
-        Optional<String> race = races.flatMap(racePrinter::summary);
-        printer.seed(summary());
+        Optional<String> race = races.flatMap(found -> RaceCheck.summary(found, context));
         if (races.filter(RaceResult::isFatal).isPresent()) {
-            printer.failed(race.orElseThrow(), official.isPresent());
-            racePrinter.print(races.get());
-            Engine.Result before = official.orElseGet(() -> new Engine.Result(Status.UNKNOWN));
+            reportFailure(race.orElseThrow(), official);
+            listener.on(new TestEvent.RacesChecked(races.get(), false));
+            Engine.Result before = official.orElse(NOT_RUN);
             return before.refuted(Finding.error(Finding.Kind.DATA_RACE, race.get())).after(before);
         }
-        others.suspect().ifPresent(suspect ->
-                new CounterexamplePrinter(context).repeat(display.command(suspect.run().test()), false, false));
-        printer.passed(others, official.isPresent());
-        races.ifPresent(racePrinter::print);
+        listener.on(new TestEvent.SearchPassed(summary(), others, evidence(others),
+                others.suspect().map(suspect -> display.command(suspect.run().test())), official.isPresent()));
+        races.ifPresent(found -> listener.on(new TestEvent.RacesChecked(found, false)));
         Engine.Result valid = official.orElseGet(() -> new Engine.Result(Status.VALID));
         return valid.with(Stream.concat(
-                SwarmPrinter.evidence(others).map(why -> Finding.warning(Finding.Kind.SEARCH, why)).stream(),
+                evidence(others).map(why -> Finding.warning(Finding.Kind.SEARCH, why)).stream(),
                 race.map(where -> Finding.warning(Finding.Kind.DATA_RACE, where)).stream()).toList());
     }
 
-    /** Prints the bug that the randomized runs show. Empty if it does not happen without other runs beside it. */
+    /** Shows the bug that the randomized runs show. Empty if it does not happen without other runs beside it. */
     private Optional<Engine.Result> fail(SwarmResult others, Optional<Engine.Result> official) throws IOException {
-        Optional<String> evidence = SwarmPrinter.evidence(others);
-        Engine.Result before = official.orElseGet(() -> new Engine.Result(Status.UNKNOWN));
-        Runnable headline = () -> {
-            printer.seed(summary());
-            printer.failed(evidence.orElseThrow(), official.isPresent());
-        };
+        Optional<String> evidence = evidence(others);
+        Engine.Result before = official.orElse(NOT_RUN);
+        Runnable headline = () -> reportFailure(evidence.orElseThrow(), official);
         if (others.failure().isEmpty()) {
             headline.run();
             return evidence.map(why -> before.refuted(Finding.error(Finding.Kind.SEARCH, why)).after(before));
@@ -288,9 +290,21 @@ final class SwarmPhase {
         return show(others.failure().get().run(), headline, cores == 1).map(shown -> shown.after(before));
     }
 
+    private void reportFailure(String why, Optional<Engine.Result> official) {
+        listener.on(new TestEvent.SearchFailed(summary(), why, official.isPresent()));
+    }
+
+    /** The evidence against the node, in a few words; empty if there is none. */
+    private static Optional<String> evidence(SwarmResult result) {
+        return result.failure().map(failure -> "randomized run " + failure.number() + " fails")
+                .or(() -> result.suspect().map(suspect -> "randomized run %d fails (%s), which can be chance"
+                        .formatted(suspect.number(), suspect.run().result().cause())))
+                .or(() -> result.shortIds().map(IdEntropyEstimator::describe));
+    }
+
     private Optional<Engine.Result> show(RecordedRun run, Runnable headline, boolean ranAlone) throws IOException {
         Optional<Shown> shown = display.show(run, headline, ranAlone);
-        shown.ifPresent(small -> memory.ifPresent(kept -> kept.keep(run.test(), small.test(), display.args())));
+        shown.ifPresent(small -> memory.ifPresent(kept -> kept.keep(run.test(), small.test(), spec.args())));
         return shown.map(Shown::result);
     }
 }

@@ -1,40 +1,24 @@
-package bench.cli.test;
+package bench.verify;
 
 import module java.base;
-import bench.base.term.TerminalStream;
 import bench.check.Status;
-import bench.cli.print.SwarmPrinter;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.Engines;
-import bench.engine.jepsen.JepsenEngine;
 import bench.engine.sim.SimulationProbe;
 import bench.node.NodeFailure;
-import bench.report.console.Summary;
 import bench.report.finding.Finding;
 import bench.run.result.Figures;
 import bench.run.result.RunResult;
+import bench.verify.TestEvent.Notice;
 import bench.verify.TestResult;
+import bench.verify.TestSpec.Rule;
 
 /**
  * The order of engines and runs in one test: its repetitions, the search, upstream Maelstrom after the search, and the
  * engine that takes over if another one cannot go on.
- *
- * @param search makes the search for a request; empty if the test has none
  */
-record EngineSequence(Engines engines, TerminalStream out, Rules rules,
-                      Optional<Function<Request, SwarmPhase>> search) {
-
-    /**
-     * What the command asks for.
-     *
-     * @param testCount     how often the test runs, unless it fails
-     * @param isEngineFixed whether the options name the engine, or need the simulator
-     * @param isGraded      whether a failure in the search fails the test, also where upstream Maelstrom is installed
-     * @param isLevel       whether the test is a level's, whose faults upstream Maelstrom may lack
-     */
-    record Rules(int testCount, boolean isEngineFixed, boolean isGraded, boolean isLevel) {
-    }
+record EngineSequence(Engines engines, TestSpec spec, TestListener listener) {
 
     /** The result of a test, and how it came about. */
     record Outcome(Request request, Engine engine, Engine.Result result, Optional<TestResult.Search> search) {
@@ -54,56 +38,53 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
 
     /** Runs the test as often as asked, until a run is not valid. Returns the last outcome. */
     Outcome run(Request request, Engine first) throws IOException, InterruptedException {
-        int count = rules.testCount();
+        int count = spec.testCount();
         int ran = 0;
         Engine engine = first;
         Outcome last;
         do {
-            int offset = search.isPresent() ? count - 1 - ran : ran; // the last run has the seed of the search
+            int offset = spec.has(Rule.ONCE) ? ran : count - 1 - ran; // the last run has the seed of the search
             last = runWithFallback(request.withSeed(request.options().seed() + offset), engine, ran == count - 1);
-            printClosingLine(last);
+            if (last.result().ending().isJudged() && !last.engine().printsClosingLine(request)) {
+                listener.on(new TestEvent.Judged(last.result().ending()));
+            }
             engine = last.engine();
             ran++;
         } while (ran < count && last.isValid());
         if (count > 1) {
-            out.printf("Runs        %d of %d ran, %d passed%n", ran, count, last.isValid() ? ran : ran - 1);
+            listener.on(new TestEvent.Repeated(count, ran, last.isValid() ? ran : ran - 1));
         }
         return last;
     }
 
-    /** Upstream Maelstrom prints that line itself, and has none for a test that broke. */
-    private void printClosingLine(Outcome outcome) {
-        if (outcome.result().ending().isJudged()
-                && (outcome.engine() != engines.jepsen() || JepsenEngine.isQuiet(outcome.request()))) {
-            out.println("\n" + Summary.lastWord(outcome.result().ending()));
-        }
-    }
-
     private Outcome singleRun(Request request, Engine engine) throws IOException, InterruptedException {
-        return new Outcome(request, engine, ConclusiveRun.of(request, engine, out), Optional.empty());
+        return new Outcome(request, engine, ConclusiveRun.of(request, engine, listener), Optional.empty());
     }
 
     /** Real time takes over if the simulator gives up, and the bench if upstream Maelstrom refuses a level. */
     private Outcome runWithFallback(Request request, Engine engine, boolean isLast)
             throws IOException, InterruptedException {
         Outcome outcome = runOnce(request, engine, isLast);
-        if (rules.isGraded()) {
+        if (spec.has(Rule.GRADED)) {
             outcome = withCauseOfOverload(outcome);
         }
         Optional<NodeFailure> runaway = outcome.failure().filter(failure -> failure.kind().isRunaway());
-        if (runaway.isPresent() && rules.isGraded()) {
+        if (runaway.isPresent() && spec.has(Rule.GRADED)) {
             return outcome.decidedBy(outcome.engine(),
                     outcome.result().refuted(outcome.result().findings().ranked().getFirst()));
-        } else if (rules.isEngineFixed()) {
+        } else if (spec.engine().isPresent()) {
             return outcome;
-        } else if (outcome.result().gaveUp() && rules.isLevel()
+        } else if (outcome.result().gaveUp() && spec.level().isPresent()
                 && outcome.result().checked().filter(RunResult::hasExhaustedMessageLimit).isPresent()) {
             return failByMessageLimit(outcome);
         } else if (outcome.result().gaveUp() || runaway.isPresent()) { // upstream accepts any amount of traffic
-            out.println("\nThe simulator gave up. The test restarts in real time.\n");
-            return singleRun(request, engine == engines.jepsen() ? engine
-                    : engines.liveBecause(whyGivenUp(outcome.result())));
-        } else if (rules.isLevel() && outcome.result().ending() == Status.REFUSED) {
+            listener.on(Notice.RESTARTING_IN_REAL_TIME);
+            Outcome restarted = singleRun(request,
+                    engine.isRepeatable() ? engines.liveBecause(whyGivenUp(outcome.result())) : engine);
+            List<Finding> warnings = runaway.isEmpty() ? List.of()
+                    : List.of(outcome.result().findings().ranked().getFirst().with(Finding.Severity.WARNING));
+            return restarted.decidedBy(restarted.engine(), restarted.result().with(warnings));
+        } else if (spec.level().isPresent() && outcome.result().ending() == Status.REFUSED) {
             return runOnce(request, engines.quickest(request), isLast);
         }
         return outcome;
@@ -122,8 +103,8 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
         if (healthy.failure().filter(failure -> failure.kind().isRunaway()).isEmpty()) {
             return outcome;
         }
-        out.println("\nThe same run without faults shows the cause.");
-        held.writeTo(out);
+        listener.on(Notice.OVERLOAD_EXPLAINED);
+        held.writeTo(engines.context().out());
         return healthy;
     }
 
@@ -133,10 +114,9 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
         double perOperation = run.outcome().stats().serverMessagesPerOp(Math.max(1, run.operations()));
         String why = "The nodes flooded the network with %s server messages per operation; the limit is %s."
                 .formatted(Figures.digits(perOperation), Figures.digits(run.test().limits().maxMsgsPerOp()));
-        out.println("\n" + out.bad("✗ " + why));
-        out.println("The rest of the run cannot make up for that. To run it to its end, add --engine live.");
-        return flooded.decidedBy(flooded.engine(),
-                flooded.result().refuted(Finding.error(Finding.Kind.BREAKDOWN, why)));
+        Finding error = Finding.error(Finding.Kind.BREAKDOWN, why);
+        listener.on(new TestEvent.Flooded(error));
+        return flooded.decidedBy(flooded.engine(), flooded.result().refuted(error));
     }
 
     /** A scorecard shows this without the output before it. */
@@ -148,14 +128,14 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
 
     /** One run can pass by chance, so the last one comes with the search, if the simulator can run the node. */
     private Outcome runOnce(Request request, Engine engine, boolean isLast) throws IOException, InterruptedException {
-        boolean isUpstream = engine == engines.jepsen();
-        boolean hasSearch = isLast && search.isPresent()
-                && (engine == engines.sim() || isUpstream && engines.canAddSimulatedRuns(request, out));
+        boolean isUpstream = engine.hasOwnCheckers();
+        boolean hasSearch = isLast && !spec.has(Rule.ONCE)
+                && (engine.isRepeatable() || isUpstream && engines.canAddSimulatedRuns(request));
         if (!hasSearch) {
             return singleRun(request, engine);
         }
-        boolean searchDecides = !isUpstream || rules.isGraded() && !rules.isEngineFixed();
-        SwarmPhase phase = search.get().apply(request);
+        boolean searchDecides = !isUpstream || spec.has(Rule.GRADED) && spec.engine().isEmpty();
+        SwarmPhase phase = new SwarmPhase(new FailureDisplay(engines, spec, request, listener));
         Engine.Result result = phase.run(searchDecides);
         Outcome simulated = new Outcome(request.withSeed(phase.summary().seed()), engines.sim(), result,
                 Optional.of(phase.summary()));
@@ -169,15 +149,18 @@ record EngineSequence(Engines engines, TerminalStream out, Rules rules,
 
     /** Upstream's output and verdict stand, so a failure of the search is a warning. */
     private Outcome warnAndRunUpstream(Outcome simulated) throws IOException, InterruptedException {
-        List<Finding> warnings = simulated.isValid() ? simulated.result().findings().problems()
-                : List.of(new SwarmPrinter(out).failsBeforeUpstream());
+        List<Finding> warnings = simulated.result().findings().problems();
+        if (!simulated.isValid()) {
+            listener.on(Notice.FAILED_BEFORE_UPSTREAM);
+            warnings = List.of(Finding.warning(Finding.Kind.SEARCH, "fails in simulated runs"));
+        }
         return simulated.decidedBy(engines.jepsen(),
-                ConclusiveRun.of(simulated.request(), engines.jepsen(), out).with(warnings));
+                ConclusiveRun.of(simulated.request(), engines.jepsen(), listener).with(warnings));
     }
 
     /** If the installed Maelstrom lacks the test's faults, the simulator's verdict stands. */
     private Outcome confirmUpstream(Outcome simulated) throws IOException, InterruptedException {
-        out.println();
+        listener.on(Notice.PASSED_BEFORE_UPSTREAM);
         Engine.Result result = engines.jepsen().run(simulated.request());
         return result.ending() == Status.REFUSED ? simulated
                 : simulated.decidedBy(engines.jepsen(), result.with(simulated.result().findings().problems()));

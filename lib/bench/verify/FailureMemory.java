@@ -1,19 +1,18 @@
-package bench.cli.test;
+package bench.verify;
 
 import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.io.AtomicFile;
 import bench.base.io.LenientText;
-import bench.cli.options.Validation;
 import bench.engine.Engine.Request;
 import bench.program.ShellWords;
 import bench.run.TestOptions;
 import bench.run.storage.Store;
+import bench.scenario.CommandReader;
 import bench.scenario.CommandWriter;
 import bench.scenario.Scenario;
 import bench.search.shrink.Fairness;
-import picocli.CommandLine.ParameterException;
 
 /**
  * The last failure of one program in one test, as two text files: the command of the run, and its shrunk scenario.
@@ -21,7 +20,7 @@ import picocli.CommandLine.ParameterException;
  *
  * @param stem the path of both files, without their endings
  */
-public record FailureMemory(Context context, Path stem) {
+public record FailureMemory(Context context, Path stem, TestListener listener) {
 
     private static final String FOLDER = ".maelstrom-failures";
     private static final int LONGEST_NAME = 80;
@@ -30,14 +29,13 @@ public record FailureMemory(Context context, Path stem) {
     record Failure(Optional<TestOptions> run, Optional<TestOptions> scenario) {
     }
 
-    /** @param level null if the test is no level's */
-    static FailureMemory of(Context context, Request request, String bin, String level) {
-        String program = request.isCommand() && request.build().isEmpty() ? bin
+    static FailureMemory of(Context context, TestSpec spec, Request request, TestListener listener) {
+        String program = request.isCommand() && request.build().isEmpty() ? spec.bin()
                 : context.shown(request.file()).toString();
         List<String> test = CommandWriter.withoutSeed(request.options(), request.args());
-        String name = level != null && request.args().isEmpty() ? level
-                : "%s-%08x".formatted(level != null ? level : request.options().workload(), test.hashCode());
-        return new FailureMemory(context, context.resolve(FOLDER).resolve(folderName(program)).resolve(name));
+        String name = spec.level().filter(_ -> request.args().isEmpty())
+                .orElse("%s-%08x".formatted(spec.level().orElse(request.options().workload()), test.hashCode()));
+        return new FailureMemory(context, context.resolve(FOLDER).resolve(folderName(program)).resolve(name), listener);
     }
 
     /** Whether a failure of any program at this level is remembered in a working directory. */
@@ -50,6 +48,7 @@ public record FailureMemory(Context context, Path stem) {
     private static Stream<File> list(File folder) {
         return Stream.ofNullable(folder.listFiles()).flatMap(Stream::of);
     }
+
     private static String folderName(String program) {
         String safe = program.replaceAll("[^\\w.-]", "_");
         return safe.equals(program) && safe.length() <= LONGEST_NAME && !safe.startsWith(".") ? safe
@@ -97,10 +96,10 @@ public record FailureMemory(Context context, Path stem) {
         try {
             UsageException.require(words.indexOf("test") == 0 && words.contains("-w") && words.contains("--seed"),
                     "expected a command such as: test -w broadcast --seed 17");
-            return TestCommand.parse(words.subList(1, words.size()));
-        } catch (ParameterException | UsageException e) {
+            return CommandReader.parse(words.subList(1, words.size()));
+        } catch (UsageException e) {
             throw new UsageException("%s: %s. Delete the file to forget this failure".formatted(context.shown(file),
-                    e instanceof ParameterException wrong ? Validation.explain(wrong, "test") : e.getMessage()));
+                    e.getMessage()));
         }
     }
 
@@ -116,7 +115,7 @@ public record FailureMemory(Context context, Path stem) {
                 AtomicFile.write(scenarioFile(), new Scenario("", shrunk, args, "").write());
             }
         } catch (IOException e) {
-            context.out().println("Note        this failure cannot be remembered: " + Store.reason(e));
+            listener.on(new TestEvent.Note("this failure cannot be remembered: " + Store.reason(e)));
         }
     }
 
@@ -129,7 +128,7 @@ public record FailureMemory(Context context, Path stem) {
         } catch (DirectoryNotEmptyException e) {
             // Other failures are remembered there.
         } catch (IOException e) {
-            context.out().println("Note        the remembered failure cannot be deleted: " + Store.reason(e));
+            listener.on(new TestEvent.Note("the remembered failure cannot be deleted: " + Store.reason(e)));
         }
     }
 }

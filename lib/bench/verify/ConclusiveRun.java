@@ -1,10 +1,11 @@
-package bench.cli.test;
+package bench.verify;
 
 import module java.base;
 import bench.check.Status;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.report.finding.Finding;
+import bench.verify.TestEvent.Notice;
 
 /** Repeats the official run of a level until it has tested what the level is about, or has failed. */
 final class ConclusiveRun {
@@ -16,16 +17,18 @@ final class ConclusiveRun {
     }
 
     /** Each further run has the next seed. A test without requirements gets one run, as on upstream Maelstrom. */
-    static Engine.Result of(Request request, Engine engine, PrintStream out) throws IOException, InterruptedException {
+    static Engine.Result of(Request request, Engine engine, TestListener listener)
+            throws IOException, InterruptedException {
         Engine.Result result = engine.run(request);
         for (int runs = 1; isInconclusive(result, request); runs++) {
             if (runs == MAX_RUNS) {
-                String why = "None of %d runs has tested what the options ask for.".formatted(runs);
-                out.println("\n" + why);
+                Finding why = Finding.error(Finding.Kind.UNTESTED,
+                        "None of %d runs has tested what the options ask for.".formatted(runs));
+                listener.on(new TestEvent.Untested(why));
                 return new Engine.Result(Status.UNKNOWN, result.run(), result.store(),
-                        result.findings().and(List.of(Finding.error(Finding.Kind.UNTESTED, why))));
+                        result.findings().and(List.of(why)));
             }
-            out.println("\nThat run does not count, so here is another one.");
+            listener.on(Notice.RUN_INCONCLUSIVE);
             result = engine.run(request.withSeed(request.options().seed() + runs));
         }
         return result;

@@ -1,11 +1,13 @@
-package bench.cli.test;
+package bench.verify;
 
 import module java.base;
 import bench.base.Context;
 import bench.base.os.BackgroundTask;
+import bench.base.term.Printable;
 import bench.base.term.WaitNotice;
 import bench.engine.CostModel;
 import bench.engine.Engine.Request;
+import bench.engine.Engines;
 import bench.engine.Fallback;
 import bench.engine.SimEngine;
 import bench.engine.sim.SimulationProbe.PatchedGo;
@@ -25,16 +27,17 @@ import bench.search.swarm.SwarmSearch;
 /** The last part of the search for a Go node: makes a race build beside the randomized runs, and then runs it. */
 final class RaceCheck {
 
+    private final Builder builder;
     private final Context context;
     private final SimEngine engine;
     private final Request request;
     private final PatchedGo program;
     private final BackgroundTask<RaceBuild.Binary> build;
 
-    private RaceCheck(SimEngine engine, Request request, PatchedGo program, boolean waitsForLibrary) {
-        Builder builder = engine.programs().builder();
+    private RaceCheck(Engines engines, Request request, PatchedGo program, boolean waitsForLibrary) {
+        this.builder = engines.builder();
         this.context = builder.context();
-        this.engine = engine;
+        this.engine = engines.sim();
         this.request = request;
         this.program = program;
         this.build = BackgroundTask.start(
@@ -46,9 +49,9 @@ final class RaceCheck {
      *
      * @param waitsForLibrary whether to wait if Go's library has not been compiled for the race detector yet
      */
-    static Optional<RaceCheck> begin(SimEngine engine, Request request, boolean waitsForLibrary) {
-        return request.usesHelper() ? Optional.empty() : engine.programs().patchedGo(request)
-                .map(program -> new RaceCheck(engine, request, program, waitsForLibrary));
+    static Optional<RaceCheck> begin(Engines engines, Request request, boolean waitsForLibrary) {
+        return request.usesHelper() ? Optional.empty() : engines.sim().programs().patchedGo(request)
+                .map(program -> new RaceCheck(engines, request, program, waitsForLibrary));
     }
 
     /** Plays the runs. If that is not possible, it prints why, and returns nothing. */
@@ -73,7 +76,7 @@ final class RaceCheck {
      * @param runs how many; empty for as many as a search has
      */
     Optional<RecordedRun> provoke(RaceResult result, OptionalInt runs, int cores) throws InterruptedException {
-        StallingBuild stalls = new StallingBuild(context, engine.programs().builder().cache(), program.source());
+        StallingBuild stalls = new StallingBuild(context, builder.cache(), program.source());
         List<String> lines = result.races().stream().flatMap(race -> Stream.of(race.earlier(), race.later()))
                 .flatMap(access -> stalls.name(access.file(), access.line()).stream()).distinct().sorted().toList();
         if (lines.isEmpty()) {
@@ -91,6 +94,14 @@ final class RaceCheck {
                     "a race that causes a violation stays a warning"), context.out());
             return Optional.empty();
         }
+    }
+
+    /** The first race in a few words, for the test's result; empty if there is none. */
+    static Optional<String> summary(RaceResult result, Context context) {
+        return result.all().stream().findFirst().map(race -> "a data race %sat %s".formatted(
+                result.isFatal() ? "on a map " : "", Stream.of(race.earlier(), race.later())
+                        .map(access -> Printable.text(context.shown(access.file()) + ":" + access.line())).distinct()
+                        .collect(Collectors.joining(" and "))));
     }
 
     private Optional<RaceResult> notChecked(String reason) {

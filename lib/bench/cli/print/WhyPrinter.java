@@ -1,0 +1,42 @@
+package bench.cli.print;
+
+import module java.base;
+import bench.base.text.Times;
+import bench.scenario.Steps;
+import bench.search.why.NoReturn.Chance;
+import bench.search.why.NoReturn;
+import bench.verify.WhyText;
+
+/** Draws the chance of failure over time, and names the step that decides it. */
+final class WhyPrinter {
+
+    private static final int ROWS = 5;
+    private static final int COLUMN = 2;
+
+    private WhyPrinter() {
+    }
+
+    static void print(PrintStream out, NoReturn.Answer answer, Steps steps) {
+        if (!answer.isCertainFromTheStart()) {
+            chart(out, answer.chances());
+            out.println();
+        }
+        out.println(WhyText.sentence(answer, steps) + "\n");
+    }
+
+    /** One column for each moment, so that even a quick jump is visible. */
+    private static void chart(PrintStream out, List<Chance> chances) {
+        out.println("The chance of failure, if everything after a moment had gone differently:\n");
+        for (int row = ROWS; row >= 0; row--) {
+            StringBuilder line = new StringBuilder("%5d %% |".formatted(100 * row / ROWS));
+            for (Chance chance : chances) {
+                boolean here = Math.round((double) ROWS * chance.failures() / chance.futures()) == row;
+                line.append(here ? "●" : " ").append(" ".repeat(COLUMN - 1));
+            }
+            out.println(line.toString().stripTrailing());
+        }
+        String last = Times.seconds(chances.getLast().nanos());
+        out.println("        +" + "-".repeat(COLUMN * chances.size()));
+        out.println("         0 s" + " ".repeat(Math.max(1, COLUMN * chances.size() - 3 - last.length())) + last);
+    }
+}

@@ -1,0 +1,127 @@
+package bench.cli.test;
+
+import static bench.base.UsageException.require;
+
+import module java.base;
+import bench.base.UsageException;
+import bench.base.shell.Words;
+import bench.cli.Subcommand;
+import bench.cli.course.Levels;
+import bench.cli.options.Completions;
+import bench.cli.options.Validation;
+import bench.course.Catalogue.Challenge;
+import bench.course.Catalogue;
+import bench.course.OwnTest;
+import bench.program.Program;
+import bench.program.ShellWords;
+import bench.run.TestOptions;
+import bench.scenario.CommandReader;
+import bench.scenario.CommandWriter;
+import bench.scenario.OptionValues;
+import bench.scenario.TestOption;
+import bench.verify.TestSpec;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code maelstrom challenge}: fly.io's official test of a level, on any script. */
+@Command(name = "challenge", sortOptions = false, customSynopsis = "maelstrom challenge [LEVEL [FILE [OPTIONS]]]",
+        description = {"Runs fly.io's official test of a level on a script.",
+            "Without a script, it describes the level. Without a level, it lists all levels and marks those that have "
+                    + "been passed in this folder. Takes the options of 'test'."})
+public final class ChallengeCommand extends Subcommand {
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "LEVEL",
+            completionCandidates = Completions.OfLevels.class,
+            description = "A level such as 3d or broadcast-efficient-1.")
+    private String word;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "A script or any executable.")
+    private String file;
+
+    @Mixin
+    private TestFlags flags;
+
+    /** The level that a valid run passes; empty if the options change its test. */
+    private Optional<String> level = Optional.empty();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (word == null) {
+            new Levels(context()).print();
+            return ExitCode.OK;
+        }
+        boolean isLevel = Catalogue.named(word).isPresent(); // a program echo may be one, too
+        require(isLevel || !Files.isRegularFile(context().resolve(word)),
+                "The level comes first: maelstrom challenge 3c "
+                + ShellWords.join(List.of(word)));
+        Challenge challenge = Catalogue.require(word);
+        if (typed().all().size() == 1) {
+            new Levels(context()).print(challenge);
+            return ExitCode.OK;
+        }
+        TestInput input = input(challenge);
+        TestInvocation invocation = new TestInvocation(this, input);
+        return invocation.reportingErrors(() -> level.orElseGet(invocation::name), () -> {
+            level = announce(challenge, input);
+            return invocation.test(test -> level.map(test::withLevel).orElse(test.with(TestSpec.Rule.GRADED)));
+        });
+    }
+
+    /** What was typed, over the options and arguments that the level has for this program. */
+    private TestInput input(Challenge challenge) throws IOException {
+        int operands = flags.bin == null ? 2 : 1;
+        Words own = withoutOperands(typed().without("--bin"), operands);
+        String bin = Optional.ofNullable(flags.bin != null ? flags.bin : file).orElseThrow(() -> new UsageException(
+                "The script comes right after the level: maelstrom challenge %s my_script.java %s"
+                        .formatted(challenge.level(), own.all().getFirst())));
+        Path script = context().resolve(Program.isCommand(bin, context()) ? bin.substring(bin.lastIndexOf(' ') + 1)
+                : bin);
+        Words official = new Words(challenge.isPlayedBy(context().home(), script) ? challenge.options()
+                : OwnTest.ofLevel(challenge, script)).with(challenge.requireOption());
+        List<String> args = Stream.concat(flags.args.stream().skip(operands),
+                own.all().contains("--") ? Stream.empty() : official.args().stream()).toList();
+        return new TestInput(flags, bin, flags.test.values(), CommandReader.read(official.all()), args,
+                own.after(official.all()).startingWith("--bin", bin), "");
+    }
+
+    /** Commands that repeat a run are printed as {@code test} or {@code why}, which have no LEVEL and FILE. */
+    private Words withoutOperands(Words words, int count) {
+        List<String> rest = new ArrayList<>(words.all());
+        flags.args.stream().limit(count).forEach(operand -> IntStream.range(0, rest.size())
+                .filter(at -> rest.get(at).equals(operand))
+                .filter(at -> at == 0 || !new Validation(spec, context()).takesValue(rest.get(at - 1)))
+                .findFirst().ifPresent(rest::remove));
+        return new Words(rest);
+    }
+
+    /** Says what the test is, and returns the level if the test can pass it. */
+    private Optional<String> announce(Challenge challenge, TestInput input) {
+        Optional<String> change = change(challenge, input);
+        PrintStream out = flags.hunt.isShard() ? context().err() : context().out();
+        out.println("Level " + challenge.level() + change
+                .map(" with changes: %s is not part of it, so this run does not count as passed."::formatted)
+                .orElse(": maelstrom test " + String.join(" ", new Words(challenge.options()).options())));
+        return Optional.of(challenge.level()).filter(_ -> change.isEmpty());
+    }
+
+    /** The first option that makes the test differ from the level's. The seed and further requirements are free. */
+    private Optional<String> change(Challenge challenge, TestInput input) {
+        TestOptions test = input.allValues().options();
+        if (!test.required().containsAll(challenge.requirements())) {
+            return Optional.of("--require");
+        }
+        OptionValues run = canonical(test);
+        OptionValues official = canonical(input.levelValues().options());
+        return flags.hunt.changeOfTest().or(() -> Stream.of(TestOption.values())
+                .filter(option -> !Objects.equals(run.values().get(option), official.values().get(option)))
+                .min(Comparator.comparing(option -> !input.values().has(option)))
+                .map(option -> option.names().getFirst()));
+    }
+
+    /** Options can say the same in several ways, as {@code --concurrency 2n} and {@code 4} do for two nodes. */
+    private static OptionValues canonical(TestOptions test) {
+        return CommandReader.read(Words.options(CommandWriter.withoutSeed(test, List.of())));
+    }
+}

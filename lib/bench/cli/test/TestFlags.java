@@ -1,0 +1,74 @@
+package bench.cli.test;
+
+import static bench.cli.options.TestArguments.OURS;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.UsageException;
+import bench.cli.options.Completions;
+import bench.cli.options.HuntOptions;
+import bench.cli.options.OutputOptions;
+import bench.cli.options.TestArguments;
+import bench.cli.options.Validation;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine;
+
+/** The options that {@code test}, {@code challenge} and {@code why} share. Only picocli sets them. */
+final class TestFlags {
+
+    @Option(names = "--bin", paramLabel = "FILE",
+            description = "The node to test: a script (broadcast.java, 'jbang broadcast.java') or any executable.")
+    String bin;
+
+    @Mixin
+    TestArguments test;
+
+    @Option(names = "--test-count", paramLabel = "NUMBER", defaultValue = "1",
+            description = "How many times to run the test. Default: ${DEFAULT-VALUE}.")
+    int testCount;
+
+    @Mixin
+    OutputOptions output;
+
+    @Option(names = "--watch", description = OURS + "runs the test again whenever the script, or a file that it "
+            + "includes, is saved; on sim or live, unless --engine is given.")
+    boolean watch;
+
+    @Option(names = "--engine", paramLabel = "ENGINE", completionCandidates = Completions.OfEngines.class,
+            description = OURS + "jepsen (upstream Maelstrom), live (processes in real time) or sim (deterministic "
+                    + "virtual time).")
+    String engine;
+
+    @Mixin
+    HuntOptions hunt;
+
+    @Option(names = "--serve", hidden = true,
+            description = OURS + "runs the tests that it reads from stdin, as a worker for --seeds and soak.")
+    boolean serves;
+
+    @Parameters(index = "0..*", paramLabel = "ARGS", description = "Arguments after -- are passed to every node.")
+    List<String> args = new ArrayList<>();
+
+    /** Parses arguments that come from a file. An error names their source. */
+    static TestFlags parse(String source, List<String> words, Context context) {
+        TestFlags flags = new TestFlags();
+        try {
+            new CommandLine(flags).registerConverter(Path.class, context::resolve).setOverwrittenOptionsAllowed(true)
+                    .setExpandAtFiles(false).parseArgs(words.toArray(String[]::new));
+        } catch (ParameterException e) {
+            throw new UsageException(source + ": " + Validation.explain(e, "test"));
+        }
+        return flags;
+    }
+
+    /** @param complaint what to say if there is neither {@code --bin} nor a script that belongs behind it */
+    String requireBin(String command, String complaint, Context context) {
+        return Optional.ofNullable(bin).orElseThrow(() -> new UsageException(args.stream()
+                .filter(word -> Files.isRegularFile(context.resolve(word)) && !word.endsWith(".scenario")).findFirst()
+                .map(script -> "The script needs --bin in front of it: maelstrom " + command + " --bin " + script)
+                .orElse(complaint)));
+    }
+}

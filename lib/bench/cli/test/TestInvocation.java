@@ -1,0 +1,192 @@
+package bench.cli.test;
+
+import static bench.base.UsageException.require;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.UsageException;
+import bench.base.shell.Words;
+import bench.check.Status;
+import bench.cli.Cli;
+import bench.cli.Subcommand;
+import bench.cli.options.HuntOptions;
+import bench.cli.options.Validation;
+import bench.cli.print.CounterexamplePrinter;
+import bench.cli.print.TestPrinter;
+import bench.cli.watch.WatchLoop;
+import bench.course.Progress;
+import bench.program.Program;
+import bench.program.ShellWords;
+import bench.scenario.Scenario;
+import bench.scenario.TestOption;
+import bench.verify.TestEvent;
+import bench.verify.TestResult;
+import bench.verify.TestService.Prepared;
+import bench.verify.TestService;
+import bench.verify.TestSpec.Rule;
+import bench.verify.TestSpec;
+
+/** Hands the test of one command to the {@link TestService}, and its result to the console and to files. */
+final class TestInvocation {
+
+    private final Cli session;
+    private final Context context;
+    private final TestService service;
+    private final Validation validation;
+    private final TestInput typed;
+    private final TestPrinter printer;
+
+    /** A part of a command that ends with its exit status. */
+    interface Action {
+        int run() throws IOException, InterruptedException;
+    }
+
+    TestInvocation(Subcommand command, TestInput typed) {
+        this.session = command.cli;
+        this.context = session.context;
+        this.service = new TestService(session.engines);
+        this.validation = new Validation(command.spec, context);
+        this.typed = typed;
+        this.printer = new TestPrinter(context, typed.bin(),
+                wordsOfOneRun("--seed", "--watch", "--junit", "--json", "--test-count")
+                        .startingWith("maelstrom", "why"));
+    }
+
+    /** What was typed, as a name. It is the same in the next run, so a pipeline can compare the two. */
+    String name() {
+        String words = ShellWords.join(typed.words()
+                .without(Set.of("--bin", "--junit", "--json", "--search-seed"), validation::takesValue).all());
+        return words.isEmpty() ? "test" : words;
+    }
+
+    /** If the action fails, a pipeline still gets its files, with a test of this name. */
+    int reportingErrors(Supplier<String> name, Action action) throws IOException, InterruptedException {
+        typed.flags().output.check(typed.flags().hunt.ofMany());
+        try {
+            typed.flags().hunt.check(typed.singleRun(typed.simOnly()));
+            return action.run();
+        } catch (IOException | RuntimeException e) {
+            typed.flags().output.writeFiles(context, TestResult.refused(name.get(), typed.bin(), e));
+            throw e;
+        }
+    }
+
+    /** @param grading adds what a level asks beyond its options */
+    int test(UnaryOperator<TestSpec> grading) throws IOException, InterruptedException {
+        TestInput input = typed.completed(validation);
+        if (input.flags().watch) {
+            return watch(input, grading);
+        }
+        HuntOptions hunt = input.flags().hunt;
+        Prepared test = service.prepare(grading.apply(spec(input, input.simOnly())));
+        if (test.spec().has(Rule.DEBUGGED) && !test.request().usesHelper()) {
+            context.out().print(input.notes() + hunt.aboutDebuggers(test.spec().options().settings().nodes().size()));
+            return runOne(input, test).ending().status();
+        } else if (awaitsDebugger(test)) {
+            return debug("test", test);
+        } else if (hunt.exhaustive().isPresent() || hunt.seeds().isPresent() || hunt.ofMany().isPresent()) {
+            return announceMany(input, test).run().status();
+        }
+        context.out().print(input.notes());
+        return runOne(input, test).ending().status();
+    }
+
+    int explain() throws IOException, InterruptedException {
+        TestInput input = typed.completed(validation);
+        HuntOptions hunt = input.flags().hunt;
+        hunt.check(input.singleRun(Optional.of("why")));
+        require(!input.flags().watch, "--watch cannot be combined with why");
+        Prepared test = service.prepare(spec(input, Optional.of("why")).withShrinkTime(hunt.shrinkTime()));
+        if (awaitsDebugger(test)) {
+            require(test.request().usesHelper(), "why --debug needs a script that uses the helper: other programs "
+                    + "are debugged in real time, with maelstrom test --debug");
+            return debug("why", test);
+        }
+        ManyRuns many = announceMany(input, test);
+        require(hunt.exhaustive().isEmpty(), "why explains one run: test --exhaustive finds it and keeps its scenario");
+        Optional<Prepared> failing = hunt.seeds().isPresent() ? many.firstFailure() : Optional.of(test);
+        if (failing.isEmpty()) {
+            return Status.VALID.status();
+        }
+        TestResult result = service.explain(failing.get(), printer);
+        input.flags().output.publish(context, result);
+        return result.ending().status();
+    }
+
+    private TestSpec spec(TestInput input, Optional<String> simOnly) throws IOException {
+        return input.toSpec(simOnly, context).withName(name());
+    }
+
+    private TestResult runOne(TestInput input, Prepared test) throws IOException, InterruptedException {
+        // The scenario may be in store/latest, which is another folder after the run.
+        Optional<String> expected = input.flags().hunt.scenario(null).map(Scenario::expected)
+                .filter(verdict -> !verdict.isEmpty());
+        return service.run(test, event -> {
+            printer.on(event);
+            if (event instanceof TestEvent.Finished(TestResult result)) {
+                publish(input, test, result); // before shrinking, which somebody may not wait for
+                expected.ifPresent(verdict -> new CounterexamplePrinter(context)
+                        .expectation(verdict, service.investigate(test, printer).verdict()));
+            }
+        });
+    }
+
+    private void publish(TestInput input, Prepared test, TestResult result) {
+        try {
+            if (test.spec().level().isPresent()) {
+                Progress.note(context, test.spec().level().get(), test.request().file(), result);
+            }
+            if (input.values().has(TestOption.SEED) && !test.engine().isRepeatable()) {
+                printer.on(new TestEvent.Note(
+                        "--seed cannot replay a run on live, which uses real time; use --engine sim"));
+            }
+            input.flags().output.publish(context, result);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Many runs are not printed one by one, so this prints what the first would say about fallbacks. */
+    private ManyRuns announceMany(TestInput input, Prepared test) {
+        HuntOptions hunt = input.flags().hunt;
+        if (!hunt.isShard()) {
+            context.out().print(input.notes());
+        }
+        session.engines.sim().printFallback(test.request(), hunt.isShard() ? context.err() : context.out());
+        return new ManyRuns(session, test, hunt, wordsOfOneRun().startingWith("test"), printer);
+    }
+
+    /** Runs the test again and again; its status is the last run's. */
+    private int watch(TestInput input, UnaryOperator<TestSpec> grading) throws IOException, InterruptedException {
+        context.out().print(input.notes());
+        input.simOnly().ifPresent(option ->
+                require(option.equals("--scenario"), "--watch cannot be combined with " + option));
+        long firstSeed = spec(input, input.simOnly()).options().seed();
+        return new WatchLoop(context, Program.parse(input.bin(), context), firstSeed, seed -> {
+            TestSpec spec = grading.apply(spec(input, input.simOnly()));
+            return runOne(input, service.prepare(spec.withOptions(spec.options().withSeed(seed))));
+        }).run().status();
+    }
+
+    private boolean awaitsDebugger(Prepared test) {
+        return test.spec().has(Rule.DEBUGGED) && !context.isDebugged();
+    }
+
+    /** Starts the command again, in a JVM that waits for a debugger. */
+    private int debug(String command, Prepared test) throws IOException, InterruptedException {
+        require(test.engine().isRepeatable(), "--engine", test.engine().name(), "--debug needs --engine sim");
+        session.engines.sim().refusalInJvm(test.request()).ifPresent(why -> {
+            throw new UsageException(why);
+        });
+        return session.processes.debug(typed.words().startingWith(command), test.request().file());
+    }
+
+    /** What was typed, without these options and those that choose among runs or look into one. */
+    private Words wordsOfOneRun(String... without) {
+        Set<String> options = new HashSet<>(typed.flags().hunt.names());
+        options.remove("--scenario");
+        options.add("--engine");
+        options.addAll(List.of(without));
+        return typed.words().without(options, validation::takesValue);
+    }
+}
