@@ -22,6 +22,14 @@ public final class Catalogue {
     /** Their last level. The ones behind it are ours. */
     public static final String LAST_OF_FLY_IO = "6c";
 
+    /** The fewest messages between servers for each operation that anyone has published, as far as we know. */
+    public static final Map<String, String> BEST_PUBLISHED = Map.of(
+            "unique-ids", "0",
+            "broadcast-efficient-1", "7.75",
+            "broadcast-efficient-2", "1.92",
+            "grow-only-counter", "0.718",
+            "kafka-efficient", "1.37");
+
     private static final String FILE = "devbox.json";
     private static final String TEST = "maelstrom test ";
     private static final Pattern TYPED_TEST = Pattern.compile("(?:.*[\\s/])?maelstrom\\s+test\\s+");

@@ -101,11 +101,14 @@ public final class ScenarioValidator {
 
     /** What is wrong with an item that may be like any of these examples: with the one that begins like it, if any. */
     private static String unlikeAll(List<?> examples, Object item) {
-        List<String> wrong = new ArrayList<>();
-        examples.forEach(example ->
-                wrong.add(mismatch(example instanceof List<?> ? "a step" : "a key", example, item)));
-        return wrong.contains(null) ? null : wrong.stream().filter(each -> !each.contains(" begins with ")).findFirst()
-                .orElse(wrong.getFirst());
+        List<?> alike = examples.stream().filter(example -> isOfSameKind(example, item)).toList();
+        List<String> wrong = (alike.isEmpty() ? examples : alike).stream()
+                .map(example -> mismatch(example instanceof List<?> ? "a step" : "a key", example, item)).toList();
+        return wrong.stream().anyMatch(Objects::isNull) ? null : wrong.getFirst();
+    }
+
+    private static boolean isOfSameKind(Object example, Object item) {
+        return example instanceof List<?> step && item instanceof List<?> given && given.indexOf(step.getFirst()) == 0;
     }
 
     /** The same for a pair of key and value, or for a step, which has its kind in front of them. */

@@ -7,6 +7,7 @@ import bench.base.text.Misspelling;
 import bench.cli.Subcommand;
 import bench.cli.course.Levels;
 import bench.course.Catalogue;
+import bench.course.WorkloadPage;
 import bench.net.Service;
 import bench.workload.Workloads;
 import picocli.CommandLine.Command;

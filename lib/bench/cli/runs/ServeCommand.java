@@ -3,8 +3,6 @@ package bench.cli.runs;
 import module java.base;
 import bench.base.UsageException;
 import bench.cli.Subcommand;
-import bench.cli.scorecard.Scorecard;
-import bench.cli.test.TestCommand;
 import bench.course.Catalogue;
 import bench.course.Lesson;
 import bench.report.RunSummary.Level;
@@ -57,8 +55,8 @@ public final class ServeCommand extends Subcommand {
     }
 
     private static Level level(Catalogue.Challenge challenge) {
-        String best = Scorecard.BEST_PUBLISHED.get(challenge.name());
-        List<String> test = CommandWriter.withoutSeed(TestCommand.parse(challenge.options()), List.of());
+        String best = Catalogue.BEST_PUBLISHED.get(challenge.name());
+        List<String> test = CommandWriter.withoutSeed(challenge.test(), List.of());
         return new Level(challenge.level(), Lesson.of(challenge.level()).title(), RunSummary.optionsOf(test),
                 best == null ? null : Double.valueOf(best), NOTES.getOrDefault(challenge.name(), ""));
     }

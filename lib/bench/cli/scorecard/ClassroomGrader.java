@@ -13,6 +13,8 @@ import bench.cli.test.TestProcess;
 import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
 import bench.course.OwnTest;
+import bench.course.discover.Submission;
+import bench.course.discover.SubmissionFinder;
 import bench.program.Builder;
 import bench.report.ClassroomTable;
 import bench.verify.TestResult;

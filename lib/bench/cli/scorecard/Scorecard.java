@@ -14,6 +14,9 @@ import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
 import bench.course.OwnTest;
 import bench.course.Progress;
+import bench.course.discover.Submission;
+import bench.course.discover.SubmissionFinder;
+import bench.course.grade.LevelScheduler;
 import bench.program.Builder;
 import bench.program.ShellWords;
 import bench.run.result.Figures;
@@ -29,14 +32,6 @@ import bench.verify.TestResult;
  */
 public record Scorecard(Builder builder, TestProcess processes, Optional<Path> folder, List<String> judge,
                         boolean isSimulated) {
-
-    /** The fewest messages between servers for each operation that anyone has published, as far as we know. */
-    public static final Map<String, String> BEST_PUBLISHED = Map.of(
-            "unique-ids", "0",
-            "broadcast-efficient-1", "7.75",
-            "broadcast-efficient-2", "1.92",
-            "grow-only-counter", "0.718",
-            "kafka-efficient", "1.37");
 
     /** For a terminal of 100 columns. */
     private static final String ROW = "%s %-3s %-24s %-22s %8s %7s %6s %6s  %-6s %s";
@@ -243,7 +238,7 @@ public record Scorecard(Builder builder, TestProcess processes, Optional<Path> f
         String limits = LIMIT.matcher(command).results().map(limit -> limit.group(1) + " " + limit.group(2))
                 .collect(Collectors.joining(", "));
         return "| " + String.join(" | ", level.level(), level.name(), "`" + LIMIT.matcher(command).replaceAll("") + "`",
-                limits, BEST_PUBLISHED.getOrDefault(level.name(), ""), shown(figures.msgsPerOp()),
+                limits, Catalogue.BEST_PUBLISHED.getOrDefault(level.name(), ""), shown(figures.msgsPerOp()),
                 shown(figures.medianMillis()), shown(figures.maxMillis()), shown(figures.okFraction()),
                 result.engine(), verdict.replace("|", "\\|")) + " |";
     }

@@ -7,6 +7,7 @@ import module java.base;
 import bench.cli.Subcommand;
 import bench.cli.options.Completions;
 import bench.cli.print.JUnitFile;
+import bench.course.discover.ClassroomLayout;
 import bench.history.format.Json;
 import bench.report.ClassroomTable;
 import bench.verify.TestResult;

@@ -5,6 +5,8 @@ import bench.base.Context;
 import bench.base.shell.Words;
 import bench.cli.test.TestProcess;
 import bench.course.Catalogue.Challenge;
+import bench.course.discover.Submission;
+import bench.course.grade.LevelScheduler;
 import bench.node.go.GoPatchException;
 import bench.node.go.PatchedGoBuild;
 import bench.program.BuildException;

@@ -3,7 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.cli.course.NewCommand.Starter;
-import bench.cli.help.WorkloadPage;
+import bench.course.WorkloadPage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

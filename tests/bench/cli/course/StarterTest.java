@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.check.Status;
 import bench.cli.course.NewCommand.Starter;
-import bench.cli.help.WorkloadPage;
+import bench.course.WorkloadPage;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.workload.Workloads;

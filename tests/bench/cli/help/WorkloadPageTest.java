@@ -2,8 +2,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.cli.help.WorkloadPage.Exchange;
-import bench.cli.help.WorkloadPage;
+import bench.course.WorkloadPage.Exchange;
+import bench.course.WorkloadPage;
 import bench.history.format.Edn;
 import bench.net.nemesis.Fates.Latency;
 import bench.workload.ClientStep.Ask;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import bench.base.Context;
-import bench.cli.scorecard.SubmissionFinder;
 import bench.course.Catalogue.Challenge;
+import bench.course.discover.SubmissionFinder;
 import bench.program.Builder;
 import bench.program.ExecDiagnostics;
 import bench.program.StaleBinary;

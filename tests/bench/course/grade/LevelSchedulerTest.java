@@ -1,7 +1,7 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
-import bench.cli.scorecard.LevelScheduler;
+import bench.course.grade.LevelScheduler;
 import bench.verify.TestResult;
 import org.junit.jupiter.api.Test;
 

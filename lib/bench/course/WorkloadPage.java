@@ -1,4 +1,4 @@
-package bench.cli.help;
+package bench.course;
 
 import module java.base;
 import bench.base.io.Resource;

@@ -1,4 +1,4 @@
-package bench.cli.scorecard;
+package bench.course.discover;
 
 import module java.base;
 import bench.base.Context;
@@ -9,7 +9,7 @@ import bench.program.discover.NodeRecognizer;
 import bench.program.discover.ProgramFinder;
 
 /** Tells the folder of a class, which has a folder for each person, from the folder of one person. */
-record ClassroomLayout(Context context) {
+public record ClassroomLayout(Context context) {
 
     /** What people call the folders within a project. Nobody has such a name. */
     private static final Set<String> OF_PROJECTS = Set.of("src", "cmd", "bin", "exe", "app", "apps", "packages",
@@ -17,7 +17,7 @@ record ClassroomLayout(Context context) {
             "out", "zig-out", "_build", "golang", "rust", "python", "java", "kotlin", "javascript", "typescript");
 
     /** The folder of each person, by the name to show; none if these folders are not those of people. */
-    Map<String, Path> people(List<Path> folders, boolean isTable) throws IOException {
+    public Map<String, Path> people(List<Path> folders, boolean isTable) throws IOException {
         boolean isOne = folders.size() == 1;
         boolean isOfMany = isOne && !isOnePersons(folders.getFirst()) && (isTable || !isOneClone(folders.getFirst()));
         if (isOne && !isOfMany && !isTable) {

@@ -1,4 +1,4 @@
-package bench.cli.scorecard;
+package bench.course.discover;
 
 import module java.base;
 import bench.base.Context;

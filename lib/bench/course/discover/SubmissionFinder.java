@@ -1,10 +1,10 @@
-package bench.cli.scorecard;
+package bench.course.discover;
 
 import module java.base;
 import bench.base.Context;
-import bench.cli.scorecard.Candidate.Evidence;
-import bench.cli.scorecard.WorkloadDetector.Probed;
 import bench.course.Catalogue.Challenge;
+import bench.course.discover.Candidate.Evidence;
+import bench.course.discover.WorkloadDetector.Probed;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.ExecDiagnostics;
@@ -44,7 +44,7 @@ public final class SubmissionFinder {
         return notes;
     }
 
-    boolean hasFailedBuild() {
+    public boolean hasFailedBuild() {
         return builds.hasFailure();
     }
 

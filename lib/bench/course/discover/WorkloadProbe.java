@@ -1,4 +1,4 @@
-package bench.cli.scorecard;
+package bench.course.discover;
 
 import module java.base;
 import bench.base.Context;
@@ -51,7 +51,6 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     private static final int MOST_PROBES = 12;
     /** A larger binary is mostly debug information, which comes last. */
     private static final int LARGEST_PROGRAM_BYTES = 16 << 20;
-    private static final int KEY_DOES_NOT_EXIST = 20;
     private static final JsonMapper JSON = JsonMapper.shared();
 
     /**
@@ -165,15 +164,14 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
         }
     }
 
-    /** The client of one node. It also stands in for Maelstrom's services, which a node may need for its reply. */
+    /** The client of one node. It also runs Maelstrom's services, which a node may need for its reply. */
     private static final class Conversation {
 
         private final Process node;
         private final Duration patience;
         private final CpuActivityProbe cpu = new CpuActivityProbe();
-        private final Map<List<JsonNode>, JsonNode> stored = new HashMap<>();
+        private final Map<String, Service> services = Service.all(new SplittableRandom(0), false);
         private int lastId;
-        private int nextTimestamp;
 
         /** @param patience how much processor time the node may use */
         Conversation(Process node, Duration patience) {
@@ -208,8 +206,8 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
             for (String line; (line = node.inputReader().readLine()) != null; ) {
                 JsonNode message = parse(line);
                 String destination = message.path("dest").asString("");
-                if (Service.NAMES.contains(destination)) {
-                    send(destination, serve(message).set("in_reply_to", message.at("/body").get("msg_id")));
+                if (services.containsKey(destination) && message.path("body") instanceof ObjectNode body) {
+                    serve(destination, body);
                 } else if (destination.equals("n0") && message.path("body") instanceof ObjectNode body) {
                     send("n0", body); // it may be its own leader
                 } else if (destination.equals("c1") && isReplyTo(request, message.path("body"))) {
@@ -237,20 +235,11 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
             }
         }
 
-        /** There is only one client, so every compare-and-set may succeed. */
-        private ObjectNode serve(JsonNode message) {
-            JsonNode body = message.path("body");
-            List<JsonNode> key = List.of(message.path("dest"), body.path("key"));
-            String type = body.path("type").asString("");
-            ObjectNode reply = JSON.createObjectNode().put("type", type + "_ok");
-            if (type.equals("ts")) {
-                return reply.put("ts", nextTimestamp++);
-            } else if (!type.equals("read")) {
-                stored.put(key, body.path(type.equals("cas") ? "to" : "value"));
-                return reply;
+        private void serve(String service, ObjectNode request) throws IOException {
+            ObjectNode reply = services.get(service).handle("n0", request);
+            if (reply != null) {
+                send(service, reply.set("in_reply_to", request.get("msg_id")));
             }
-            return stored.containsKey(key) ? reply.set("value", stored.get(key))
-                    : reply.put("type", "error").put("code", KEY_DOES_NOT_EXIST).put("text", "key does not exist");
         }
 
         private void send(String source, ObjectNode body) throws IOException {

@@ -1,4 +1,4 @@
-package bench.cli.scorecard;
+package bench.course.discover;
 
 import module java.base;
 import bench.base.Context;
@@ -20,7 +20,7 @@ public record Submission(String shown, Path file, List<String> words, List<Chall
                          Optional<String> refusal) {
 
     /** What to give {@code --bin} in any folder. */
-    String bin() {
+    public String bin() {
         return bin(words);
     }
 
@@ -29,12 +29,12 @@ public record Submission(String shown, Path file, List<String> words, List<Chall
     }
 
     /** Its result at a level, if it cannot be run. */
-    Optional<TestResult> refusedAt(Challenge level, String name) {
+    public Optional<TestResult> refusedAt(Challenge level, String name) {
         return refusal.map(why -> TestResult.unfinished(level.level(), name, Status.REFUSED, why, Duration.ZERO));
     }
 
     /** What to give {@code --bin} in the person's folder. */
-    String binIn(Path folder) throws IOException {
+    public String binIn(Path folder) throws IOException {
         String top = folder.toRealPath().toString();
         List<String> relative = words.stream().map(word -> word.equals(top) ? "."
                 : word.startsWith(top + "/") ? word.substring(top.length() + 1)
@@ -43,7 +43,7 @@ public record Submission(String shown, Path file, List<String> words, List<Chall
     }
 
     /** The arguments of the command that tests it at a level, in the person's folder. */
-    List<String> challenge(Challenge level, Path folder) throws IOException {
+    public List<String> challenge(Challenge level, Path folder) throws IOException {
         return words.size() == 1 ? List.of("challenge", level.level(), binIn(folder))
                 : List.of("challenge", level.level(), "--bin", binIn(folder));
     }

@@ -1,11 +1,11 @@
-package bench.cli.scorecard;
+package bench.course.discover;
 
 import module java.base;
 import bench.base.term.Printable;
 import bench.check.Phrases;
-import bench.cli.scorecard.WorkloadProbe.EarlyExit;
 import bench.course.Catalogue;
 import bench.course.OwnTest;
+import bench.course.discover.WorkloadProbe.EarlyExit;
 import bench.engine.Engine.Request;
 import bench.program.BuildException;
 import bench.program.Builder;
