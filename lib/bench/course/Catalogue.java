@@ -11,6 +11,7 @@ import bench.program.BuildException;
 import bench.program.ShellWords;
 import bench.run.TestOptions;
 import bench.scenario.CommandReader;
+import bench.verify.TestSpec;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.JsonNode;
@@ -87,6 +88,16 @@ public final class Catalogue {
         /** The official test, with the level's requirements. */
         public TestOptions test() {
             return CommandReader.read(options()).builder(workload()).required(requirements).build();
+        }
+
+        /** The test that this node must pass. */
+        public TestSpec spec(String bin) {
+            return TestSpec.of(bin, test()).withLevel(level);
+        }
+
+        /** The official options, and after {@code --} the arguments that this program gets at this level. */
+        public Words optionsFor(Path home, Path program) throws IOException {
+            return new Words(isPlayedBy(home, program) ? options() : OwnTest.ofLevel(this, program));
         }
 
         /** The option that makes the official test a test of the level. */

@@ -5,9 +5,6 @@ import bench.base.Context;
 import bench.base.Version;
 import bench.base.io.AtomicFile;
 import bench.base.io.LenientText;
-import bench.base.term.Printable;
-import bench.check.Status;
-import bench.course.Catalogue;
 import bench.run.result.Figures;
 import bench.run.storage.Store;
 import bench.verify.TestResult;
@@ -106,35 +103,17 @@ public record Progress(Map<String, Pass> passed, Map<String, Integer> hints, Str
         return folder.resolve(FILE);
     }
 
-    /** Notes that the run which has passed a level also passes another one with the same command. */
-    public static synchronized void passAlso(Context context, String tested, String level) {
-        Progress progress = in(context);
-        if (progress.passed.containsKey(tested)) {
-            progress.passed.put(level, progress.passed.get(tested));
-            progress.keepIn(context);
-        }
-    }
-
-    /** Notes how a script did at a level, and says what to do next. The tests of a scorecard may end together. */
-    public static synchronized void note(Context context, String level, Path script, TestResult result)
-            throws IOException {
+    /** Saves how a script did at a level. */
+    public static synchronized void save(Context context, String level, Path script, TestResult result) {
         Progress progress = in(context).withLast(level);
-        if (result.ending() != Status.VALID) {
-            progress.keepIn(context);
-            context.out().println("A hint: maelstrom hint " + level);
-            return;
+        if (result.isValid()) {
+            Figures figures = result.figures();
+            String warnings = result.findings().warning();
+            progress.passed.put(level, new Pass(context.shown(script).toString(),
+                    LocalDateTime.now().truncatedTo(ChronoUnit.SECONDS).toString(), result.engine(),
+                    figures.msgsPerOp(), figures.medianMillis(), figures.maxMillis(),
+                    warnings.isEmpty() ? null : warnings));
         }
-        Figures figures = result.figures();
-        String warnings = result.findings().warning();
-        progress.passed.put(level, new Pass(context.shown(script).toString(),
-                LocalDateTime.now().truncatedTo(ChronoUnit.SECONDS).toString(), result.engine(), figures.msgsPerOp(),
-                figures.medianMillis(), figures.maxMillis(), warnings.isEmpty() ? null : warnings));
         progress.keepIn(context);
-        List<Catalogue.Challenge> levels = Catalogue.levels();
-        String warning = warnings.isEmpty() ? "" : ", with a warning: " + Printable.text(warnings);
-        context.out().println("Level " + level + " is passed" + warning + ". "
-                + levels.stream().dropWhile(each -> !each.level().equals(level)).skip(1).findFirst()
-                        .map(next -> (level.equals(Catalogue.LAST_OF_FLY_IO) ? "It was fly.io's last one. " : "")
-                                + "Next: maelstrom challenge " + next.level()).orElse("It was the last one."));
     }
 }

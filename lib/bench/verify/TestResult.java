@@ -105,6 +105,11 @@ public record TestResult(String test, String program, String engine, Status endi
         return map;
     }
 
+    /** False if no engine has a result, for example because the node does not build. */
+    public boolean hasBegun() {
+        return !engine.isEmpty();
+    }
+
     public boolean isValid() {
         return ending == Status.VALID;
     }

@@ -9,11 +9,11 @@ import bench.check.Status;
 import bench.cli.Subcommand;
 import bench.cli.compare.Comparison.Judgement;
 import bench.cli.test.TestCommand;
-import bench.cli.test.TestProcess;
 import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
 import bench.course.OwnTest;
 import bench.engine.Engine.Request;
+import bench.engine.EngineKind;
 import bench.engine.Fallback;
 import bench.engine.jepsen.JepsenHistory;
 import bench.engine.jepsen.JepsenJournal;
@@ -26,7 +26,9 @@ import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.result.Judge;
 import bench.scenario.Steps;
+import bench.verify.BatchTest;
 import bench.verify.TestResult;
+import bench.verify.TestSpec;
 import java.lang.management.ManagementFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -146,7 +148,7 @@ public final class CompareCommand extends Subcommand {
         } else if (engine == null) {
             cli.engines.fallbacks().print(Fallback.toRealTime(refusal.orElseThrow()), context().err());
         }
-        TestResult judged = test(subject, "jepsen");
+        TestResult judged = test(subject, EngineKind.JEPSEN);
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
         Judgement judge = judgement(judged);
         Optional<Path> store = judged.store().filter(_ -> judge.verdict().isJudged());
@@ -159,17 +161,17 @@ public final class CompareCommand extends Subcommand {
             replays = store.isPresent() ? play(player, options.withPlan(plan(options, store.get())), REPLAYS) : replays;
         } else {
             for (int run = 1; run <= (runs == null ? LIVE_RUNS : runs); run++) {
-                own.add(judgement(test(subject, "live")));
+                own.add(judgement(test(subject, EngineKind.LIVE)));
             }
         }
         return new Comparison(subject.name(), subject.options(), judge, sameHistory, chosen, own, replays,
                 LocalDate.now().toString(), load);
     }
 
-    private TestResult test(Subject subject, String engine) throws IOException, InterruptedException {
-        Words words = subject.test().startingWith("test", "--bin", subject.file().toString())
-                .with(List.of("--engine", engine));
-        return cli.processes.run(Path.of(""), words, TestProcess.FOREVER, subject.options(), subject.name());
+    private TestResult test(Subject subject, EngineKind kind) throws IOException, InterruptedException {
+        TestSpec test = TestSpec.of(subject.file().toString(), TestCommand.parse(subject.test().all()))
+                .withArgs(subject.test().args()).withEngine(kind).with(TestSpec.Rule.ONCE);
+        return new BatchTest(context(), test).runInChild(cli.processes.launcher(), BatchTest.NO_TIMEOUT);
     }
 
     private static Judgement judgement(TestResult run) {

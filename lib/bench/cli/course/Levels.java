@@ -3,11 +3,13 @@ package bench.cli.course;
 import module java.base;
 import bench.base.Context;
 import bench.base.shell.Words;
+import bench.base.term.Printable;
 import bench.base.term.TerminalStream;
 import bench.course.Catalogue;
 import bench.course.Lesson;
 import bench.course.Progress;
 import bench.run.result.Figures;
+import bench.verify.TestResult;
 
 /** The levels: what each asks, hints for it, and which of them the scripts of this folder have passed. */
 public final class Levels {
@@ -72,6 +74,22 @@ public final class Levels {
         out.println("Run the test:      maelstrom challenge " + challenge.level() + " my_" + script);
         out.println("Its messages:      maelstrom help " + challenge.workload());
         out.println("A hint:            maelstrom hint " + challenge.level());
+    }
+
+    /** Saves how a script did at a level, and says what to do next. */
+    public static void conclude(Context context, String level, Path script, TestResult result) {
+        Progress.save(context, level, script, result);
+        if (!result.isValid()) {
+            context.out().println("A hint: maelstrom hint " + level);
+            return;
+        }
+        String warnings = result.findings().warning();
+        List<Catalogue.Challenge> levels = Catalogue.levels();
+        String warning = warnings.isEmpty() ? "" : ", with a warning: " + Printable.text(warnings);
+        context.out().println("Level " + level + " is passed" + warning + ". "
+                + levels.stream().dropWhile(each -> !each.level().equals(level)).skip(1).findFirst()
+                        .map(next -> (level.equals(Catalogue.LAST_OF_FLY_IO) ? "It was fly.io's last one. " : "")
+                                + "Next: maelstrom challenge " + next.level()).orElse("It was the last one."));
     }
 
     private static String sign(Progress.Pass pass) {

@@ -6,8 +6,14 @@ import static bench.base.UsageException.requireRange;
 import module java.base;
 import bench.cli.Subcommand;
 import bench.cli.options.Completions;
+import bench.cli.options.HuntOptions;
 import bench.cli.print.JUnitFile;
 import bench.course.discover.ClassroomLayout;
+import bench.course.grade.Classroom;
+import bench.course.grade.GradeListener;
+import bench.course.grade.Grader;
+import bench.course.grade.Scorecard;
+import bench.engine.EngineKind;
 import bench.history.format.Json;
 import bench.report.ClassroomTable;
 import bench.verify.TestResult;
@@ -50,28 +56,38 @@ public final class ScorecardCommand extends Subcommand {
         report.ifPresent(JUnitFile::check);
         requireRange("--patience", patienceSeconds, 1, 1_000_000);
         folders.forEach(folder -> require(Files.isDirectory(folder), "There is no folder " + folder));
-        List<String> judge = engine == null ? List.of() : List.of("--engine", engine);
         Map<String, Path> people = new ClassroomLayout(context()).people(folders, csv);
         require(!csv || !json, "--csv and --json cannot be combined");
         require(!csv || !people.isEmpty(), "--csv needs one person's folder, or a folder with one for each person");
-        boolean isSimulated = engine == null ? !cli.engines.haveMaelstrom() : engine.equals("sim");
-        List<TestResult> results = people.isEmpty()
-                ? new Scorecard(cli.engines.builder(), cli.processes, folders.stream().findFirst(), judge, isSimulated)
-                        .fill(json ? context().out().redirectedTo(OutputStream.nullOutputStream()) : context().out())
-                : ofClass(people, new ClassroomGrader(cli.engines.builder(), cli.processes, judge,
-                Duration.ofSeconds(patienceSeconds)));
-        if (json && people.isEmpty()) {
-            context().out().println(Json.print(results.stream().map(TestResult::toMap).toList()));
-        }
+        Optional<EngineKind> kind = Optional.ofNullable(engine).map(EngineKind::named);
+        Grader grader = new Grader(context(), cli.processes.launcher(), test ->
+                new HuntOptions().configure(kind.map(test::withEngine).orElse(test), Optional.empty(), context()));
+        List<TestResult> results = people.isEmpty() ? ofRepository(grader) : ofClass(grader, people);
         report.ifPresent(file -> file.write(results, context().err()));
         return results.stream().mapToInt(result -> result.ending().status()).max().orElseThrow();
     }
 
-    private List<TestResult> ofClass(Map<String, Path> people, ClassroomGrader card) throws InterruptedException {
-        card.judge(people);
-        ClassroomTable table = card.table();
+    private List<TestResult> ofRepository(Grader grader) throws IOException, InterruptedException {
+        Path top = folders.isEmpty() ? context().home() : folders.getFirst();
+        ScorecardPrinter printer = new ScorecardPrinter(context(), top,
+                engine == null ? List.of() : List.of("--engine", engine));
+        GradeListener listener = json ? new NotePrinter(context()) : printer;
+        Scorecard card = folders.isEmpty() ? grader.gradeSolutions(listener) : grader.gradeRepository(top, listener);
+        if (json) {
+            context().out().println(Json.print(card.results().stream().map(TestResult::toMap).toList()));
+        } else {
+            printer.printSummary(card);
+        }
+        return card.results();
+    }
+
+    private List<TestResult> ofClass(Grader grader, Map<String, Path> people) throws InterruptedException {
+        ClassProgressPrinter progress = new ClassProgressPrinter(context());
+        Classroom classroom = Classroom.grade(grader, people, Duration.ofSeconds(patienceSeconds), progress);
+        progress.clear();
+        ClassroomTable table = classroom.table();
         context().out().println(json ? table.json() : csv ? table.csv().stripTrailing()
                 : context().out().isTerminal() ? table.forTerminal(context().out()) : table.markdown());
-        return card.results();
+        return classroom.results();
     }
 }

@@ -1,2 +1,2 @@
-/** {@code maelstrom scorecard}: all levels for the programs in a folder, or for a whole classroom. */
+/** The command {@code scorecard}, which prints what a {@link bench.course.grade.Grader} finds. */
 package bench.cli.scorecard;

@@ -9,12 +9,12 @@ import bench.base.shell.Words;
 import bench.check.Status;
 import bench.cli.Cli;
 import bench.cli.Subcommand;
+import bench.cli.course.Levels;
 import bench.cli.options.HuntOptions;
 import bench.cli.options.Validation;
 import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.TestPrinter;
 import bench.cli.watch.WatchLoop;
-import bench.course.Progress;
 import bench.program.Program;
 import bench.program.ShellWords;
 import bench.scenario.Scenario;
@@ -134,7 +134,7 @@ final class TestInvocation {
     private void publish(TestInput input, Prepared test, TestResult result) {
         try {
             if (test.spec().level().isPresent()) {
-                Progress.note(context, test.spec().level().get(), test.request().file(), result);
+                Levels.conclude(context, test.spec().level().get(), test.request().file(), result);
             }
             if (input.values().has(TestOption.SEED) && !test.engine().isRepeatable()) {
                 printer.on(new TestEvent.Note(

@@ -2,12 +2,10 @@ package bench.course.discover;
 
 import module java.base;
 import bench.base.Context;
-import bench.check.Status;
 import bench.course.Catalogue.Challenge;
 import bench.program.ShellWords;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.ProgramFinder;
-import bench.verify.TestResult;
 
 /**
  * A program that somebody has written for some levels.
@@ -26,11 +24,6 @@ public record Submission(String shown, Path file, List<String> words, List<Chall
 
     static String bin(List<String> words) {
         return words.size() == 1 ? words.getFirst() : ShellWords.join(words);
-    }
-
-    /** Its result at a level, if it cannot be run. */
-    public Optional<TestResult> refusedAt(Challenge level, String name) {
-        return refusal.map(why -> TestResult.unfinished(level.level(), name, Status.REFUSED, why, Duration.ZERO));
     }
 
     /** What to give {@code --bin} in the person's folder. */

@@ -1,0 +1,70 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import module java.base;
+import bench.base.UsageException;
+import bench.course.Catalogue;
+import bench.engine.EngineKind;
+import bench.run.TestOptions;
+import bench.scenario.CommandReader;
+import bench.scenario.CommandWriter;
+import bench.scenario.OptionValues;
+import bench.verify.TestSpec;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
+
+class CommandReaderTest {
+
+    private static OptionValues read(String line) {
+        return CommandReader.read(List.of(line.split(" ")));
+    }
+
+    @Test
+    void readsWhatTheBuilderBuilds() {
+        assertEquals(TestOptions.builder("kafka").nodeCount(3).clientsPerNode(2).rate(7).stress(true)
+                        .stallAt(List.of("a.go:1", "b.go:2")).seed(-4).build(),
+                read("-w=echo -wkafka --concurrency 2n --node-count 3 --rate=7 --stress --stall-at a.go:1 "
+                        + "--stall-at b.go:2 --seed -4 -- --rate 9").options());
+    }
+
+    @Test
+    void eachLevelSurvivesACommandABuilderAndJson() {
+        for (Catalogue.Challenge level : Catalogue.levels()) {
+            TestSpec spec = level.spec("node").withEngine(EngineKind.SIM).withRandomizedRuns(3);
+            List<String> command = CommandWriter.write(spec.options(), true, List.of(), List.of());
+            assertEquals(spec.options(), CommandReader.parse(command.subList(1, command.size())));
+            assertEquals(spec.options(), spec.options().toBuilder().build());
+            JsonMapper json = JsonMapper.shared();
+            assertEquals(spec, json.readValue(json.writeValueAsString(spec), TestSpec.class));
+        }
+    }
+
+    @Test
+    void typedOptionsOverrideThoseOfALevel() {
+        assertEquals(read("-w echo --nodes a,b --rate 2 --latency 5"),
+                read("--nodes a,b --rate 2").over(read("-w echo --node-count 5 --rate 9 --latency 5")));
+    }
+
+    @Test
+    void skippedOperationsAreWrittenInOneOrderAndFoundInAny() {
+        TestOptions test = read("-w lin-kv --concurrency 2n --without read,cas").options();
+        List<List<String>> spellings = CommandWriter.spellings(test, List.of()).toList();
+        assertEquals(CommandWriter.withoutSeed(test, List.of()), spellings.getFirst());
+        assertEquals(List.of("cas,read", "read,cas"),
+                spellings.stream().map(each -> each.get(each.indexOf("--without") + 1)).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            -w echo --rate         | Missing required parameter for option '--rate' (RATE)
+            -w echo --rate fast    | Invalid value for option '--rate': 'fast' is not a number
+            -w echo --node-cont 3  | Unknown option: '--node-cont'; did you mean --node-count?
+            -w echo --time-limit 0 | Failed to validate "--time-limit 0": Must be from 1 to 1000000
+            --rate 5               | Missing required option: '--workload=NAME'
+            """)
+    void refusesInOneLine(String line, String message) {
+        assertEquals(message, assertThrows(UsageException.class, () -> read(line).options()).getMessage());
+    }
+}
