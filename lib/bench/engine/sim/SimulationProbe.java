@@ -18,6 +18,7 @@ import bench.node.NodeFailure;
 import bench.node.SimulatedNode;
 import bench.node.external.ExternalSimNode;
 import bench.node.go.GoPatchException;
+import bench.node.go.GoRuntimeProcess;
 import bench.node.go.PatchedGoBuild;
 import bench.node.go.StallingBuild;
 import bench.node.preload.ShimBuild;
@@ -161,7 +162,7 @@ public final class SimulationProbe {
     }
 
     private NodeRuntime probePatched(LaunchSpec built, Program.GoPackage source, TestOptions options) {
-        return remember(built, launch -> {
+        return remember(GoRuntimeProcess.withFixedSettings(built), launch -> {
             Trial trial = new Trial(ExternalSimNode.patchedGo(launch), options, shortPatience(), FIRST_ANSWER);
             return new NodeRuntime.PatchedGo(source, launch, trial.failure(1).filter(trial::persistsWithNeighbours));
         });

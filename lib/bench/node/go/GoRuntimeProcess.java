@@ -84,6 +84,14 @@ public final class GoRuntimeProcess implements SteppedProcess {
         answer(nanos, around.random().seed());
     }
 
+    /** Fixes the variables by which Go itself would give a seed another run. Loading a time zone changes the heap. */
+    public static LaunchSpec withFixedSettings(LaunchSpec launch) {
+        Map<String, String> environment = new HashMap<>(launch.environment());
+        environment.keySet().removeAll(Set.of("GOGC", "GOMEMLIMIT", "GODEBUG"));
+        environment.put("TZ", "UTC");
+        return new LaunchSpec(launch.words(), launch.folder(), environment);
+    }
+
     @Override
     public OutputStream stdin() {
         return new OutputStream() {

@@ -33,6 +33,9 @@ const (
 	// Of about this many addresses it is known that the simulator has their lines.
 	virtualPlaces = 4096
 
+	// Any environment with at most this many variables takes the same room on the heap.
+	virtualVariables = 1024
+
 	// The offset of readerCount in a sync.RWMutex, after a Mutex and two semaphores. It is 0 while the lock is free.
 	virtualReaderCount = 16
 )
@@ -113,6 +116,50 @@ func virtualTraceMeasure() {
 			virtualTrace.text += uintptr(next.entryoff - entry)
 		}
 	}
+}
+
+// The next four functions report nothing. They give each run the same heap, and are here to keep addresses unchanged.
+
+// virtualIdleThreads is how many threads will be idle once the one that last woke a locked thread has stopped.
+var virtualIdleThreads int32
+
+// virtualTraceHandOver stands in for notewakeup where a thread gives its processor to a locked one, and then stops.
+//
+//go:noinline
+func virtualTraceHandOver(locked *note) {
+	virtualIdleThreads = sched.nmidle + 1
+	notewakeup(locked)
+}
+
+// virtualTraceTakeOver stands in for acquirep in the locked thread, and waits until the other one has stopped.
+//
+//go:noinline
+func virtualTraceTakeOver(pp *p) {
+	for sched.nmidle < virtualIdleThreads {
+		osyield()
+	}
+	acquirep(pp)
+}
+
+// virtualTraceEnvs stands in for goenvs_unix, which copies each variable to the heap. Go ignores the empty entries.
+//
+//go:noinline
+func virtualTraceEnvs() {
+	envs = make([]string, virtualVariables)
+	for i := int32(0); argv_index(argv, argc+1+i) != nil; i++ {
+		if i == virtualVariables {
+			goenvs_unix()
+			return
+		}
+		envs[i] = gostringnocopy(argv_index(argv, argc+1+i))
+	}
+}
+
+// virtualTraceEnvIndex makes the map in which package syscall looks up variables, so large that it never grows.
+//
+//go:linkname virtualTraceEnvIndex
+func virtualTraceEnvIndex() map[string]int {
+	return make(map[string]int, 2*virtualVariables)
 }
 
 // virtualTraceHear stands in for virtualHear.

@@ -17,6 +17,7 @@ class GoProgramsTest {
     static final Workplace WORKPLACE = new Workplace();
 
     private final Path folder = WORKPLACE.folder();
+    private Shell shell = Shell.in(folder);
 
     @BeforeAll
     static void thereIsGo() {
@@ -36,7 +37,7 @@ class GoProgramsTest {
         List<String> words = new ArrayList<>(List.of("test", "--bin", bin));
         words.addAll(options);
         words.addAll(List.of(more));
-        Shell.Result result = MaelstromCommand.run(Shell.in(folder).with("PATH", tools), words.toArray(String[]::new));
+        Shell.Result result = MaelstromCommand.run(shell.with("PATH", tools), words.toArray(String[]::new));
         assertEquals(0, result.status(), () -> result.out() + result.err());
         return result;
     }
@@ -56,5 +57,21 @@ class GoProgramsTest {
         assertTrue(journal.equals(journal()), "the same seed gives another run"); // too long to be printed
         valid(bin, ECHO, "--seed", "2");
         assertFalse(journal.equals(journal()), "another seed gives the same run");
+    }
+
+    @Test
+    void aSeedRepeatsItsRunInAnyEnvironment() throws IOException {
+        String bin = Shell.home().resolve("tests/programs/garbage.go").toString();
+        valid(bin, ECHO, "--seed", "1");
+        String journal = journal();
+        assertTrue(journal.contains("collections: 3,"), "garbage is not collected");
+
+        shell = shell.with("GOGC", "off").with("GOMEMLIMIT", "12MiB").with("GODEBUG", "gcstoptheworld=1")
+                .with("TZ", "Asia/Tokyo");
+        for (int i = 0; i < 500; i++) {
+            shell = shell.with("PADDING_" + i, "x".repeat(i));
+        }
+        valid(bin, ECHO, "--seed", "1");
+        assertTrue(journal.equals(journal()), "another environment gives another run");
     }
 }
