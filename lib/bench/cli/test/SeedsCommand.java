@@ -48,7 +48,7 @@ public final class SeedsCommand extends Subcommand {
     }
 
     private void add(Tally tally) {
-        if (tally.counts() != null) {
+        if (!tally.isOfSweep()) {
             soak.add(tally);
             return;
         }

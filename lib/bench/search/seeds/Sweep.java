@@ -69,9 +69,9 @@ public final class Sweep {
     private synchronized Result end() {
         isOver = true;
         List<Tally> counted = all.values().stream().filter(run -> run.seeds().first() <= last).toList();
-        Tally sum = counted.isEmpty() ? new Tally(command, seeds, 0, List.of(), null, new TreeMap<>())
+        Tally sum = counted.isEmpty() ? new Tally(command, seeds, 0, List.of(), Tally.Counts.NONE, new TreeMap<>())
                 : Tally.sum(seeds, counted);
-        return new Result(new Tally(command, seeds, sum.ran(), sum.failures(), null, sum.warnings()),
+        return new Result(new Tally(command, seeds, sum.ran(), sum.failures(), Tally.Counts.NONE, sum.warnings()),
                 (System.nanoTime() - startNanos) / 1e9, new LinkedHashMap<>());
     }
 }

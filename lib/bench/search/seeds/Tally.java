@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param seeds    the requested seeds
  * @param ran      the number of seeds that ran; fewer than requested if the first failure ended the sweep
  * @param failures the runs that were not valid, in the order of their seeds
- * @param counts   how much happened in the runs of a soak, whose numbers are the seeds; otherwise null
+ * @param counts   how much happened in the runs. The line of a sweep leaves them out
  * @param warnings what valid runs leave open, by their seeds
  */
 public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> failures, Counts counts,
@@ -126,7 +126,12 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
         parts.forEach(part -> warnings.putAll(part.warnings));
         return new Tally(parts.iterator().next().command, seeds, parts.stream().mapToLong(Tally::ran).sum(),
                 parts.stream().flatMap(part -> part.failures.stream()).toList(),
-                parts.stream().map(Tally::counts).filter(Objects::nonNull).reduce(Counts::plus).orElse(null), warnings);
+                parts.stream().map(Tally::counts).reduce(Counts.NONE, Counts::plus), warnings);
+    }
+
+    /** Whether {@code test --seeds} has run these seeds. Those of a soak are the numbers of its runs. */
+    public boolean isOfSweep() {
+        return command.indexOf("test") == 0;
     }
 
     /** The number of requested seeds that did not run. */
@@ -190,7 +195,7 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
             warnings.forEach((seed, warning) -> bySeed.put(seed.toString(), warning));
         }
         line.put(Version.FIELD, Version.FILES);
-        if (counts != null) {
+        if (!isOfSweep()) {
             line.put("operations", counts.operations()).put("messages", counts.messages())
                     .put("faults", counts.faults());
         }
@@ -250,7 +255,8 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
                 warnings.put(Long.parseLong(each.getKey()), each.getValue().asString()));
         boolean hasCounts = json.has("operations") || command.indexOf("soak") == 0;
         return new Tally(command, Seeds.parse(json.required("seeds").asString())
-                .shard(json.required("shard").asString()), json.required("ran").asLong(), failures, !hasCounts ? null
+                .shard(json.required("shard").asString()), json.required("ran").asLong(), failures,
+                !hasCounts ? Counts.NONE
                 : new Counts(json.required("operations").asLong(), json.required("messages").asLong(),
                         json.required("faults").asLong()), warnings);
     }

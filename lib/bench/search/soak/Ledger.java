@@ -22,7 +22,7 @@ public final class Ledger {
     /** Adds a piece of a soak, once. A piece is refused if some of its runs are here already, and others are not. */
     public void add(Tally piece) {
         Seeds runs = piece.seeds();
-        if (piece.counts() == null) {
+        if (piece.isOfSweep()) {
             throw new IllegalArgumentException("it is a result of --seeds, and not of a soak");
         } else if (runs.first() < 1 || runs.last() > MOST_RUNS) {
             throw new IllegalArgumentException("the runs of a soak have numbers from 1 to " + MOST_RUNS);
