@@ -57,6 +57,11 @@ public final class DurabilityChecker {
                 || end.isOk() && end.f().equals("read") && RegisterCall.of(end).found() == null;
     }
 
+    /** A value that no client wrote. If there are more values than clients wrote, that points to an earlier run. */
+    public static Optional<Violation> unwritten(History history) {
+        return ReadChecker.unwrittenValue(history).map(found -> leftOver(history).orElse(found));
+    }
+
     /** Finds the first read of more than clients had written until then. */
     public static Optional<Violation> leftOver(History history) {
         Map<Object, Integer> begun = new HashMap<>();

@@ -26,22 +26,26 @@ public final class DeliveryCost implements Journal {
     private static final int UPSTREAM_FACTOR = 5;
 
     private final long nanos;
-    /** Kafka's final phase begins by seeking, and lasts to the end. Other workloads flag each final operation. */
-    private boolean hasSought;
+    private final Predicate<Op> beginsFinalPhase;
+    private boolean isInFinalPhase;
     private boolean isFinal;
     private long finalRequests;
     private boolean hasFinalError;
 
-    /** @param nanos the normal cost; 0 for real processes, which take their own time */
-    public DeliveryCost(long nanos) {
+    /**
+     * @param nanos            the normal cost; 0 for real processes, which take their own time
+     * @param beginsFinalPhase whether all operations from this one on are final, although they are not flagged so
+     */
+    public DeliveryCost(long nanos, Predicate<Op> beginsFinalPhase) {
         this.nanos = nanos;
+        this.beginsFinalPhase = beginsFinalPhase;
     }
 
     @Override
     public void record(long now, Event event) {
         if (event instanceof Event.Operation(Op op, _, _)) {
-            hasSought |= op.seeksToBeginning();
-            isFinal = hasSought || op.isFinal();
+            isInFinalPhase |= beginsFinalPhase.test(op);
+            isFinal = isInFinalPhase || op.isFinal();
             finalRequests = isFinal ? finalRequests : 0;
             hasFinalError = isFinal && (hasFinalError || op.error() != null);
         } else if (isFinal && event instanceof Event.Send send && Service.NAMES.contains(send.dest())) {

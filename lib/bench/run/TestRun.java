@@ -2,8 +2,8 @@ package bench.run;
 
 import module java.base;
 import bench.check.Requirement;
+import bench.check.SafetyChecker;
 import bench.check.Verdict;
-import bench.check.kafka.CommittedOffsetsChecker;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
@@ -11,7 +11,6 @@ import bench.history.Op;
 import bench.net.Cluster;
 import bench.net.DeliveryCost;
 import bench.net.EventLoop;
-import bench.net.Message;
 import bench.net.Network;
 import bench.net.Node;
 import bench.net.Service;
@@ -29,7 +28,6 @@ import bench.run.result.Judge;
 import bench.run.result.Remarks;
 import bench.run.result.RequirementChecker;
 import bench.run.stress.Stress;
-import bench.workload.Kafka;
 import bench.workload.ReplicaAudit;
 import bench.workload.Workload;
 import tools.jackson.databind.node.ObjectNode;
@@ -70,7 +68,7 @@ public final class TestRun {
     private final History.Recorder recorder = new History.Recorder();
     private final List<Cluster.Warning> warnings = new ArrayList<>();
     private final Conduct conduct = new Conduct();
-    private final CommittedOffsetsChecker commits = new CommittedOffsetsChecker(Message::isClient);
+    private final SafetyChecker safety;
     private final List<String> notes = new ArrayList<>();
     private final Set<String> crashed = new HashSet<>();
     private final Introduction introduction;
@@ -148,13 +146,12 @@ public final class TestRun {
         this.random = seeds.split();
         this.stress = Stress.of(options);
         this.fates = new Fates(options.latency(), seeds.nextLong());
-        this.deliveryCost = new DeliveryCost(isSimulated ? SIMULATED_DELIVERY_NANOS : 0);
+        this.deliveryCost = new DeliveryCost(isSimulated ? SIMULATED_DELIVERY_NANOS : 0, workload::beginsFinalPhase);
+        this.safety = workload.safetyChecker();
         this.journal = (nanos, event) -> {
             journal.record(nanos, event);
             deliveryCost.record(nanos, event);
-            if (workload instanceof Kafka) {
-                commits.record(nanos, event);
-            }
+            safety.record(nanos, event);
         };
         this.network = new Network(loop, fates, deliveryCost, stress.watchNetwork(this.journal, this::hurryClients));
         this.cluster = new Cluster(loop, network, conduct.overhear(launcher, loop), journal, warnings::add,
@@ -360,7 +357,7 @@ public final class TestRun {
         History history = recorder.history();
         Caveats.lateness(loop.lateness()).filter(_ -> broken == null).ifPresent(notes::add);
         RequirementChecker requirements = new RequirementChecker(options, history,
-                warnings.stream().map(Cluster.Warning::node).toList(), commits, audited.lostWrites());
+                warnings.stream().map(Cluster.Warning::node).toList(), safety, audited.lostWrites());
         boolean auditCounts = isSimulated || options.required().contains(Requirement.SAFETY);
         return new Outcome(history, stats, warnings, conduct.kinds(), auditCounts ? audited.verdicts() : Map.of(),
                 new Remarks(options, history, requirements, auditCounts ? Map.of() : audited.verdicts(), notes),

@@ -2,7 +2,12 @@ package bench.workload;
 
 import module java.base;
 import bench.check.Checker;
+import bench.check.DurabilityChecker;
+import bench.check.ReadChecker;
+import bench.check.SafetyChecker;
 import bench.check.SetFull;
+import bench.check.Violation;
+import bench.history.History;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -60,6 +65,16 @@ public record Broadcast(Settings settings) implements Workload {
     @Override
     public Checker checker() {
         return new SetFull("broadcast");
+    }
+
+    @Override
+    public SafetyChecker safetyChecker() {
+        return SafetyChecker.of(DurabilityChecker::unwritten);
+    }
+
+    @Override
+    public Optional<Violation> oddReply(History history) {
+        return ReadChecker.repeatedElement(history);
     }
 
     /** A read without an answer counts as failed, because it had no effect. */

@@ -2,6 +2,9 @@ package bench.workload;
 
 import module java.base;
 import bench.check.Checker;
+import bench.check.DurabilityChecker;
+import bench.check.ReadChecker;
+import bench.check.SafetyChecker;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.liveness.Coordination;
@@ -70,6 +73,17 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
     @Override
     public Checker checker() {
         return Counter::check;
+    }
+
+    @Override
+    public SafetyChecker safetyChecker() {
+        return SafetyChecker.of(history ->
+                DurabilityChecker.leftOver(history).or(() -> ReadChecker.impossibleTotal(history)));
+    }
+
+    @Override
+    public boolean survivesKills() {
+        return true;
     }
 
     /** The whole numbers from low to high, both included. */

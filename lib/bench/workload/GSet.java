@@ -2,7 +2,12 @@ package bench.workload;
 
 import module java.base;
 import bench.check.Checker;
+import bench.check.DurabilityChecker;
+import bench.check.ReadChecker;
+import bench.check.SafetyChecker;
 import bench.check.SetFull;
+import bench.check.Violation;
+import bench.history.History;
 
 /** A set that only grows. Clients add 0, 1, 2, …, read all the time, and read once more at the end. */
 public record GSet(Settings settings) implements Workload {
@@ -35,6 +40,16 @@ public record GSet(Settings settings) implements Workload {
     @Override
     public Checker checker() {
         return new SetFull("add");
+    }
+
+    @Override
+    public SafetyChecker safetyChecker() {
+        return SafetyChecker.of(DurabilityChecker::unwritten);
+    }
+
+    @Override
+    public Optional<Violation> oddReply(History history) {
+        return ReadChecker.repeatedElement(history);
     }
 
     /** As in Maelstrom, even after a definite error the outcome of an operation counts as unknown. */

@@ -4,12 +4,18 @@ import module java.base;
 import bench.check.Checker;
 import bench.check.KeyAccess;
 import bench.check.Phrases;
+import bench.check.SafetyChecker;
+import bench.check.Violation;
 import bench.check.elle.Mop;
+import bench.check.kafka.CommittedOffsetsChecker;
+import bench.check.kafka.FirstPollChecker;
 import bench.check.kafka.KafkaChecker;
-import bench.check.kafka.OpRecords;
 import bench.check.kafka.OpRecords.Message;
+import bench.check.kafka.OpRecords;
 import bench.check.liveness.Coordination;
+import bench.history.History;
 import bench.history.Op;
+import bench.history.format.Json;
 import bench.history.format.Keyword;
 import bench.workload.ClientStep.Ask;
 import bench.workload.ClientStep.Done;
@@ -99,6 +105,35 @@ public final class Kafka implements Workload {
     @Override
     public Checker checker() {
         return new KafkaChecker();
+    }
+
+    @Override
+    public SafetyChecker safetyChecker() {
+        return new CommittedOffsetsChecker(bench.net.Message::isClient);
+    }
+
+    @Override
+    public Optional<Violation> oddReply(History history) {
+        return FirstPollChecker.skippedStart(history);
+    }
+
+    /**
+     * Says that polls named a key, but only ever with an empty list. That is correct for a key without messages,
+     * but upstream Maelstrom's checker throws an exception when it looks for the key's last polled message.
+     */
+    @Override
+    public Optional<String> upstreamCaveat(History history) {
+        Map<String, Boolean> isAlwaysEmpty = new LinkedHashMap<>();
+        history.clientOps().filter(op -> op.isOk() && op.f().equals("poll")).forEach(poll -> OpRecords.of(poll)
+                .messages().forEach((key, polled) -> isAlwaysEmpty.merge(key, polled.isEmpty(), Boolean::logicalAnd)));
+        return isAlwaysEmpty.keySet().stream().filter(isAlwaysEmpty::get).findFirst().map(key ->
+                ("polls named key %s, but never with a message. Upstream Maelstrom gives no verdict on such a run, so "
+                        + "leave keys without messages out of poll_ok").formatted(Json.write(key)));
+    }
+
+    @Override
+    public boolean beginsFinalPhase(Op op) {
+        return op.seeksToBeginning();
     }
 
     /** An assignment changes nothing on any node, so after any error it counts as failed. */

@@ -3,6 +3,9 @@ package bench.workload;
 import module java.base;
 import bench.base.text.Nouns;
 import bench.check.Checker;
+import bench.check.DurabilityChecker;
+import bench.check.SafetyChecker;
+import bench.check.linear.FailedCasChecker;
 import bench.check.linear.Linearizable;
 import bench.check.linear.RegisterCall;
 import bench.check.liveness.Coordination;
@@ -135,6 +138,17 @@ public record LinKv(Settings settings) implements Workload {
     @Override
     public Checker checker() {
         return new Linearizable();
+    }
+
+    @Override
+    public SafetyChecker safetyChecker() {
+        return SafetyChecker.of(history -> DurabilityChecker.unwritten(history)
+                .or(() -> DurabilityChecker.forgotten(history)).or(() -> FailedCasChecker.in(history)));
+    }
+
+    @Override
+    public boolean expectsFailover() {
+        return true;
     }
 
     @Override

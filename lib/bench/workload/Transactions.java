@@ -2,12 +2,17 @@ package bench.workload;
 
 import module java.base;
 import bench.check.Checker;
+import bench.check.DurabilityChecker;
 import bench.check.KeyAccess;
+import bench.check.SafetyChecker;
+import bench.check.Violation;
 import bench.check.elle.ListAppend;
 import bench.check.elle.Mop;
 import bench.check.elle.RwRegister;
 import bench.check.liveness.Coordination;
+import bench.check.liveness.LivenessChecker;
 import bench.history.History;
+import bench.history.Op;
 import bench.history.format.Keyword;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -93,6 +98,20 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
     @Override
     public Checker checker() {
         return ofLists ? new ListAppend(settings.consistencyModels()) : new RwRegister(settings.consistencyModels());
+    }
+
+    @Override
+    public SafetyChecker safetyChecker() {
+        return (history, audited) -> DurabilityChecker.unwritten(history)
+                .or(() -> audited.isEmpty() ? nothingRead(history) : Optional.empty()).stream().toList();
+    }
+
+    /** Weak consistency models let a write appear late, so a short run proves nothing. */
+    private static Optional<Violation> nothingRead(History history) {
+        List<Op> ops = history.ops();
+        boolean isLong = !ops.isEmpty()
+                && ops.getLast().time() - ops.getFirst().time() >= LivenessChecker.RECOVERY_NANOS;
+        return isLong ? DurabilityChecker.nothingRead(history) : Optional.empty();
     }
 
     /** Only registers need it: a list tells Elle the order of its writes. */

@@ -57,6 +57,11 @@ public record UniqueIds(Settings settings) implements Workload {
         return UniqueIds::check;
     }
 
+    @Override
+    public boolean survivesKills() {
+        return true;
+    }
+
     /** Checks that no operation {@code generate} got an id that another one got: Jepsen's {@code unique-ids}. */
     public static Verdict check(History history) {
         List<Op> generated = history.clientOps().filter(op -> op.f().equals("generate")).toList();

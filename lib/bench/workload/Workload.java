@@ -2,6 +2,8 @@ package bench.workload;
 
 import module java.base;
 import bench.check.Checker;
+import bench.check.SafetyChecker;
+import bench.check.Violation;
 import bench.check.liveness.Coordination;
 import bench.history.History;
 import bench.history.Op;
@@ -45,6 +47,36 @@ public interface Workload {
 
     /** Judges the history. Availability and messages are judged elsewhere. */
     Checker checker();
+
+    /** A new checker for wrong replies that upstream Maelstrom accepts. */
+    default SafetyChecker safetyChecker() {
+        return (_, _) -> List.of();
+    }
+
+    /** A reply that deserves a warning, but never fails a test. */
+    default Optional<Violation> oddReply(History history) {
+        return Optional.empty();
+    }
+
+    /** Says why upstream Maelstrom would give no verdict on this history. */
+    default Optional<String> upstreamCaveat(History history) {
+        return Optional.empty();
+    }
+
+    /** Whether a majority that serves nothing deserves a warning. It does not if keys commonly have fixed owners. */
+    default boolean expectsFailover() {
+        return false;
+    }
+
+    /** Whether the usual solution keeps nothing in memory that it needs after a kill. */
+    default boolean survivesKills() {
+        return false;
+    }
+
+    /** Whether all operations from this one on are final, although they are not flagged so. */
+    default boolean beginsFinalPhase(Op op) {
+        return false;
+    }
 
     /** A request that every node must answer before the first operation, or null. */
     default ObjectNode setup() {

@@ -53,7 +53,7 @@ class LatenessTest {
         List<Long> due = new ArrayList<>();
         lateLoop(loop -> {
             Fates fates = new Fates(new Latency(Latency.Distribution.CONSTANT, 100), 1);
-            Network network = new Network(loop, fates, new DeliveryCost(0), Journal.NOBODY);
+            Network network = new Network(loop, fates, new DeliveryCost(0, _ -> false), Journal.NOBODY);
             network.add("n0", new Receiver() {
                 @Override
                 public void expect(Message message, long dueNanos) {

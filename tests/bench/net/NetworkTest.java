@@ -32,7 +32,7 @@ class NetworkTest {
     private final List<String> sent = new ArrayList<>();
     private final List<String> arrivals = new ArrayList<>();
     private final List<String> losses = new ArrayList<>();
-    private final DeliveryCost hop = new DeliveryCost(HOP_NANOS);
+    private final DeliveryCost hop = new DeliveryCost(HOP_NANOS, Op::seeksToBeginning);
     private final Network network = new Network(loop, fates, hop, (nanos, event) -> {
         hop.record(nanos, event);
         if (event instanceof Event.Lost(long id, _, _, Event.Cause why)) {

@@ -3,9 +3,11 @@ package bench.check.kafka;
 import module java.base;
 import bench.base.text.Nouns;
 import bench.base.text.Times;
+import bench.check.DurabilityChecker;
+import bench.check.SafetyChecker;
 import bench.check.Violation;
 import bench.history.Event;
-import bench.history.Journal;
+import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
 import tools.jackson.databind.JsonNode;
@@ -18,7 +20,7 @@ import tools.jackson.databind.JsonNode;
  * itself, may show them late, may keep either the highest offset or the last one, and may answer 0 or less for a key
  * that has none.
  */
-public final class CommittedOffsetsChecker implements Journal {
+public final class CommittedOffsetsChecker implements SafetyChecker {
 
     private static final String COMMIT = "commit_offsets";
     private static final String LIST = "list_committed_offsets";
@@ -154,6 +156,12 @@ public final class CommittedOffsetsChecker implements Journal {
     private static String listing(Request request, String key, JsonNode offsets, long nanos) {
         return "At %s, %s listed %s for key %s".formatted(Times.seconds(nanos), request.node,
                 offsets.has(key) ? "the committed offset " + offsets.get(key) : "no committed offset", Json.write(key));
+    }
+
+    /** A polled message that nobody sent explains wrong offsets, too. */
+    @Override
+    public List<Violation> violations(History history, List<Violation> audited) {
+        return DurabilityChecker.unwritten(history).map(List::of).orElseGet(this::violations);
     }
 
     /** What is wrong with the replies so far. */

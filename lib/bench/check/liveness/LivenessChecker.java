@@ -18,7 +18,7 @@ public final class LivenessChecker {
     public static final String FAILED_REQUESTS = "failed-requests";
 
     /** How long nodes may take to recover or to elect a leader: as long as Maelstrom waits before its final reads. */
-    static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
+    public static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** A node that serves nothing for as long as a client waits for a reply is not just busy. */
     static final long OUTAGE_NANOS = TimeUnit.SECONDS.toNanos(5);

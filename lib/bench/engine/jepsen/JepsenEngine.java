@@ -7,9 +7,9 @@ import bench.base.os.Children;
 import bench.base.shell.Words;
 import bench.base.term.Printable;
 import bench.base.term.StatusLine;
+import bench.check.SafetyChecker;
 import bench.check.Status;
 import bench.check.Verdict;
-import bench.check.kafka.CommittedOffsetsChecker;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.RunFlag;
@@ -18,7 +18,6 @@ import bench.history.History;
 import bench.history.Recording;
 import bench.history.format.EdnMap;
 import bench.net.Cluster;
-import bench.net.Message;
 import bench.node.LaunchSpec;
 import bench.node.LineReader;
 import bench.program.Builder;
@@ -232,10 +231,10 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
         }
         Stories stories = new Stories(options.workload(), history, recording::replay);
         List<Cluster.Warning> deaf = deafNodes(recording);
-        CommittedOffsetsChecker commits = new CommittedOffsetsChecker(Message::isClient);
-        recording.replay(commits);
+        SafetyChecker safety = options.newWorkload().safetyChecker();
+        recording.replay(safety);
         RequirementChecker requirements = new RequirementChecker(options, history,
-                deaf.stream().map(Cluster.Warning::node).toList(), commits, List.of());
+                deaf.stream().map(Cluster.Warning::node).toList(), safety, List.of());
         Map<String, Verdict> verdicts = Judge.judge(options, history);
         verdicts.putAll(requirements.verdicts());
         List<Incident> incidents = new ArrayList<>(Incident.ofDeafNodes(deaf));

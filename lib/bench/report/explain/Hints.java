@@ -21,11 +21,6 @@ public final class Hints {
     private Hints() {
     }
 
-    /** The lines of a hint, with these values in it. */
-    public static List<String> named(String name, Object... values) {
-        return Hint.named(name, values).lines();
-    }
-
     /** Whether an explanation has traced its violation to a store that answered with an old value. */
     public static boolean blamesStaleRead(Story story) {
         return story.advice().is("stale") || story.advice().is("two-replicas");

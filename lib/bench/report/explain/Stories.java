@@ -2,6 +2,7 @@ package bench.report.explain;
 
 import module java.base;
 import bench.base.text.Times;
+import bench.check.Anomaly.Trait;
 import bench.check.Anomaly;
 import bench.check.Verdict;
 import bench.check.Violation;
@@ -30,20 +31,6 @@ import bench.run.result.Judge;
 
 /** Explains what went wrong in a run, based on its history and its journal. */
 public final class Stories {
-
-    /** Anomalies whose explanations mention partitions, kills and silence themselves. */
-    private static final Set<String> TELL_THEMSELVES = Set.of("lost", "duplicate-id");
-
-    /** Anomalies whose first value stands in no message. That of all others is a key, an id or an element. */
-    private static final Set<String> WITHOUT_SUBJECT = Set.of("wrong-total", Judge.LIMITS);
-
-    /** Anomalies of nodes that took the same changes in different orders. */
-    private static final Set<String> OF_AN_ORDER = Set.of("inconsistent-offsets", "duplicate", "diverged-replicas",
-            "not-linearizable", "incompatible-order");
-
-    /** Anomalies that have other causes than a node which began with old values. */
-    private static final Set<String> WITHOUT_OLD_VALUES = Set.of("left-over", "forgotten-key", "echo-mismatch",
-            "duplicate-id", "lost", Judge.LIMITS, Violation.NOTHING_TO_JUDGE);
 
     private static final Set<Integer> REFUSALS = Set.of(10, 12);
 
@@ -99,7 +86,7 @@ public final class Stories {
 
     /** Whether the violation is that requests failed. Failed operations can also be part of a wrong order. */
     private static boolean isOfFailedRequests(Violation violation) {
-        boolean isOfOrder = OF_AN_ORDER.contains(violation.anomaly())
+        boolean isOfOrder = Trait.ORDERING.holdsFor(violation)
                 || TxnAnomalyExplainer.areIn(violation) && Anomaly.named(violation.anomaly()).meaning() != null;
         return !isOfOrder && !violation.operations().isEmpty()
                 && violation.operations().stream().allMatch(op -> op.error() != null);
@@ -176,7 +163,7 @@ public final class Stories {
                 violation.operations().stream().map(Op::index).toList(),
                 new Story.Clues(subject(violation), List.of(), List.of()));
         if (run.leftOver().isPresent() && !isPlaceholder(run.leftOver().get())
-                && !isOfFailedRequests(violation) && !WITHOUT_OLD_VALUES.contains(violation.anomaly())) {
+                && !isOfFailedRequests(violation) && !Trait.OWN_CAUSE.holdsFor(violation)) {
             Violation cause = run.leftOver().get();
             return usual.shortened(MOST_LINES_OF_AN_EFFECT).and(cause.proof().lines(run.clients()))
                     .withHint(Hint.of(Anomaly.named(cause.anomaly()).hint()));
@@ -188,7 +175,7 @@ public final class Stories {
 
     /** What all messages mention that matter, as a filter takes it; empty if there is nothing. */
     private static String subject(Violation violation) {
-        Object value = violation.values().isEmpty() || WITHOUT_SUBJECT.contains(violation.anomaly())
+        Object value = violation.values().isEmpty() || Trait.NO_SUBJECT.holdsFor(violation)
                 || isOfFailedRequests(violation) ? null : violation.values().getFirst();
         return value instanceof String text ? text : value instanceof Number ? Json.write(value) : "";
     }
@@ -201,7 +188,7 @@ public final class Stories {
 
     /** Adds which change overtook another one, if that explains the violation. */
     private Story withOrder(Story told, Violation violation) {
-        return !OF_AN_ORDER.contains(violation.anomaly()) ? told : ReorderingExplainer.of(violation, run)
+        return !Trait.ORDERING.holdsFor(violation) ? told : ReorderingExplainer.of(violation, run)
                 .map(cause -> told.and(cause.lines()).withHint(Hint.named(cause.hint()))
                         .withClues(new Story.Clues(told.clues().value(), cause.messages(), List.of()))).orElse(told);
     }
@@ -325,7 +312,7 @@ public final class Stories {
 
     /** What else happened between the operations that prove a violation: faults, and silence between nodes. */
     private List<String> circumstances(Violation violation) {
-        if (TELL_THEMSELVES.contains(violation.anomaly()) || violation.operations().isEmpty()
+        if (Trait.EXPLAINS_FAULTS.holdsFor(violation) || violation.operations().isEmpty()
                 || isRefusal(violation.operations().getFirst()) || isOfOneNode(violation)) {
             return List.of();
         }

@@ -50,11 +50,16 @@ public record Diagnosis(TestOptions test, Stories stories, List<Incident> incide
 
     /** The findings of a run that a node has broken. The explanation of that quotes the node's exceptions. */
     public Findings ofBroken(NodeFailure broken, Story breakdown) {
-        boolean mayFollow = broken.kind() == NodeFailure.Kind.PROTOCOL; // as when init gets no usable answer
         return new Findings(inOrderOfTime().stream().map(Incident::finding)
                 .filter(finding -> finding.kind() != Kind.EXCEPTION)
-                .map(finding -> mayFollow ? finding.with(Severity.ERROR) : finding).toList())
+                .map(finding -> mayFollow(broken, finding) ? finding.with(Severity.ERROR) : finding).toList())
                 .and(List.of(Finding.error(Kind.BREAKDOWN, breakdown)));
+    }
+
+    /** Any incident may leave init without a usable answer. A line that is no message may say why a node ended. */
+    private static boolean mayFollow(NodeFailure broken, Finding incident) {
+        return broken.kind() == NodeFailure.Kind.PROTOCOL
+                || broken.kind() == NodeFailure.Kind.CRASH && incident.kind() == Kind.DEAF_NODE;
     }
 
     private List<Incident> inOrderOfTime() {

@@ -45,7 +45,7 @@ public final class Remarks {
     public synchronized List<String> notes() {
         if (notes == null) {
             List<String> all = new ArrayList<>(notesOfRun);
-            Caveats.alwaysEmptyKey(history, options).ifPresent(all::add);
+            options.newWorkload().upstreamCaveat(history).ifPresent(all::add);
             notes = List.copyOf(all);
         }
         return notes;

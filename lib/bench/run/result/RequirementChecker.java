@@ -2,14 +2,10 @@ package bench.run.result;
 
 import module java.base;
 import bench.base.text.Nouns;
-import bench.check.DurabilityChecker;
-import bench.check.ReadChecker;
 import bench.check.Requirement;
+import bench.check.SafetyChecker;
 import bench.check.Verdict;
 import bench.check.Violation;
-import bench.check.kafka.CommittedOffsetsChecker;
-import bench.check.kafka.FirstPollChecker;
-import bench.check.linear.FailedCasChecker;
 import bench.check.liveness.LivenessChecker;
 import bench.check.liveness.MajorityChecker;
 import bench.history.History;
@@ -17,7 +13,6 @@ import bench.history.Op;
 import bench.history.OpError;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.TestOptions;
-import bench.run.TestRun;
 
 /**
  * Checks a run of any engine for what upstream Maelstrom accepts, although the node does not work. The violations of a
@@ -30,21 +25,21 @@ public final class RequirementChecker {
     private final TestOptions options;
     private final History history;
     private final List<String> deafNodes;
-    private final CommittedOffsetsChecker commits;
+    private final SafetyChecker safety;
     private final List<Violation> audited;
     private final Map<Requirement, List<Violation>> violations = new ConcurrentHashMap<>();
 
     /**
      * @param deafNodes the nodes that Maelstrom stopped listening to
-     * @param commits   has read the run's journal
+     * @param safety    the workload's checker, which has read the run's journal
      * @param audited   the violations of safety that a closing audit has found; upstream Maelstrom has no audit
      */
     public RequirementChecker(TestOptions options, History history, Collection<String> deafNodes,
-                              CommittedOffsetsChecker commits, List<Violation> audited) {
+                              SafetyChecker safety, List<Violation> audited) {
         this.options = options;
         this.history = history;
         this.deafNodes = deafNodes.stream().distinct().toList();
-        this.commits = commits;
+        this.safety = safety;
         this.audited = audited;
     }
 
@@ -62,7 +57,7 @@ public final class RequirementChecker {
         Stream.of(Requirement.values()).filter(each -> !options.required().contains(each))
                 .forEach(each -> advice.put(each.toString(), Verdict.of(Map.of(), violations(each))));
         if (violations(Requirement.SAFETY).isEmpty() && !hasOwnRequests()) {
-            advice.put("replies", Verdict.of(Map.of(), oddReply().stream().toList()));
+            advice.put("replies", Verdict.of(Map.of(), options.newWorkload().oddReply(history).stream().toList()));
         }
         if (violations(Requirement.LIVENESS).isEmpty()) {
             advice.put("answers", Verdict.of(Map.of(), liveness().map(LivenessChecker::warnings).orElse(List.of())));
@@ -75,7 +70,8 @@ public final class RequirementChecker {
         return violations.computeIfAbsent(requirement, _ -> switch (requirement) {
             case LIVENESS -> deafness().or(() -> liveness().flatMap(checker -> checker.violation(options.stress())))
                     .stream().toList();
-            case SAFETY -> hasOwnRequests() ? List.of() : Stream.concat(audited.stream(), wrongReads()).toList();
+            case SAFETY -> hasOwnRequests() ? List.of()
+                    : Stream.concat(audited.stream(), safety.violations(history, audited).stream()).toList();
             case MAJORITY -> stalledMajority().stream().toList();
         });
     }
@@ -97,9 +93,8 @@ public final class RequirementChecker {
                 : Optional.empty();
     }
 
-    /** Other workloads commonly have a fixed owner for each key, which is no reason for a warning. */
     private Optional<Violation> stalledMajority() {
-        boolean applies = options.required().contains(Requirement.MAJORITY) || options.workload().equals("lin-kv");
+        boolean applies = options.required().contains(Requirement.MAJORITY) || options.newWorkload().expectsFailover();
         return applies && hasFailuresToCheck() ? MajorityChecker.in(history, options.settings().nodes(), this::nodeOf)
                 : Optional.empty();
     }
@@ -113,39 +108,6 @@ public final class RequirementChecker {
                 .limit(1).toList();
         return Optional.of(new Violation(DEAF_NODE, List.of(), unanswered,
                 _ -> List.of("Maelstrom stopped listening to " + Nouns.list(deafNodes) + ".")));
-    }
-
-    private Stream<Violation> wrongReads() {
-        return switch (options.workload()) {
-            case "broadcast", "g-set" -> unwritten().stream();
-            case "g-counter", "pn-counter" ->
-                    DurabilityChecker.leftOver(history).or(() -> ReadChecker.impossibleTotal(history)).stream();
-            case "kafka" -> unwritten().map(Stream::of).orElseGet(() -> commits.violations().stream());
-            case "lin-kv" -> unwritten().or(() -> DurabilityChecker.forgotten(history))
-                    .or(() -> FailedCasChecker.in(history)).stream();
-            case "txn-rw-register", "txn-list-append" -> unwritten().or(this::nothingRead).stream();
-            default -> Stream.empty();
-        };
-    }
-
-    /** More values than clients wrote point to an earlier run, which says more than one of these values does. */
-    private Optional<Violation> unwritten() {
-        return ReadChecker.unwrittenValue(history).map(found -> DurabilityChecker.leftOver(history).orElse(found));
-    }
-
-    /** Weak consistency models let a write appear late, so a short run proves nothing. */
-    private Optional<Violation> nothingRead() {
-        boolean isLong = !history.ops().isEmpty()
-                && history.ops().getLast().time() - history.ops().getFirst().time() >= TestRun.RECOVERY_NANOS;
-        return isLong && audited.isEmpty() ? DurabilityChecker.nothingRead(history) : Optional.empty();
-    }
-
-    private Optional<Violation> oddReply() {
-        return switch (options.workload()) {
-            case "broadcast", "g-set" -> ReadChecker.repeatedElement(history);
-            case "kafka" -> FirstPollChecker.skippedStart(history);
-            default -> Optional.empty();
-        };
     }
 
     private String nodeOf(Op op) {

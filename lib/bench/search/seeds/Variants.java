@@ -46,7 +46,6 @@ public record Variants(List<TestOptions> all) {
     private static final List<String> STOPS = List.of("pause", "pause,partition",
             "pause,partition,loss,duplicate,reorder,clock");
     private static final List<String> KILLS = List.of("kill", "kill,pause,partition,clock");
-    private static final Set<String> KEEP_NOTHING = Set.of("unique-ids", "g-counter", "pn-counter");
 
     /** How quickly clients ask in a run that asks nothing else than the level: operations a second. */
     private static final List<Integer> RATES = List.of(100, 50, 20);
@@ -100,7 +99,7 @@ public record Variants(List<TestOptions> all) {
         if (challenge.settings().nodes().size() > 1) {
             add(all, CLIENTS, null, LATENCIES, STOPS);
         }
-        if (KEEP_NOTHING.contains(challenge.workload())) {
+        if (challenge.newWorkload().survivesKills()) {
             add(all, CLIENTS, null, LATENCIES, KILLS);
         }
         return new Variants(List.copyOf(all));

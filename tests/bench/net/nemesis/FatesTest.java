@@ -21,7 +21,7 @@ class FatesTest {
         EventLoop loop = new EventLoop(new Clock.Virtual());
         Fates fates = new Fates(new Latency(Latency.Distribution.EXPONENTIAL, 100), seed);
         faults.accept(fates);
-        Network network = new Network(loop, fates, new DeliveryCost(0), Journal.NOBODY);
+        Network network = new Network(loop, fates, new DeliveryCost(0, _ -> false), Journal.NOBODY);
         Map<String, List<Long>> arrivals = new TreeMap<>();
         network.add("n0", _ -> { });
         for (String dest : List.of("n1", "n2")) {

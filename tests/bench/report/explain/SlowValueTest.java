@@ -5,7 +5,7 @@ import module java.base;
 import bench.check.SetFull;
 import bench.history.Event;
 import bench.history.History;
-import bench.report.explain.Hints;
+import bench.report.explain.Hint;
 import bench.report.explain.Stories;
 import bench.report.explain.Story;
 import bench.run.TestOptions;
@@ -50,18 +50,18 @@ class SlowValueTest {
         assertEquals(List.of("The slowest value, 7, took 3 hops along the suggested topology: n0 → n1 → n2 → n3.",
                 "It arrived at 2.40 s, after 2400 ms in the network and 0 ms in nodes."), stories.getLast().lines());
         assertEquals(List.of(1L, 2L, 3L), stories.getLast().clues().messages());
-        assertEquals(Hints.named("suggested-topology"), stories.getLast().hint());
+        assertEquals(Hint.named("suggested-topology").lines(), stories.getLast().hint());
     }
 
     @Test
     void aNodeThatChoseItsOwnNeighboursIsNotToldToDoSo() {
         Story story = explain(STAR, 0, 800).getLast();
         assertTrue(story.lines().getFirst().contains("took 3 hops: "), story::toString);
-        assertEquals(Hints.named("long-route"), story.hint());
+        assertEquals(Hint.named("long-route").lines(), story.hint());
     }
 
     @Test
     void theRouteIsNotBlamedIfNodesHeldTheValueBack() {
-        assertEquals(Hints.named("held-back"), explain(LINE, 700, 100).getLast().hint());
+        assertEquals(Hint.named("held-back").lines(), explain(LINE, 700, 100).getLast().hint());
     }
 }

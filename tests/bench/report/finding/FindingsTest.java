@@ -118,6 +118,24 @@ class FindingsTest {
     }
 
     @Test
+    void aMissingHandlerIsFoundWhateverTheNodesAreCalled() throws IOException {
+        Files.writeString(folder.resolve("node.java"), Files.readString(Shell.home()
+                .resolve("lib/examples/flooding.java")).replace("../Maelstrom", Shell.home() + "/lib/Maelstrom")
+                .replace("new News(request.message())", "new BroadcastOk()"));
+        Shell.Result result = maelstrom("test -w broadcast --bin node.java --nodes a,b --time-limit 5 --seed 1");
+        assertTrue(result.out().contains("could not handle a message of another node: no handler"), result.out());
+    }
+
+    @Test
+    void theLineThatANodePrintedBeforeItEndedLeads() throws IOException {
+        assertTrue(Files.writeString(folder.resolve("node"), "#!/bin/sh\necho 'no config'\n").toFile()
+                .setExecutable(true));
+        Shell.Result result = maelstrom("test -w echo --bin ./node --node-count 1");
+        assertEquals(Kind.DEAF_NODE, leading().kind(), result.out());
+        assertTrue(result.out().contains("no config"), result.out());
+    }
+
+    @Test
     void aStackTraceIsFoundBeforeItsExceptionAndAfterIt() {
         LoggedMistakes log = new LoggedMistakes();
         """

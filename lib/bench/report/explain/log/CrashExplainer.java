@@ -8,7 +8,7 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.node.NodeFailure;
 import bench.node.stack.Frame;
-import bench.report.explain.Hints;
+import bench.report.explain.Hint;
 import bench.report.explain.Run;
 import bench.report.explain.Story;
 
@@ -121,7 +121,7 @@ public final class CrashExplainer implements Journal {
         String whole = String.join("\n", log);
         List<String> hint = new ArrayList<>(LoggedMistakes.cause(whole).stream().toList());
         SourceLocation.in(whole).or(() -> SourceLocation.in(broken.reason()))
-                .ifPresent(place -> hint.addAll(Hints.named("place", place.line(), place.file())));
+                .ifPresent(place -> hint.addAll(Hint.named("place", place.line(), place.file()).lines()));
         return new Story(lines, hint, List.of(),
                 new Story.Clues("", last == null ? List.of() : List.of(last.id()), log));
     }
