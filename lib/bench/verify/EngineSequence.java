@@ -5,7 +5,6 @@ import bench.check.Status;
 import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.Engines;
-import bench.engine.sim.SimulationProbe;
 import bench.node.NodeFailure;
 import bench.report.finding.Finding;
 import bench.run.result.Figures;
@@ -82,7 +81,7 @@ record EngineSequence(Engines engines, TestSpec spec, TestListener listener) {
             Outcome restarted = singleRun(request,
                     engine.isRepeatable() ? engines.liveBecause(whyGivenUp(outcome.result())) : engine);
             List<Finding> warnings = runaway.isEmpty() ? List.of()
-                    : List.of(outcome.result().findings().ranked().getFirst().with(Finding.Severity.WARNING));
+                    : outcome.result().findings().withErrorsAsWarnings().problems();
             return restarted.decidedBy(restarted.engine(), restarted.result().with(warnings));
         } else if (spec.level().isPresent() && outcome.result().ending() == Status.REFUSED) {
             return runOnce(request, engines.quickest(request), isLast);
@@ -122,7 +121,7 @@ record EngineSequence(Engines engines, TestSpec spec, TestListener listener) {
     /** A scorecard shows this without the output before it. */
     private static String whyGivenUp(Engine.Result result) {
         return "the simulator gave up, because " + result.checked().map(run -> run.outcome().broken())
-                .map(broken -> "node " + broken.node() + " " + SimulationProbe.firstClause(broken.reason()))
+                .map(broken -> "node " + broken.node() + " " + broken.headline())
                 .orElse("the script behaves differently as a process");
     }
 

@@ -6,6 +6,7 @@ import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.RunFlag;
 import bench.engine.SimEngine;
+import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.report.StoredRun;
@@ -92,7 +93,8 @@ public final class Investigation {
         Steps steps = new Steps();
         player.play(options, steps);
         NoReturn.Answer answer;
-        boolean isInJvm = engine.sharesJvm(request); // then a run is so short that a second core does not pay off
+        // A run in this JVM is so short that a second core does not pay off.
+        boolean isInJvm = engine.runtime(request) instanceof NodeRuntime.SharedJvm;
         try (SimulationPool pool = new SimulationPool(isInJvm ? 1 : context.processors(),
                 () -> engine.player(request))) {
             answer = new NoReturn(options, steps, pool, run.result()::failsLike,

@@ -10,7 +10,7 @@ import bench.engine.Engine.Request;
 import bench.engine.Engines;
 import bench.engine.Fallback;
 import bench.engine.SimEngine;
-import bench.engine.sim.SimulationProbe.PatchedGo;
+import bench.engine.sim.NodeRuntime.PatchedGo;
 import bench.node.go.GoPatchException;
 import bench.node.go.RaceBuild;
 import bench.node.go.StallingBuild;
@@ -50,8 +50,8 @@ final class RaceCheck {
      * @param waitsForLibrary whether to wait if Go's library has not been compiled for the race detector yet
      */
     static Optional<RaceCheck> begin(Engines engines, Request request, boolean waitsForLibrary) {
-        return request.usesHelper() ? Optional.empty() : engines.sim().programs().patchedGo(request)
-                .map(program -> new RaceCheck(engines, request, program, waitsForLibrary));
+        return engines.sim().runtime(request) instanceof PatchedGo program
+                ? Optional.of(new RaceCheck(engines, request, program, waitsForLibrary)) : Optional.empty();
     }
 
     /** Plays the runs. If that is not possible, it prints why, and returns nothing. */

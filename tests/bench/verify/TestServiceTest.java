@@ -78,6 +78,15 @@ class TestServiceTest {
         assertTrue(service.run(CORRECT, TestListener.NONE).isValid());
     }
 
+    @Test
+    void aStormStaysAWarningAfterTheRestartInRealTime() throws Exception {
+        TestOptions options = TestOptions.builder("broadcast").nodeCount(2).timeLimitSeconds(1).seed(1).build();
+        TestResult result = service.run(TestSpec.of(Shell.home() + "/tests/benchmarks/nodes/traffic.java", options)
+                .withArgs(List.of("pingpong")).with(TestSpec.Rule.NO_UPSTREAM, TestSpec.Rule.ONCE), events::add);
+        assertTrue(events.contains(TestEvent.Notice.RESTARTING_IN_REAL_TIME), events::toString);
+        assertTrue(result.findings().warning().contains("storm"), result.findings()::toString);
+    }
+
     private TestSpec throwing() throws IOException {
         Files.writeString(folder.resolve("throwing.java"), Files.readString(Shell.home().resolve("echo.java"))
                 .replace("lib/", Shell.home() + "/lib/").replace("request.echo()", "fail()")
