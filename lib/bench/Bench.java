@@ -29,7 +29,7 @@
 import bench.base.Context;
 import bench.base.os.CommandLauncher;
 import bench.base.os.ShutdownHook;
-import bench.cli.Cli;
+import bench.cli.main.Cli;
 import bench.node.jvm.NodeConsole;
 import bench.run.Simulator;
 import bench.verify.BatchTest;

@@ -43,6 +43,8 @@ class LayersTest {
             report   | base, history, net, check, workload, program, node, run
             engine   | base, history, net, check, workload, program, node, run, scenario, report
             search   | base, history, net, check, workload, program, node, run, scenario, report, engine
+            verify   | base, history, net, check, workload, program, node, run, scenario, report, engine, search
+            course   | base, history, net, check, workload, program, node, run, scenario, report, engine, search, verify
             """)
     void aPackageUsesOnlyThese(String layer, String below) {
         assertTrue(CLASSES.stream().anyMatch(resideInAPackage("bench." + layer + "..")), "there is no such package");
@@ -65,6 +67,11 @@ class LayersTest {
     @Test
     void noLayersNeedEachOther() {
         slices().matching("bench.(*)..").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    @Test
+    void noPackagesOfTheCommandLineNeedEachOther() {
+        slices().matching("bench.(**)").should().beFreeOfCycles().check(CLASSES.that(resideInAPackage("bench.cli..")));
     }
 
     @Test

@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 public abstract class Subcommand implements Callable<Integer> {
 
     @ParentCommand
-    public Cli cli;
+    public RootCommand cli;
 
     @Spec
     public CommandSpec spec;

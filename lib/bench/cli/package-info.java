@@ -1,5 +1,5 @@
 /**
- * The command line. {@link Cli} dispatches to the subcommands, which are in the packages below. Only they know picocli.
- * Uses all other packages.
+ * The command line. {@link bench.cli.main.Cli} dispatches to each {@link Subcommand} in the packages below. Only they
+ * know picocli. Uses all other packages.
  */
 package bench.cli;

@@ -3,7 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.CommandLauncher;
-import bench.cli.Cli;
+import bench.cli.main.Cli;
 import org.junit.jupiter.api.Test;
 
 /** After a signal, the main thread goes on while the JVM shuts down. What fails then is no error to report. */

@@ -120,7 +120,7 @@ public final class ChallengeCommand extends Subcommand {
                 .map(option -> option.names().getFirst()));
     }
 
-    /** Options can say the same in several ways, as {@code --concurrency 2n} and {@code 4} do for two nodes. */
+    /** The same test can be typed in several ways, for example with or without an option that has its default. */
     private static OptionValues canonical(TestOptions test) {
         return CommandReader.read(Words.options(CommandWriter.withoutSeed(test, List.of())));
     }

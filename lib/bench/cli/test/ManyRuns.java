@@ -6,7 +6,7 @@ import bench.base.os.ShutdownHook;
 import bench.base.shell.Words;
 import bench.base.term.StatusLine.ProgressBar;
 import bench.check.Status;
-import bench.cli.Cli;
+import bench.cli.RootCommand;
 import bench.cli.options.HuntOptions;
 import bench.cli.print.DeterminismPrinter;
 import bench.cli.print.ExhaustivePrinter;
@@ -34,7 +34,7 @@ import bench.verify.TestService;
  *
  * @param command repeats one of the runs, once it has a seed
  */
-record ManyRuns(Cli session, Prepared test, HuntOptions hunt, Words command, TestListener printer) {
+record ManyRuns(RootCommand cli, Prepared test, HuntOptions hunt, Words command, TestListener printer) {
 
     Status run() throws IOException, InterruptedException {
         TestOptions options = test.spec().options();
@@ -42,7 +42,7 @@ record ManyRuns(Cli session, Prepared test, HuntOptions hunt, Words command, Tes
             return exhaust(hunt.exhaustive().get());
         } else if (hunt.seeds().isEmpty()) {
             DeterminismCheck check = DeterminismCheck.run(() -> crew(Variants.only(options)), options.seed());
-            new DeterminismPrinter(session.context.out()).print(check);
+            new DeterminismPrinter(cli.context.out()).print(check);
             return check.status();
         }
         Variants runs = runs();
@@ -65,9 +65,9 @@ record ManyRuns(Cli session, Prepared test, HuntOptions hunt, Words command, Tes
 
     private Status exhaust(HuntOptions.Bounds bounds) throws IOException, InterruptedException {
         TestOptions options = test.spec().options();
-        ExhaustivePrinter coverage = new ExhaustivePrinter(session.context);
+        ExhaustivePrinter coverage = new ExhaustivePrinter(cli.context);
         ExhaustiveResult result;
-        try (SimulationPool pool = new SimulationPool(session.context.processors(), this::player)) {
+        try (SimulationPool pool = new SimulationPool(cli.context.processors(), this::player)) {
             result = new Exhaustive(pool, options, Deadline.in(bounds.time())::isOver, coverage::progress)
                     .explore(bounds.messages());
         }
@@ -87,7 +87,7 @@ record ManyRuns(Cli session, Prepared test, HuntOptions hunt, Words command, Tes
     }
 
     private Sweep.Result sweep(Variants runs) throws IOException, InterruptedException {
-        Context context = session.context;
+        Context context = cli.context;
         Seeds seeds = hunt.seeds().orElseThrow();
         ProgressBar bar = new ProgressBar(context.out(), seeds.count(), "seeds");
         SweepPrinter printer = new SweepPrinter(context, hunt.isShard());
@@ -109,14 +109,14 @@ record ManyRuns(Cli session, Prepared test, HuntOptions hunt, Words command, Tes
     }
 
     private Player player() {
-        return session.engines.sim().player(test.request());
+        return cli.engines.sim().player(test.request());
     }
 
     private Crew crew(Variants runs) {
-        return session.processes.crew(test.spec().bin(), test.spec().args(), runs);
+        return cli.processes.crew(test.spec().bin(), test.spec().args(), runs);
     }
 
     private Investigation investigate(TestOptions run) {
-        return new TestService(session.engines).investigate(test.withOptions(run), printer);
+        return new TestService(cli.engines).investigate(test.withOptions(run), printer);
     }
 }

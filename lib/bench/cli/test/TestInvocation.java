@@ -7,7 +7,7 @@ import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.shell.Words;
 import bench.check.Status;
-import bench.cli.Cli;
+import bench.cli.RootCommand;
 import bench.cli.Subcommand;
 import bench.cli.course.Levels;
 import bench.cli.options.HuntOptions;
@@ -29,7 +29,7 @@ import bench.verify.TestSpec;
 /** Hands the test of one command to the {@link TestService}, and its result to the console and to files. */
 final class TestInvocation {
 
-    private final Cli session;
+    private final RootCommand cli;
     private final Context context;
     private final TestService service;
     private final Validation validation;
@@ -42,9 +42,9 @@ final class TestInvocation {
     }
 
     TestInvocation(Subcommand command, TestInput typed) {
-        this.session = command.cli;
-        this.context = session.context;
-        this.service = new TestService(session.engines);
+        this.cli = command.cli;
+        this.context = cli.context;
+        this.service = new TestService(cli.engines);
         this.validation = new Validation(command.spec, context);
         this.typed = typed;
         this.printer = new TestPrinter(context, typed.bin(),
@@ -152,8 +152,8 @@ final class TestInvocation {
         if (!hunt.isShard()) {
             context.out().print(input.notes());
         }
-        session.engines.sim().printFallback(test.request(), hunt.isShard() ? context.err() : context.out());
-        return new ManyRuns(session, test, hunt, wordsOfOneRun().startingWith("test"), printer);
+        cli.engines.sim().printFallback(test.request(), hunt.isShard() ? context.err() : context.out());
+        return new ManyRuns(cli, test, hunt, wordsOfOneRun().startingWith("test"), printer);
     }
 
     /** Runs the test again and again; its status is the last run's. */
@@ -175,10 +175,10 @@ final class TestInvocation {
     /** Starts the command again, in a JVM that waits for a debugger. */
     private int debug(String command, Prepared test) throws IOException, InterruptedException {
         require(test.engine().isRepeatable(), "--engine", test.engine().name(), "--debug needs --engine sim");
-        session.engines.sim().refusalInJvm(test.request()).ifPresent(why -> {
+        cli.engines.sim().refusalInJvm(test.request()).ifPresent(why -> {
             throw new UsageException(why);
         });
-        return session.processes.debug(typed.words().startingWith(command), test.request().file());
+        return cli.processes.debug(typed.words().startingWith(command), test.request().file());
     }
 
     /** What was typed, without these options and those that choose among runs or look into one. */

@@ -1,2 +1,2 @@
-/** The commands that run tests and searches: {@code test}, {@code why}, {@code soak} and {@code seeds}. */
+/** The commands that run tests: {@code test}, {@code challenge}, {@code why}, {@code soak} and {@code seeds}. */
 package bench.cli.test;

@@ -1,9 +1,9 @@
-package bench.cli.release;
+package bench.cli.main;
 
 import module java.base;
 import bench.base.os.CommandLauncher;
-import bench.cli.Cli;
 import bench.cli.Subcommand;
+import bench.cli.main.Cli;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 

@@ -1,4 +1,4 @@
-package bench.cli;
+package bench.cli.main;
 
 import module java.base;
 import bench.base.Context;
@@ -9,6 +9,7 @@ import bench.base.os.CommandLauncher;
 import bench.base.os.ShutdownHook;
 import bench.base.shell.Words;
 import bench.check.Status;
+import bench.cli.RootCommand;
 import bench.cli.compare.CompareCommand;
 import bench.cli.course.HintCommand;
 import bench.cli.course.NewCommand;
@@ -19,7 +20,6 @@ import bench.cli.options.Validation;
 import bench.cli.release.BuildCommand;
 import bench.cli.release.PackageCommand;
 import bench.cli.release.Prefetch;
-import bench.cli.release.TrainCommand;
 import bench.cli.runs.CleanCommand;
 import bench.cli.runs.ReportCommand;
 import bench.cli.runs.RunsCommand;
@@ -29,13 +29,10 @@ import bench.cli.test.ChallengeCommand;
 import bench.cli.test.SeedsCommand;
 import bench.cli.test.SoakCommand;
 import bench.cli.test.TestCommand;
-import bench.cli.test.TestProcess;
 import bench.cli.test.WhyCommand;
 import bench.course.Catalogue;
-import bench.engine.Engines;
 import bench.engine.jepsen.RealMaelstrom;
 import bench.program.BuildException;
-import bench.program.BuildMemo;
 import bench.program.Cache;
 import bench.program.InstallException;
 import bench.run.storage.Store;
@@ -53,7 +50,7 @@ import picocli.CommandLine;
             "Version " + Version.PROJECT},
         synopsisSubcommandLabel = "COMMAND",
         description = "Tests distributed systems. Takes the same options as upstream Maelstrom, Jepsen's test tool.")
-public final class Cli {
+public final class Cli extends RootCommand {
 
     /** Shows a folder, or else the files in it, with a program that is there. */
     private static final String PAGER = "command -v glow >/dev/null && exec glow \"$0\"; "
@@ -62,34 +59,19 @@ public final class Cli {
     @Spec
     private CommandSpec spec;
 
-    public final Context context;
-    public final Engines engines;
-    public final TestProcess processes;
     private final Cache cache;
     private final Optional<Path> maelstrom;
 
-    private Cli(Context context, CommandLauncher launcher, BuildMemo builds, Runnable beforeRealTime) {
-        this.context = context;
-        this.engines = Engines.of(context, builds, beforeRealTime);
+    private Cli(Context context, CommandLauncher launcher) {
+        super(context, launcher);
         this.cache = engines.builder().cache();
         this.maelstrom = engines.maelstrom();
-        this.processes = new TestProcess(context, launcher);
     }
 
     /** Runs a command line, and returns its exit status. */
     public static int run(Context context, CommandLauncher launcher, String... words) {
-        return run(context, launcher, BuildMemo.NONE, () -> { }, words);
-    }
-
-    /**
-     * Runs a command line as a part of another command.
-     *
-     * @param beforeRealTime is called before a test falls back to real time, where other work would disturb it
-     */
-    public static int run(Context context, CommandLauncher launcher, BuildMemo builds, Runnable beforeRealTime,
-                          String... words) {
         try {
-            return new Cli(context, launcher, builds, beforeRealTime).line(words.length > 0 ? words[0] : "")
+            return new Cli(context, launcher).line(words.length > 0 ? words[0] : "")
                     .registerConverter(Path.class, context::resolve)
                     .setOut(new PrintWriter(context.out(), true))
                     .setErr(new PrintWriter(context.err(), true))

@@ -1,4 +1,4 @@
-package bench.cli.test;
+package bench.cli;
 
 import module java.base;
 import bench.base.Context;
@@ -13,7 +13,7 @@ import bench.search.seeds.Variants;
 public record TestProcess(Context context, CommandLauncher launcher) {
 
     /** Processes that serve as {@link bench.search.pool.SeedWorker}s for these runs. */
-    Crew crew(String bin, List<String> args, Variants runs) {
+    public Crew crew(String bin, List<String> args, Variants runs) {
         Words serve = new Words(args).startingWith("test", "--serve", "--bin", bin, "--");
         return new Crew(context, launcher, command(serve), runs);
     }
@@ -23,7 +23,7 @@ public record TestProcess(Context context, CommandLauncher launcher) {
     }
 
     /** {@code --debug}: the same command in a JVM that waits for a debugger; a breakpoint stops all nodes. */
-    int debug(Words words, Path script) throws IOException, InterruptedException {
+    public int debug(Words words, Path script) throws IOException, InterruptedException {
         int port = freePort();
         ProcessBuilder builder = context.process(command(words)).inheritIO();
         builder.environment().put(Context.JAVA_OPTIONS,

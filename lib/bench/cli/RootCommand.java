@@ -1,0 +1,21 @@
+package bench.cli;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.os.CommandLauncher;
+import bench.engine.Engines;
+import bench.verify.TestService;
+
+/** What the command {@code maelstrom} provides to its subcommands. */
+public abstract class RootCommand {
+
+    public final Context context;
+    public final Engines engines;
+    public final TestProcess processes;
+
+    protected RootCommand(Context context, CommandLauncher launcher) {
+        this.context = context;
+        this.engines = new TestService(context).engines();
+        this.processes = new TestProcess(context, launcher);
+    }
+}
