@@ -87,14 +87,6 @@ public record SimEngine(SimulationProbe programs, ScriptCache scripts, FallbackP
                 + "the node.");
     }
 
-    public boolean sharesJvm(Request request) {
-        return runtime(request) instanceof SharedJvm;
-    }
-
-    public boolean canStall(Request request) {
-        return runtime(request) instanceof PatchedGo;
-    }
-
     /** Prints why the nodes are not simulated in the best way, if they are not. The engine must not refuse them. */
     public void printFallback(Request request, PrintStream out) {
         fallback(request).ifPresent(fallback -> fallbacks.print(fallback, out));
@@ -183,7 +175,7 @@ public record SimEngine(SimulationProbe programs, ScriptCache scripts, FallbackP
         return request.file().getFileName().toString();
     }
 
-    private Context context() {
+    Context context() {
         return programs.builder().context();
     }
 

@@ -139,6 +139,6 @@ public record SourceLocator(SimEngine engine, Request request) {
     }
 
     private Context context() {
-        return engine.programs().builder().context();
+        return engine.context();
     }
 }

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.io.LenientText;
 import bench.base.term.WaitNotice;
 import bench.engine.Engine.Request;
+import bench.engine.sim.NodeRuntime.PatchedGo;
 import bench.engine.sim.NodeRuntime.Preloaded;
 import bench.engine.sim.NodeRuntime.Unsupported;
 import bench.history.Event;
@@ -91,10 +92,6 @@ public final class SimulationProbe {
         }
     }
 
-    /** A Go program that was built with the patched runtime, and how it is started. */
-    public record PatchedGo(Program.GoPackage source, LaunchSpec launch) {
-    }
-
     public SimulationProbe(Builder builder) {
         this.builder = builder;
     }
@@ -103,21 +100,8 @@ public final class SimulationProbe {
         return builder;
     }
 
-    public Path answeringProgram(Request request) {
-        return patchedGo(request).orElseThrow().launch().program();
-    }
-
-    public Optional<PatchedGo> patchedGo(Request request) {
-        return runtime(request) instanceof NodeRuntime.PatchedGo go
-                ? Optional.of(new PatchedGo(go.source(), go.launch())) : Optional.empty();
-    }
-
-    public static String firstClause(String silence) {
-        return new NodeFailure("", silence).headline();
-    }
-
     /** How to start a build of the program whose goroutines stall at these lines. */
-    public synchronized LaunchSpec stallingAt(NodeRuntime.PatchedGo go, List<String> lines) {
+    public synchronized LaunchSpec stallingAt(PatchedGo go, List<String> lines) {
         return lines.isEmpty() ? go.launch() : stallingLaunches.computeIfAbsent(List.of(Tried.of(go.launch()), lines),
                 _ -> go.launch().of(new StallingBuild(builder.context(), builder.cache(), go.source()).build(lines)));
     }
@@ -164,7 +148,7 @@ public final class SimulationProbe {
     private NodeRuntime probePatched(LaunchSpec built, Program.GoPackage source, TestOptions options) {
         return remember(GoRuntimeProcess.withFixedSettings(built), launch -> {
             Trial trial = new Trial(ExternalSimNode.patchedGo(launch), options, shortPatience(), FIRST_ANSWER);
-            return new NodeRuntime.PatchedGo(source, launch, trial.failure(1).filter(trial::persistsWithNeighbours));
+            return new PatchedGo(source, launch, trial.failure(1).filter(trial::persistsWithNeighbours));
         });
     }
 

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.os.CpuAffinity;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
+import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.run.TestOptions;
@@ -52,7 +53,7 @@ public record SeedWorker(SimEngine engine, Request program) {
             if (player == null) {
                 player = engine.player(request);
                 String number = environment.get(Crew.Worker.NUMBER);
-                if (number != null && !engine.sharesJvm(request)) {
+                if (number != null && !(engine.runtime(request) instanceof NodeRuntime.SharedJvm)) {
                     CpuAffinity.stay(Integer.parseInt(number));
                 }
                 out.println(READY);
