@@ -5,7 +5,6 @@ import bench.check.Status;
 import bench.cli.Subcommand;
 import bench.engine.Engine.Request;
 import bench.run.TestOptions;
-import bench.scenario.CommandReader;
 import bench.search.pool.SeedWorker;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,6 +31,8 @@ public final class TestCommand extends Subcommand {
 
     /** What the words after {@code test} say of a test. */
     public static TestOptions parse(List<String> words) {
-        return CommandReader.read(words, _ -> { }).options();
+        TestFlags flags = new TestFlags();
+        flags.parser().parseArgs(words.toArray(String[]::new));
+        return flags.test.values().options();
     }
 }

@@ -52,12 +52,15 @@ final class TestFlags {
     @Parameters(index = "0..*", paramLabel = "ARGS", description = "Arguments after -- are passed to every node.")
     List<String> args = new ArrayList<>();
 
+    CommandLine parser() {
+        return new CommandLine(this).setOverwrittenOptionsAllowed(true).setExpandAtFiles(false);
+    }
+
     /** Parses arguments that come from a file. An error names their source. */
     static TestFlags parse(String source, List<String> words, Context context) {
         TestFlags flags = new TestFlags();
         try {
-            new CommandLine(flags).registerConverter(Path.class, context::resolve).setOverwrittenOptionsAllowed(true)
-                    .setExpandAtFiles(false).parseArgs(words.toArray(String[]::new));
+            flags.parser().registerConverter(Path.class, context::resolve).parseArgs(words.toArray(String[]::new));
         } catch (ParameterException e) {
             throw new UsageException(source + ": " + Validation.explain(e, "test"));
         }

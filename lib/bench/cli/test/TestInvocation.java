@@ -84,10 +84,11 @@ final class TestInvocation {
             return runOne(input, test).ending().status();
         } else if (awaitsDebugger(test)) {
             return debug("test", test);
-        } else if (hunt.exhaustive().isPresent() || hunt.seeds().isPresent() || hunt.ofMany().isPresent()) {
-            return announceMany(input, test).run().status();
         }
-        context.out().print(input.notes());
+        announce(input);
+        if (hunt.exhaustive().isPresent() || hunt.seeds().isPresent() || hunt.ofMany().isPresent()) {
+            return manyRuns(hunt, test).run().status();
+        }
         return runOne(input, test).ending().status();
     }
 
@@ -102,8 +103,9 @@ final class TestInvocation {
                     + "are debugged in real time, with maelstrom test --debug");
             return debug("why", test);
         }
-        ManyRuns many = announceMany(input, test);
+        announce(input);
         require(hunt.exhaustive().isEmpty(), "why explains one run: test --exhaustive finds it and keeps its scenario");
+        ManyRuns many = manyRuns(hunt, test);
         Optional<Prepared> failing = hunt.seeds().isPresent() ? many.firstFailure() : Optional.of(test);
         if (failing.isEmpty()) {
             return Status.VALID.status();
@@ -146,12 +148,14 @@ final class TestInvocation {
         }
     }
 
-    /** Many runs are not printed one by one, so this prints what the first would say about fallbacks. */
-    private ManyRuns announceMany(TestInput input, Prepared test) {
-        HuntOptions hunt = input.flags().hunt;
-        if (!hunt.isShard()) {
+    private void announce(TestInput input) {
+        if (!input.flags().hunt.isShard()) {
             context.out().print(input.notes());
         }
+    }
+
+    /** Many runs are not printed one by one, so this prints what the first would say about fallbacks. */
+    private ManyRuns manyRuns(HuntOptions hunt, Prepared test) {
         cli.engines.sim().printFallback(test.request(), hunt.isShard() ? context.err() : context.out());
         return new ManyRuns(cli, test, hunt, wordsOfOneRun().startingWith("test"), printer);
     }
