@@ -105,7 +105,7 @@ public enum CostModel {
     /** What a run will cost if its nodes send few messages. */
     public double millis(TestOptions test) {
         double rate = Math.min(test.rate(), test.settings().concurrency() * MOST_OPERATIONS_OF_A_CLIENT);
-        double operations = test.plan() != null ? test.plan().calls().size() : seconds(test) * rate;
+        double operations = test.hasPlan() ? test.plan().calls().size() : seconds(test) * rate;
         return millis(test, operations * (2 + (test.settings().nodes().size() - 1) * REPLICATION));
     }
 
@@ -123,7 +123,7 @@ public enum CostModel {
     }
 
     private static double seconds(TestOptions test) {
-        return test.plan() != null ? SCENARIO_SECONDS
+        return test.hasPlan() ? SCENARIO_SECONDS
                 : test.timeLimitSeconds() * (1.0 + Stress.of(test).extraRounds(test.newWorkload()));
     }
 }

@@ -196,7 +196,7 @@ public interface Engine {
             List<String> separate = startsHere() ? List.of() : args;
             String bin = !startsHere() ? file().toString() : ShellWords.join(Stream.concat(program.words().stream(),
                     args.stream().skip(program.args().size())).toList());
-            StoredCommand test = new StoredCommand(engine.name(), options.plan() == null
+            StoredCommand test = new StoredCommand(engine.name(), !options.hasPlan()
                     ? CommandWriter.write(options, engine.isRepeatable(), List.of("--bin", bin), separate)
                     : List.of("test", "--scenario", store.writeScenario(
                             new Scenario("", options, separate, "").write()).toString(), "--bin", bin));

@@ -112,7 +112,7 @@ record FailureDisplay(Engines engines, TestSpec spec, Request request, TestListe
             listener.on(new TestEvent.LimitExceeded(run.result(), official));
         }
         checkForRace(run, test);
-        listener.on(new TestEvent.Repeatable(command(run.test()), test.plan() != null, mayBeSmaller));
+        listener.on(new TestEvent.Repeatable(command(run.test()), test.hasPlan(), mayBeSmaller));
         return new Shown(test, shown.ending() != Status.VALID ? shown : shown.refuted(Finding.error(
                 Finding.Kind.SEARCH, "A run was %s, but its replay is valid.".formatted(run.result().cause()))));
     }

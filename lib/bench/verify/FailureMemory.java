@@ -32,10 +32,14 @@ public record FailureMemory(Context context, Path stem, TestListener listener) {
     static FailureMemory of(Context context, TestSpec spec, Request request, TestListener listener) {
         String program = request.isCommand() && request.build().isEmpty() ? spec.bin()
                 : context.shown(request.file()).toString();
-        List<String> test = CommandWriter.withoutSeed(request.options(), request.args());
-        String name = spec.level().filter(_ -> request.args().isEmpty())
-                .orElse("%s-%08x".formatted(spec.level().orElse(request.options().workload()), test.hashCode()));
-        return new FailureMemory(context, context.resolve(FOLDER).resolve(folderName(program)).resolve(name), listener);
+        Path folder = context.resolve(FOLDER).resolve(folderName(program));
+        String prefix = spec.level().orElse(request.options().workload());
+        List<FailureMemory> candidates = CommandWriter.spellings(request.options(), request.args())
+                .map(test -> spec.level().filter(_ -> request.args().isEmpty())
+                        .orElse("%s-%08x".formatted(prefix, test.hashCode())))
+                .map(name -> new FailureMemory(context, folder.resolve(name), listener)).toList();
+        return candidates.stream().filter(each -> Files.exists(each.commandFile()) || Files.exists(each.scenarioFile()))
+                .findFirst().orElse(candidates.getFirst());
     }
 
     /** Whether a failure of any program at this level is remembered in a working directory. */
@@ -109,7 +113,7 @@ public record FailureMemory(Context context, Path stem, TestListener listener) {
             Files.createDirectories(folder());
             AtomicFile.write(commandFile(), "# This run failed. The bench replays it until it passes.\n"
                     + ShellWords.join(CommandWriter.write(run, true, List.of(), List.of())) + "\n");
-            if (shrunk.plan() == null) {
+            if (!shrunk.hasPlan()) {
                 Files.deleteIfExists(scenarioFile());
             } else {
                 AtomicFile.write(scenarioFile(), new Scenario("", shrunk, args, "").write());

@@ -85,7 +85,7 @@ public final class Investigation {
         if (cause.isValid() || cause.isOnlyLimits()) {
             return new Engine.Result(cause.ending());
         }
-        boolean isScenario = request.options().plan() != null;
+        boolean isScenario = request.options().hasPlan();
         TestOptions options = isScenario ? run.scenario() : display.smallest(run, shrinkTime);
         Engine.Result replayed = engine.silently(request.withOptions(options));
         Scenario scenario = isScenario ? new Scenario("", options, display.spec().args(), "")

@@ -135,7 +135,7 @@ final class SwarmPhase {
     private static boolean hasNoVerdict(RunResult played) {
         RunResult run = played.asVariant();
         return run.gaveUp()
-                || run.reason().ending() == Status.UNKNOWN && run.test().plan() == null && !run.hasNothingToJudge();
+                || run.reason().ending() == Status.UNKNOWN && !run.test().hasPlan() && !run.hasNothingToJudge();
     }
 
     /**

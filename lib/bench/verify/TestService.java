@@ -62,7 +62,7 @@ public record TestService(Engines engines) {
         if (spec.has(Rule.DEBUGGED) && !request.usesHelper()) {
             return new Prepared(spec, request.forDebugger(), engines.debugged());
         }
-        boolean needsSimulator = spec.options().plan() != null || spec.options().stress()
+        boolean needsSimulator = spec.options().hasPlan() || spec.options().stress()
                 || spec.shrinkTime().isPresent();
         TestSpec complete = !needsSimulator ? spec
                 : spec.withEngine(spec.engine().orElse(EngineKind.SIM)).with(Rule.ONCE);
@@ -95,7 +95,7 @@ public record TestService(Engines engines) {
         } else if (result.onlyLimits()) {
             listener.on(Notice.ONLY_LIMITS_EXCEEDED);
         } else if (result.ending() == Status.INVALID && last.engine().isRepeatable()
-                && test.spec().options().plan() == null) {
+                && !test.spec().options().hasPlan()) {
             result.checked().filter(run -> run.outcome().broken() == null)
                     .ifPresent(run -> listener.on(new TestEvent.Explainable(run.test().seed())));
         }

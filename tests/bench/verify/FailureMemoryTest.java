@@ -46,6 +46,20 @@ class FailureMemoryTest {
         assertFalse(Files.exists(folder.resolve(".maelstrom-failures")));
     }
 
+    /** Earlier releases named the file after either order of the operations. */
+    @Test
+    void aFailureIsFoundUnderEachOrderOfWithout() throws IOException {
+        write("lib/examples/leader.java");
+        String test = "test -w lin-kv --node-count 1 --time-limit 1 --rate 20 --without %s --concurrency 2n";
+        for (String order : List.of("cas,read", "read,cas")) {
+            String stored = test.formatted(order);
+            Files.writeString(Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"))
+                    .resolve("lin-kv-%08x.command".formatted(List.of(stored.split(" ")).hashCode())),
+                    stored + " --seed 1");
+            assertTrue(run(0, test.formatted("cas,read") + " --bin node.java").contains("failure is fixed"), order);
+        }
+    }
+
     @Test
     void aScenarioThatACorrectNodeFailsIsForgotten() throws IOException {
         write("broadcast.java");

@@ -135,7 +135,7 @@ public final class TestPrinter implements TestListener {
                     + "--seeds 1..1000 looks for one that is not.");
             return;
         }
-        out.println((test.plan() != null ? "The scenario is " : "Seed " + test.seed() + " is ") + cause);
+        out.println((test.hasPlan() ? "The scenario is " : "Seed " + test.seed() + " is ") + cause);
         if (cause.isOnlyLimits()) {
             out.println("No single step decides whether a run stays within its limits. "
                     + CounterexamplePrinter.LIMITS);

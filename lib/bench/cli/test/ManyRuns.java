@@ -50,7 +50,7 @@ record ManyRuns(RootCommand cli, Prepared test, HuntOptions hunt, Words command,
         Map.Entry<Long, Path> first = sweep.stored().firstEntry();
         if (first != null && test.spec().shrinkTime().isPresent()) {
             investigate(runs.test(first.getKey())).shrink(first.getValue());
-        } else if (first != null && options.plan() != null && !hunt.isShard()) {
+        } else if (first != null && options.hasPlan() && !hunt.isShard()) {
             investigate(runs.test(first.getKey())).show(first.getValue());
         }
         return sweep.tally().worst().ending();
@@ -83,7 +83,7 @@ record ManyRuns(RootCommand cli, Prepared test, HuntOptions hunt, Words command,
     /** What each seed stands for: a run of the test, or a scenario with another message lost or late. */
     private Variants runs() {
         TestOptions options = test.spec().options();
-        return options.plan() == null ? Variants.only(options) : SingleFaultMutations.of(options, player());
+        return !options.hasPlan() ? Variants.only(options) : SingleFaultMutations.of(options, player());
     }
 
     private Sweep.Result sweep(Variants runs) throws IOException, InterruptedException {

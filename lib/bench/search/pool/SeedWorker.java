@@ -32,7 +32,7 @@ public record SeedWorker(SimEngine engine, Request program) {
     record Job(long run, TestOptions test, String scenario, boolean isVariant, boolean isToBeStored) {
 
         static Job of(long run, TestOptions test, boolean isVariant, boolean isToBeStored) {
-            String scenario = test.plan() == null ? null : new Scenario("", test, List.of(), "").write();
+            String scenario = !test.hasPlan() ? null : new Scenario("", test, List.of(), "").write();
             return new Job(run, test.withPlan(null), scenario, isVariant, isToBeStored);
         }
 

@@ -130,7 +130,7 @@ public record Variants(List<TestOptions> all) {
 
     /** The run that the user asked for: each seed of a sweep or a soak, but a scenario for all its mutations. */
     public TestOptions requested(long run) {
-        return all.getFirst().plan() == null ? test(run) : all.getFirst();
+        return !all.getFirst().hasPlan() ? test(run) : all.getFirst();
     }
 
     public TestOptions test(long run) {
