@@ -232,8 +232,7 @@ final class Scripts {
 
     /** Maelstrom's options for a program of this name. */
     static TestOptions parse(String name, List<String> options, long seed) {
-        TestOptions parsed = PARSED.computeIfAbsent(Stream.concat(Stream.of("--bin", name), options.stream()).toList(),
-                CommandReader::parse);
+        TestOptions parsed = PARSED.computeIfAbsent(List.copyOf(options), CommandReader::parse);
         return options.contains("--seed") ? parsed : parsed.withSeed(seed);
     }
 }

@@ -22,7 +22,6 @@ import bench.net.nemesis.Faults;
 import bench.program.ShellWords;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
-import bench.scenario.CommandReader;
 import bench.search.pool.Crew;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Tally;
@@ -180,7 +179,7 @@ public final class SoakCommand extends Subcommand {
             Optional<String> own = words.value("--bin");
             Optional<SequencedSet<String>> more = words.value(NEMESIS).map(SoakCommand::faults);
             Words test = new Words(challenge.options());
-            TestOptions level = CommandReader.parse(test.all());
+            TestOptions level = TestCommand.parse(test.all());
             more.ifPresent(faults -> faults.removeAll(level.nemesis()));
             String title = challenge.level() + " " + challenge.name() + own.map(bin -> ", " + bin).orElse("")
                     + more.map(faults -> faults.isEmpty() ? "" : ", with " + String.join(", ", faults))
