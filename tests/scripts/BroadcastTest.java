@@ -1,4 +1,5 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -59,6 +60,20 @@ class BroadcastTest extends BroadcastPromise {
                 + "2 s restart; 2.01 s n1 broadcast 2; 3 s kill n1; 4 s restart; 6 s n1 read nil")
                 .ops().getLast().value();
         assertEquals(Set.of(1L, 2L), Set.copyOf((List<?>) read));
+    }
+
+    /** If all nodes went through the list of nodes in order, they would all ask the same peer in each round. */
+    @Test
+    void digestsGoToEveryPeerInRandomOrder() {
+        List<String> peers = IntStream.rangeClosed(1, 9).mapToObj(i -> "n" + i).toList();
+        HandHeldNode node = HandHeldNode.running(scripts.script("broadcast")::run);
+        node.receive("c0", "{'type': 'init', 'msg_id': 1, 'node_id': 'n0', 'node_ids': ['n0', '%s']}"
+                .formatted(String.join("', '", peers)));
+        node.sent();
+        node.pass(900 * peers.size());
+        List<String> asked = node.sent().stream().map(message -> message.split(" ")[0]).toList();
+        assertEquals(peers, asked.stream().sorted().toList());
+        assertFalse(asked.equals(peers) || asked.equals(peers.reversed()), asked::toString);
     }
 
     @Test

@@ -49,6 +49,7 @@ class KafkaTest extends ScriptPromise {
                 .map(message -> message.replaceFirst("'msg_id': \\d+", "")).toList();
         assertEquals(Collections.nCopies(3, sent.getFirst()), sent.subList(0, 3));
         assertTrue(sent.get(3).startsWith("c1 ") && sent.get(3).contains("'code': 0"), sent::toString);
+        assertTrue(follower.takeLog().size() >= 3, "each failed attempt is logged");
     }
 
     @ParameterizedTest

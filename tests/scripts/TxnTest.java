@@ -1,6 +1,7 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
+import module java.base;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,19 @@ class TxnTest extends ScriptPromise {
     void costsNoMoreInALongRun() {
         assertCostDoesNotGrow("txn",
                 "-w txn-rw-register --node-count 2 --rate 100 --consistency-models read-committed");
+    }
+
+    @Test
+    void onlyTheLastWriteToAKeyTravelsAndOnlyIfItIsMissing() {
+        HandHeldNode node = HandHeldNode.running(scripts.script("txn")::run).initialized();
+        node.receive("c1", "{'type': 'txn', 'msg_id': 1, 'txn': [['w', 1, 7], ['w', 1, 8]]}");
+        assertEquals(List.of("c1 {'type': 'txn_ok', 'in_reply_to': 1, 'txn': [['w',1,7],['w',1,8]]}"), node.sent());
+        node.receive("n1", "{'type': 'digest', 'incarnation': 'a', 'timestamps': {}}");
+        String delta = node.sent().getFirst();
+        assertTrue(delta.contains("'value': 8") && !delta.contains("'value': 7"), delta);
+        String origin = delta.replaceFirst(".*'origin': '([^']+)'.*", "$1");
+        node.receive("n1", "{'type': 'digest', 'incarnation': 'a', 'timestamps': {'" + origin + "': 1}}");
+        assertEquals(List.of(), node.sent());
     }
 
     /** The restarted n1 first gets the delta with key 2 alone, which its earlier incarnation had asked for. */
