@@ -51,8 +51,10 @@ public final class Maelstrom {
         private final Host host;
         private String id;
         private List<String> nodes;
-        private boolean isReady; // has answered Maelstrom's init
+        private boolean isReady; // the set-up has succeeded
         private final Map<String, HandlerFrom<JsonNode>> handlers = new HashMap<>(); // by type of message
+        private final Map<String, String> places = new HashMap<>(); // of the handlers in the script, by the same type
+        private final Set<String> mistakes = ConcurrentHashMap.newKeySet(); // logged already, by any thread
         private final Map<Long, CompletableFuture<JsonNode>> answers = new HashMap<>(); // by msg_id of our requests
         private long lastMsgId;
         private record Timer(long dueNanos, long number, Action action) {}
@@ -71,6 +73,7 @@ public final class Maelstrom {
                 id = init.nodeId();
                 nodes = List.copyOf(init.nodeIds());
                 setup.begin(this);
+                isReady = true;
                 return new InitOk();
             });
         }
@@ -94,7 +97,9 @@ public final class Maelstrom {
         /** The same, with the sender's name. */
         public <M> void on(Class<M> type, HandlerFrom<M> handler) {
             JSON.readerFor(type); // prepares Jackson; otherwise the first message would be slow
-            String name = placeInScript(new Throwable()) + "the handler of " + type.getSimpleName(); // with its line
+            checkStatic(type);
+            places.put(typeOf(type), here());
+            String name = places.get(typeOf(type)) + "the handler of " + type.getSimpleName();
             if (handlers.containsKey(typeOf(type))) {
                 log(name + " replaces an earlier one");
             }
@@ -120,7 +125,7 @@ public final class Maelstrom {
         }
 
         /** Sends a record. The network may lose, delay, double or reorder it. */
-        public void send(String to, Object message) { sendBody(to, body(message)); }
+        public void send(String to, Object message) { sendBody(to, checkedBody(message)); }
 
         /** An error that {@link #rpc} throws. A handler that does not catch it has crashed. */
         private static final class RemoteRpcError extends RpcError {
@@ -131,14 +136,16 @@ public final class Maelstrom {
         public <R> R rpc(String to, Object record, Class<R> type) { return rpc(to, record, type, RPC_TIMEOUT_MILLIS); }
 
         /**
-         * Sends a record, waits for the reply, and reads it as this type: a record, or {@link JsonNode}.
+         * Sends a record, waits for the reply, and reads it as this type: a record, or {@link JsonNode}. Keep the
+         * time-out below that of a waiting client: 5 s in most workloads, but as little as 1 s in lin-kv.
          *
          * @throws RpcError if the reply is an error, or with {@link Code#TIMEOUT} if none comes in time: then the
          *                  request may have been carried out, or may yet be
          */
         public <R> R rpc(String to, Object record, Class<R> type, long timeoutMillis) {
+            checkStatic(type);
             long msgId = ++lastMsgId;
-            sendBody(to, body(record).put("msg_id", msgId));
+            sendBody(to, checkedBody(record).put("msg_id", msgId));
             CompletableFuture<JsonNode> answer = new CompletableFuture<>();
             answers.put(msgId, answer); // receive() completes it
             await(answer, timeoutMillis); // lets others run; when the time is up, completes the answer with null
@@ -265,19 +272,19 @@ public final class Maelstrom {
                 return;
             }
             long arrivedNanos = host.arrivedNanos();
-            if (!isReady && !body.path("type").asString("").equals("init")) { // other nodes may write before that
+            if (!isReady && !message.isInit()) { // other nodes may write before that
                 if (message.src.startsWith("c")) { // but Maelstrom's clients do not: somebody tries it by hand
                     log("Waits for init, which tells a node its name. Send this first:\n" + JSON.writeValueAsString(
                             new Message("c0", "n1", body(new Init("n1", List.of("n1"))).put("msg_id", 1))));
                 }
                 waitUntil(() -> isReady, Long.MAX_VALUE);
             }
+            id = Objects.requireNonNullElse(id, message.dest); // so that even a malformed init can be answered
             answer(message, arrivedNanos);
-            isReady = true; // the first message that is answered is init
         }
 
         /**
-         * Calls the handler of a message, and sends its answer if somebody waits for one. Maelstrom's clients give up
+         * Calls the handler of a message, and sends its answer if somebody waits for one. Most clients give up
          * after 5 s, and a reply to one that is gone makes Maelstrom stop listening to the node for good. So a reply
          * leaves within 3.3 s; the rest is for the network.
          */
@@ -294,7 +301,7 @@ public final class Maelstrom {
         /** Whether a client has probably given up. If so, logs it. */
         private boolean isTooOld(Message request, long arrivedNanos) {
             long ageMillis = TimeUnit.NANOSECONDS.toMillis(host.nanoTime() - arrivedNanos);
-            boolean isTooOld = ageMillis > 3_300 && isReady && isClient(request.src); // !isReady: init, never too old
+            boolean isTooOld = ageMillis > 3_300 && !request.isInit() && isClient(request.src);
             if (isTooOld) {
                 log("No reply: %s has probably given up, it asked %d ms ago: %.200s".formatted(
                         request.src, ageMillis, request.body));
@@ -306,14 +313,15 @@ public final class Maelstrom {
 
         /** The body of what the handler returns, or of the error that it throws. */
         private ObjectNode handle(Message request) {
-            String type = request.body.path("type").asString("");
+            String type = request.type();
             try {
                 HandlerFrom<JsonNode> handler = handlers.get(type);
                 if (handler == null) {
+                    checkRequestName(type);
                     throw new RpcError(Code.NOT_SUPPORTED, "no handler for messages of type \"" + type + "\"");
                 }
                 Object reply = handler.handle(request.body, request.src);
-                return reply == null ? null : body(reply);
+                return reply == null ? null : checkedReply(request, reply);
             } catch (Throwable e) {
                 boolean isAnswer = e instanceof RpcError && !(e instanceof RemoteRpcError); // otherwise it is a crash
                 if (!isAnswer) {
@@ -397,12 +405,58 @@ public final class Maelstrom {
             return timer;
         }
 
+        // ==== How it works: mistakes in a script ====
+
         private void checkThread() {
             if (Thread.currentThread() != awake) {
-                var refusal = new IllegalStateException(
-                        "only handlers and timers may call a node: use node.every or node.after");
-                logFailure("a call", refusal); // an executor would keep it to itself
-                throw refusal;
+                String text = "only handlers and timers may call a node, not other threads or a condition of "
+                        + "waitUntil. Use node.every for a scheduled executor, and node.after(0, ...) for runAsync.";
+                logMistake(here(), text); // an executor would keep the exception to itself
+                throw new IllegalStateException(text);
+            }
+        }
+
+        private void checkStatic(Class<?> type) {
+            if (!Modifier.isStatic(type.getModifiers()) && type.getEnclosingClass() != null) {
+                logMistake(here(), type.getSimpleName() + " is an inner class, so it cannot be read from JSON. "
+                        + "Make it a record or a static class.");
+            }
+        }
+
+        /** Looks for a handler that was meant for this type. */
+        private void checkRequestName(String type) {
+            Stream.of("_request", "_req", "_message", "_msg", "_body").map(type::concat).filter(places::containsKey)
+                    .forEach(other -> logMistake(places.get(other), "%s handles the type %s, not %s. Name it %s."
+                            .formatted(nameOf(other), other, type, nameOf(type))));
+        }
+
+        private ObjectNode checkedReply(Message request, Object reply) {
+            String place = places.get(request.type());
+            String type = typeOf(reply.getClass());
+            if (!type.endsWith("_ok") && !type.equals("error") && isClient(request.src)) {
+                logMistake(place, "%s is sent as the type %s, but the client expects %s_ok. Reply with a record %sOk."
+                        .formatted(reply.getClass().getSimpleName(), type, request.type(), nameOf(request.type())));
+            }
+            return body(reply, (field, value) -> {
+                if (!field.equals("in_reply_to") || value.asLong(0) != request.body.path("msg_id").asLong(0)) {
+                    logLostField(place, reply, field);
+                }
+            });
+        }
+
+        private ObjectNode checkedBody(Object message) {
+            return body(message, (field, _) -> logLostField(here(), message, field));
+        }
+
+        private void logLostField(String place, Object message, String field) {
+            logMistake(place, "the value of \"%s\" in %s is lost, because the helper sets that field. Rename the field."
+                    .formatted(field, message.getClass().getSimpleName()));
+        }
+
+        /** Logs once what is wrong and, in a second sentence, what to write instead. */
+        private void logMistake(String place, String text) {
+            if (mistakes.add(place + text)) {
+                log(place + "mistake: " + text);
             }
         }
 
@@ -413,6 +467,8 @@ public final class Maelstrom {
                 host.log(e);
             }
         }
+
+        private static String here() { return placeInScript(new Throwable()); }
 
         /** Such as {@code echo.java:23: }. */
         private static String placeInScript(Throwable e) {
@@ -480,7 +536,15 @@ public final class Maelstrom {
 
         /** Throws {@link Code#KEY_DOES_NOT_EXIST} if nobody has written the key. */
         default <T> T read(Object key, Class<T> type) {
+            node().checkStatic(type);
             return decode(ask(new Read(key)).path("value"), type, IllegalStateException::new);
+        }
+
+        /** A new list of the key's elements, as in {@code readList("log", Long.class)}; empty if it has no value. */
+        default <T> List<T> readList(Object key, Class<T> elementType) {
+            return readOr(key, JSON.createArrayNode()).valueStream()
+                    .map(element -> decode(element, elementType, IllegalStateException::new))
+                    .collect(Collectors.toCollection(ArrayList::new));
         }
 
         /** Reads JSON as the class of the example. */
@@ -491,7 +555,7 @@ public final class Maelstrom {
 
         /**
          * The value of a key, read as the class of {@code otherwise}; or that itself if nobody has written the key. The
-         * class does not tell the types in a list or map, so put these into a record.
+         * class does not tell the types in a list or map, so put these into a record, or use {@link #readList}.
          */
         default <T> T readOr(Object key, T otherwise) {
             JsonNode answer = ask(new Read(key), Code.KEY_DOES_NOT_EXIST);
@@ -571,7 +635,10 @@ public final class Maelstrom {
     // A line of input and its answer:
     // {"src": "c1", "dest": "n0", "body": {"type": "echo", "msg_id": 7, "echo": "hi"}}
     // {"src": "n0", "dest": "c1", "body": {"type": "echo_ok", "in_reply_to": 7, "echo": "hi"}}
-    private record Message(String src, String dest, JsonNode body) {}
+    private record Message(String src, String dest, JsonNode body) {
+        private String type() { return body.path("type").asString(""); }
+        private boolean isInit() { return type().equals("init"); }
+    }
     private record Init(String nodeId, List<String> nodeIds) {}
     private record InitOk() {}
 
@@ -591,10 +658,25 @@ public final class Maelstrom {
             })
             .build();
 
-    static ObjectNode body(Object message) {
+    static ObjectNode body(Object message) { return body(message, (_, _) -> { }); }
+
+    /** Leaves out the fields that only the helper sets, and reports each value that is lost in this way. */
+    private static ObjectNode body(Object message, BiConsumer<String, JsonNode> onLost) {
         ObjectNode body = JSON.createObjectNode().put("type", typeOf(message.getClass()));
         ObjectNode fields = JSON.valueToTree(message);
-        return body.setAll(fields.without(List.of("type", "msg_id", "in_reply_to"))); // only the helper sets these
+        for (String field : List.of("type", "msg_id", "in_reply_to")) {
+            JsonNode value = fields.remove(field);
+            if (value != null && !value.isNull() && !value.equals(body.get(field))) {
+                onLost.accept(field, value);
+            }
+        }
+        return body.setAll(fields);
+    }
+
+    /** {@code read_ok} is {@code ReadOk}. */
+    private static String nameOf(String type) {
+        return Pattern.compile("(?:^|_)([a-z])").matcher(type)
+                .replaceAll(initial -> initial.group(1).toUpperCase(Locale.ROOT));
     }
 
     /** {@code ReadOk} is {@code read_ok}. */

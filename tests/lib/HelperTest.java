@@ -126,7 +126,7 @@ class HelperTest {
         assertThrows(IllegalStateException.class, () -> self.get().waitUntil(() -> false, 1));
         assertEquals(List.of(), node.sent());
         String logged = node.takeLog().getFirst(); // because an executor would keep the exception to itself
-        assertTrue(logged.matches("HelperTest.java:\\d+: a call failed: .*: only handlers and timers .*"), logged);
+        assertTrue(logged.matches("HelperTest.java:\\d+: mistake: only handlers and timers .*"), logged);
     }
 
     @Test

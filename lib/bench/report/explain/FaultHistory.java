@@ -175,9 +175,10 @@ public final class FaultHistory {
         return outages.stream().anyMatch(Outage::isKill);
     }
 
-    /** All faults, one line each. */
+    /** All faults, one line each, without partitions that separated nothing. */
     List<String> lines(List<String> nodes) {
-        return Stream.of(cuts.stream().map(past -> "partition: " + past.cut().describe(nodes) + ", " + past.span()),
+        return Stream.of(cuts.stream().filter(past -> !past.cut().isEmpty())
+                        .map(past -> "partition: " + past.cut().describe(nodes) + ", " + past.span()),
                 outages.stream().map(Outage::line), others.stream(), clockSteps.stream().map(PastClockStep::line))
                 .flatMap(lines -> lines).toList();
     }

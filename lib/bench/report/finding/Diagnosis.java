@@ -62,8 +62,12 @@ public record Diagnosis(TestOptions test, Stories stories, List<Incident> incide
                 || broken.kind() == NodeFailure.Kind.CRASH && incident.kind() == Kind.DEAF_NODE;
     }
 
+    /** The first rpc that outlasted a client stands for all such calls, and for the late replies. */
     private List<Incident> inOrderOfTime() {
-        return incidents.stream().sorted(Comparator.comparingLong(Incident::nanos)).toList();
+        Optional<Incident> slowRpc = incidents.stream()
+                .filter(each -> each.isLate() && each.finding().kind().isCause()).findFirst();
+        return incidents.stream().map(each -> each.isLate() ? slowRpc.orElse(each) : each).distinct()
+                .sorted(Comparator.comparingLong(Incident::nanos)).toList();
     }
 
     /** A deaf node is among the incidents, with its reason. */

@@ -21,13 +21,25 @@ import bench.run.TestOptions;
 public record ExceptionExplainer(TestOptions test, Run run, Supplier<SourceFiles> sources) {
 
     public List<Incident> explain(LoggedMistakes log) {
-        return log.all().stream().map(mistake -> new Incident(mistake.nanos(), explain(mistake))).toList();
+        return log.all().stream().map(this::explain).toList();
     }
 
-    private Finding explain(LoggedMistake mistake) {
+    private Incident explain(LoggedMistake mistake) {
         List<SourceExcerpt> source = SourceAnnotator.ofLoggedStack(mistake.stack(), sources.get());
         String place = source.stream().map(line -> " at " + line.file() + ":" + line.line()).findFirst().orElse("");
         List<String> text = new ArrayList<>(List.of(mistake.describe()));
+        text.addAll(mistake.details());
+        if (mistake.kind() == LoggedMistake.Kind.MISUSE) { // it is in the code from the start, so it leads
+            return new Incident(0, new Finding(Kind.MISUSE, Severity.WARNING, "a mistake" + place,
+                    new Story(text, List.of(), List.of()).withSource(source)));
+        }
+        long clientMillis = test.newWorkload().timeoutMillis();
+        boolean outlastsClient = mistake.timeout().toMillis() >= clientMillis;
+        if (outlastsClient) {
+            text.addFirst(("The rpc%s waited %d ms, but clients give up after %d ms. Pass a shorter timeout: "
+                    + "node.rpc(to, request, type, %d).")
+                    .formatted(place, mistake.timeout().toMillis(), clientMillis, clientMillis / 2));
+        }
         if (mistake.endedThread()) {
             text.add("A thread of %s died of it%s.".formatted(mistake.firstNode(), place));
         }
@@ -37,10 +49,11 @@ public record ExceptionExplainer(TestOptions test, Run run, Supplier<SourceFiles
         lateSetup(mistake).ifPresent(text::add);
         boolean isExcused = mistake.kind() == LoggedMistake.Kind.UNCAUGHT_TIMEOUT
                 && run.history.ops().stream().anyMatch(op -> !op.isClient());
-        return new Finding(Kind.EXCEPTION, isExcused ? Severity.NOTE : Severity.WARNING,
+        Finding finding = new Finding(Kind.EXCEPTION, isExcused ? Severity.NOTE : Severity.WARNING,
                 (mistake.kind() == LoggedMistake.Kind.UNHANDLED ? "an unhandled message" : "an exception") + place,
                 new Story(text, LoggedMistakes.cause(mistake.describe()).stream().toList(), List.of())
                         .withSource(source));
+        return new Incident(mistake.nanos(), finding, outlastsClient);
     }
 
     /** Says that the mistake came before a set-up request, such as {@code topology}, that stress had held back. */

@@ -28,6 +28,8 @@ public record Finding(Kind kind, Severity severity, String label, Story evidence
     public enum Kind {
         /** The test could not begin or end: the node does not build, crashes, loops or floods the network. */
         BREAKDOWN,
+        /** A script uses Java in a way that does not fit the helper. */
+        MISUSE,
         /** The node logged an exception, and lived on. */
         EXCEPTION,
         /** The node printed something after which Maelstrom no longer reads its output. */
@@ -48,7 +50,7 @@ public record Finding(Kind kind, Severity severity, String label, Story evidence
 
         /** Whether violations can follow from it. */
         public boolean isCause() {
-            return this == BREAKDOWN || this == EXCEPTION || this == DEAF_NODE || this == HANG;
+            return this == BREAKDOWN || this == MISUSE || this == EXCEPTION || this == DEAF_NODE || this == HANG;
         }
     }
 

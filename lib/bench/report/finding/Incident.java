@@ -18,9 +18,14 @@ import bench.run.result.Judge;
  * Something that a node did wrong, and that the history does not show: an exception, a line that made it deaf, a reply
  * that nobody could use. It fails no test by itself.
  *
- * @param nanos when it first happened
+ * @param nanos  when it first happened
+ * @param isLate whether the node took longer than its client waits
  */
-public record Incident(long nanos, Finding finding) {
+public record Incident(long nanos, Finding finding, boolean isLate) {
+
+    public Incident(long nanos, Finding finding) {
+        this(nanos, finding, false);
+    }
 
     /** One incident for all nodes that went deaf by the same mistake. */
     public static List<Incident> ofDeafNodes(List<Cluster.Warning> deaf) {
@@ -46,9 +51,10 @@ public record Incident(long nanos, Finding finding) {
     /** Whether a reply may be late or missing depends on the faults, so that is left to the liveness checker. */
     public static List<Incident> ofMisconduct(List<Conduct.Misconduct> all) {
         return all.stream().filter(each -> each.offence() != Conduct.Offence.SILENCE).map(each -> {
-            Severity severity = each.offence() == Conduct.Offence.LATE ? Severity.NOTE : Severity.WARNING;
+            boolean isLate = each.offence() == Conduct.Offence.LATE;
+            Severity severity = isLate ? Severity.NOTE : Severity.WARNING;
             return new Incident(each.nanos(), new Finding(Kind.PROTOCOL, severity, "a node " + each.offence().words(),
-                    new Story(List.of(each.describe()), List.of(each.offence().advice()), List.of())));
+                    new Story(List.of(each.describe()), List.of(each.offence().advice()), List.of())), isLate);
         }).toList();
     }
 

@@ -5,7 +5,7 @@ import module java.base;
 /** Finds in the nodes' logs the requests that the helper left unanswered because they had become too old. */
 public final class DroppedReplies {
 
-    private static final Pattern DROPPED =
+    static final Pattern DROPPED =
             Pattern.compile("No reply: (\\S+) has probably given up, it asked (\\d{1,9}) ms ago");
 
     private record Drop(String client, long nanos, Duration age) {

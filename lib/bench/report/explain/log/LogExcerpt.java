@@ -23,8 +23,8 @@ public final class LogExcerpt {
     public record Line(long nanos, String node, String text) {
 
         public String quote() {
-            return node + " logged at " + Times.seconds(nanos) + " (possibly unrelated): "
-                    + Phrases.plain(text.strip());
+            String doubt = DroppedReplies.DROPPED.matcher(text).lookingAt() ? "" : " (possibly unrelated)";
+            return node + " logged at " + Times.seconds(nanos) + doubt + ": " + Phrases.plain(text.strip());
         }
     }
 

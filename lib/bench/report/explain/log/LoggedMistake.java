@@ -13,6 +13,8 @@ public final class LoggedMistake {
 
     public enum Kind {
         EXCEPTION,
+        /** Java that does not fit the helper. The log says what to write instead. */
+        MISUSE,
         /** A handler did not catch the timeout of its own request. During a fault, that can be correct. */
         UNCAUGHT_TIMEOUT,
         /** A message had no handler that fits, or its handler gave no reply. */
@@ -21,16 +23,18 @@ public final class LoggedMistake {
 
     private final Kind kind;
     private final long nanos;
-    private final String text;
+    private final UnaryOperator<String> title;
     private final SequencedSet<String> nodes = new LinkedHashSet<>();
     private final StringBuilder trace = new StringBuilder();
+    private final List<String> details = new ArrayList<>();
+    private Duration timeout = Duration.ZERO;
     private int count;
 
-    /** @param text continues a sentence that begins with the nodes */
-    LoggedMistake(Kind kind, long nanos, String text) {
+    /** @param title makes the first line from the names of the nodes */
+    LoggedMistake(Kind kind, long nanos, UnaryOperator<String> title) {
         this.kind = kind;
         this.nanos = nanos;
-        this.text = text;
+        this.title = title;
     }
 
     void occurredOn(String node) {
@@ -40,6 +44,24 @@ public final class LoggedMistake {
 
     void addToTrace(String line) {
         trace.append(line).append('\n');
+    }
+
+    void addDetail(String line) {
+        details.add(line);
+    }
+
+    void timedOutAfter(Duration waited) {
+        timeout = waited;
+    }
+
+    /** The lines that follow {@link #describe}. */
+    public List<String> details() {
+        return List.copyOf(details);
+    }
+
+    /** How long the request of an uncaught timeout waited; zero for other kinds. */
+    public Duration timeout() {
+        return timeout;
     }
 
     public Kind kind() {
@@ -60,7 +82,7 @@ public final class LoggedMistake {
 
     /** Such as {@code n0 and 4 more logged: KeyError: 'n3'}. */
     public String describe() {
-        return Nouns.list(List.copyOf(nodes), 1) + text;
+        return title.apply(Nouns.list(List.copyOf(nodes), 1));
     }
 
     /** The lines that its stack trace names, innermost first. */

@@ -14,9 +14,13 @@ import bench.report.explain.log.LoggedMistake.Kind;
  */
 public final class LoggedMistakes implements Journal {
 
-    /** What the helper logs of a handler. Its second group is there if the handler threw an exception. */
-    private static final Pattern OF_HANDLER =
-            Pattern.compile("(\\S+\\.java:\\d+): (?:(.* failed: )|the handler of ).*");
+    private static final String PLACE = "(?<place>\\S+\\.java:\\d+): ";
+    private static final Pattern MISUSE = Pattern.compile(PLACE + "mistake: (?<what>.+?)(?:\\. (?<advice>.+))?");
+    /** The helper cuts a message off after 200 characters. */
+    private static final Pattern FAILURE =
+            Pattern.compile(PLACE + "(?<task>\\{.{0,198}?}|\\{.{199}|.*?) failed: (?<exception>.*)");
+    private static final Pattern TIMEOUT = Pattern.compile(" has not answered within (-?\\d{1,18}) ms");
+    private static final Pattern OF_HANDLER = Pattern.compile(PLACE + "the handler of .*");
     /** Its groups are there if no handler fits. Former helpers say it in the second way. */
     private static final Pattern UNHANDLED = Pattern.compile("(?:A message of (?!c\\d+ )\\S+ ends with"
             + "|No reply to \\S+: its message has no msg_id\\. Otherwise it would get) "
@@ -59,28 +63,57 @@ public final class LoggedMistakes implements Journal {
     }
 
     private void read(long nanos, String node, String line) {
+        Matcher misuse = MISUSE.matcher(line);
+        Matcher failure = FAILURE.matcher(line);
         Matcher handler = OF_HANDLER.matcher(line);
         Matcher lost = UNHANDLED.matcher(line);
         Optional<String> exception = exceptions.computeIfAbsent(node, _ -> new LoggedExceptions()).next(line);
         StackTraces trace = traces.computeIfAbsent(node, _ -> new StackTraces());
-        if (handler.matches()) {
-            Kind kind = handler.group(2) == null ? Kind.UNHANDLED
-                    : line.contains(" has not answered within ") ? Kind.UNCAUGHT_TIMEOUT : Kind.EXCEPTION;
-            note(node, handler.group(1) + kind, new LoggedMistake(kind, nanos, ", " + Printable.brief(line)))
-                    .addToTrace(handler.group(1));
+        if (misuse.matches()) {
+            noteMisuse(nanos, node, misuse);
+        } else if (failure.matches()) {
+            noteFailure(nanos, node, failure);
+        } else if (handler.matches()) {
+            note(node, handler.group("place") + Kind.UNHANDLED, new LoggedMistake(Kind.UNHANDLED, nanos,
+                    nodes -> nodes + ", " + Printable.brief(line))).addToTrace(handler.group("place"));
         } else if (lost.matches()) {
             if (lost.group(1) != null) {
                 note(node, lost.group(2), new LoggedMistake(Kind.UNHANDLED, nanos,
-                        " could not handle a message of another node: " + lost.group(1)));
+                        nodes -> nodes + " could not handle a message of another node: " + lost.group(1)));
             }
         } else if (exception.isPresent()) {
             last.put(node, new Thrown(nanos, exception.get()));
             trace.collect(exception.get(), line, note(node, Phrases.withoutValues(exception.get()), new LoggedMistake(
-                    Kind.EXCEPTION, nanos, " logged: " + Phrases.plain(exception.get())))::addToTrace);
+                    Kind.EXCEPTION, nanos,
+                    nodes -> nodes + " logged: " + Phrases.plain(exception.get())))::addToTrace);
         } else {
             trace.next(line);
             rest.note(nanos, node, line);
         }
+    }
+
+    private void noteMisuse(long nanos, String node, Matcher logged) {
+        String title = "%s: %s.".formatted(logged.group("place"), Printable.brief(logged.group("what")));
+        LoggedMistake mistake = new LoggedMistake(Kind.MISUSE, nanos, _ -> title);
+        Optional.ofNullable(logged.group("advice")).ifPresent(mistake::addDetail);
+        note(node, logged.group("what"), mistake).addToTrace(logged.group("place"));
+    }
+
+    private void noteFailure(long nanos, String node, Matcher logged) {
+        String place = logged.group("place");
+        String exception = logged.group("exception");
+        if (keysOf(Kind.MISUSE).anyMatch(exception::contains)) {
+            return; // the helper has thrown what it had logged
+        }
+        Matcher timeout = TIMEOUT.matcher(exception);
+        Kind kind = timeout.find() ? Kind.UNCAUGHT_TIMEOUT : Kind.EXCEPTION;
+        LoggedMistake mistake = new LoggedMistake(kind, nanos,
+                nodes -> "%s, at %s on %s".formatted(Printable.brief(exception), place, nodes));
+        mistake.addDetail("%s was handling %s".formatted(node, Printable.brief(logged.group("task"))));
+        if (timeout.hasMatch()) {
+            mistake.timedOutAfter(Duration.ofMillis(Long.parseLong(timeout.group(1))));
+        }
+        note(node, place + kind, mistake).addToTrace(place);
     }
 
     Optional<Thrown> lastException(String node) {
@@ -89,20 +122,24 @@ public final class LoggedMistakes implements Journal {
 
     /** Counts an occurrence, and returns it. Only the first one of each mistake is kept. */
     private LoggedMistake note(String node, String key, LoggedMistake occurrence) {
-        if (mistakes.size() < MOST || mistakes.containsKey(key)) {
+        if (mistakes.containsKey(key) || keysOf(occurrence.kind()).count() < MOST) {
             mistakes.computeIfAbsent(key, _ -> occurrence).occurredOn(node);
         }
         return occurrence;
     }
 
-    /** The first few mistakes. */
+    /** The first few mistakes of each kind. */
     public List<LoggedMistake> all() {
         return List.copyOf(mistakes.values());
     }
 
     /** A text for each exception that is the same in every run that has it. */
     public Stream<String> exceptionKeys() {
-        return mistakes.keySet().stream().filter(key -> mistakes.get(key).kind() == Kind.EXCEPTION);
+        return keysOf(Kind.EXCEPTION);
+    }
+
+    private Stream<String> keysOf(Kind kind) {
+        return mistakes.keySet().stream().filter(key -> mistakes.get(key).kind() == kind);
     }
 
     public boolean has(Kind kind) {

@@ -1,0 +1,68 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+
+import module java.base;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What lib/docs/java.md promises: a habit that does not fit the helper is logged once, with its line. */
+@Tag("quick")
+class HabitsTest {
+
+    private record Ping() {}
+    private record PingRequest() {}
+    private record PingResponse() {}
+    private record PingOk(String type, long inReplyTo) {}
+    private final class Inner {}
+
+    private static final String PING = "{'type': 'ping', 'msg_id': 1}";
+
+    private static void assertMistakes(Maelstrom.Setup setup, String... expected) {
+        HandHeldNode node = HandHeldNode.started(setup::accept);
+        node.receive("c1", PING);
+        node.receive("c2", PING);
+        assertLinesMatch(Stream.of(expected).map("HabitsTest.java:\\d+: mistake: "::concat),
+                node.logged().lines().filter(line -> line.contains("mistake: ")));
+    }
+
+    @Test
+    void aMisnamedRecordIsToldItsName() {
+        assertMistakes(node -> node.on(PingRequest.class, _ -> null), "PingRequest .* Name it Ping.");
+        assertMistakes(node -> node.on(Ping.class, _ -> new PingResponse()), "PingResponse .* PingOk.");
+    }
+
+    @Test
+    void anInnerClassIsNamed() {
+        assertMistakes(node -> node.on(Inner.class, _ -> null), "Inner is an inner class.*");
+    }
+
+    @Test
+    void aReservedFieldIsAMistakeOnlyIfItsValueIsLost() {
+        assertMistakes(node -> node.on(Ping.class, _ -> new PingOk("ping_ok", 1)));
+        assertMistakes(node -> node.on(Ping.class, _ -> new PingOk("pong", 2)), ".*\"type\".*", ".*\"in_reply_to\".*");
+    }
+
+    @Test
+    void aNodeWhoseSetupFailedServesNobody() {
+        HandHeldNode node = HandHeldNode.running(0, () -> {
+            Maelstrom.serve(_ -> List.of().getFirst());
+            return null;
+        });
+        node.receive("c0", "{'type': 'init', 'msg_id': 1, 'node_id': 'n0', 'node_ids': ['n0']}");
+        assertEquals(1, node.sent().size());
+        node.receive("c1", PING);
+        assertEquals(List.of(), node.sent());
+    }
+
+    @Test
+    void aListFromAStoreHasTheTypeOfItsElements() {
+        List<List<Long>> read = new ArrayList<>();
+        HandHeldNode node = HandHeldNode.started(n ->
+                n.hear(Ping.class, (_, _) -> read.add(n.linKv().readList("k", Long.class))));
+        node.receive("n1", PING);
+        node.receive("lin-kv", "{'type': 'read_ok', 'in_reply_to': 1, 'value': [7]}");
+        node.receive("n1", PING);
+        node.receive("lin-kv", "{'type': 'error', 'in_reply_to': 2, 'code': 20}");
+        assertEquals(List.of(List.of(7L), List.of()), read);
+    }
+}
