@@ -43,8 +43,8 @@ public final class Faults {
     private final RandomGenerator random;
     private final Consumer<Event.Fault> log;
     private final Map<String, Fault> faults = new HashMap<>();
-    /** The faults that have begun and not ended, each with what it hits. */
-    private final Map<String, FaultTarget> active = new HashMap<>();
+    /** The faults that have begun and not ended, each with all that it has hit since. */
+    private final Map<String, Set<FaultTarget>> active = new HashMap<>();
     private long restNanos;
 
     /** Draws what to hit; begins and ends that. */
@@ -87,14 +87,14 @@ public final class Faults {
     }
 
     public void begin(String fault, FaultTarget target) {
-        active.put(fault, target);
+        active.computeIfAbsent(fault, _ -> new LinkedHashSet<>()).add(target);
         faults.get(fault).begin().accept(target);
         log.accept(new Event.Fault(fault, true, target));
     }
 
     public void end(String fault) {
         if (active.containsKey(fault)) {
-            faults.get(fault).end().accept(active.remove(fault));
+            active.remove(fault).forEach(faults.get(fault).end());
             log.accept(new Event.Fault(fault, false, FaultTarget.ALL));
         }
     }
