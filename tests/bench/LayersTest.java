@@ -45,6 +45,7 @@ class LayersTest {
             search   | base, history, net, check, workload, program, node, run, scenario, report, engine
             verify   | base, history, net, check, workload, program, node, run, scenario, report, engine, search
             course   | base, history, net, check, workload, program, node, run, scenario, report, engine, search, verify
+            testkit  | base, history, net, check, workload, node, run, report, engine, verify, course, program
             """)
     void aPackageUsesOnlyThese(String layer, String below) {
         assertTrue(CLASSES.stream().anyMatch(resideInAPackage("bench." + layer + "..")), "there is no such package");

@@ -3,6 +3,7 @@
 //DEPS org.junit.jupiter:junit-jupiter:6.1.3
 //DEPS tools.jackson.core:jackson-databind:3.2.4
 //DEPS info.picocli:picocli:4.7.7
+//DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //DEPS org.fressian:fressian:0.6.6
 //SOURCES NodeAtLevel.java ../support/Contexts.java ../support/Scripts.java ../support/Shell.java
 //SOURCES ../../lib/Maelstrom.java ../../lib/bench/*.java ../../lib/bench/**/*.java

@@ -61,11 +61,11 @@ public final class TestRun {
     private final Stress stress;
     private final DeliveryCost deliveryCost;
     private final Network network;
-    private final Cluster cluster;
+    final Cluster cluster;
     private final RandomGenerator random;
     private final Fates.Dice serviceDice;
     private final Map<String, Service> services;
-    private final History.Recorder recorder = new History.Recorder();
+    final History.Recorder recorder = new History.Recorder();
     private final List<Cluster.Warning> warnings = new ArrayList<>();
     private final Conduct conduct = new Conduct();
     private final SafetyChecker safety;
@@ -73,7 +73,7 @@ public final class TestRun {
     private final Set<String> crashed = new HashSet<>();
     private final Introduction introduction;
     private final Interpreter interpreter;
-    private final Faults faults;
+    final Faults faults;
     private Workload.Generator generator;
     private long lastClient = -1;
     private boolean isPatient;
@@ -244,7 +244,7 @@ public final class TestRun {
     }
 
     /** Launches the nodes, and sends them {@code init} and the workload's setup. */
-    private void startNodes(Runnable next) {
+    void startNodes(Runnable next) {
         nodes().forEach(this::launch);
         introduction.ofAll(workload.setup() == null ? Runnable::run : setup -> stress.scheduleSetup(loop, setup), next);
     }
@@ -353,7 +353,12 @@ public final class TestRun {
         return outcome();
     }
 
-    private Outcome outcome() {
+    /** Why the test cannot go on, if a node has broken it. */
+    Optional<NodeFailure> failure() {
+        return Optional.ofNullable(broken);
+    }
+
+    Outcome outcome() {
         History history = recorder.history();
         Caveats.lateness(loop.lateness()).filter(_ -> broken == null).ifPresent(notes::add);
         RequirementChecker requirements = new RequirementChecker(options, history,
@@ -391,7 +396,7 @@ public final class TestRun {
     }
 
     /** Checks for nodes that ended by themselves. They break the test, and waiting for its end would be pointless. */
-    private void watch() {
+    void watch() {
         if (!over && !cluster.crashes().isEmpty()) {
             cluster.crashes().forEach(this::noteCrash);
             loop.after(CRASH_NANOS, () -> cluster.crashes().forEach(this::crashed));
@@ -404,7 +409,7 @@ public final class TestRun {
         loop.after(WATCH_NANOS, this::watch);
     }
 
-    private void crashed(String node, String how) {
+    void crashed(String node, String how) {
         noteCrash(node, how);
         abort(node, how);
     }
@@ -416,7 +421,7 @@ public final class TestRun {
         }
     }
 
-    private RpcClient newClient() {
+    RpcClient newClient() {
         return new RpcClient(loop, network, cluster, "c" + ++lastClient, conduct, isPatient);
     }
 
@@ -434,13 +439,13 @@ public final class TestRun {
         interpreter.hurry();
     }
 
-    private void noteFault(Event.Fault fault) {
+    void noteFault(Event.Fault fault) {
         String f = (fault.begins() ? "start-" : "stop-") + fault.fault();
         recorder.add(loop.now(), Op.Type.INFO, Op.NEMESIS, f, fault.target().value(), null, List.of());
         journal.record(loop.now(), fault);
     }
 
-    private void restart(String node) {
+    void restart(String node) {
         launch(node);
         introduction.of(node);
     }

@@ -16,6 +16,7 @@ import bench.cli.course.NewCommand;
 import bench.cli.help.CapabilitiesPrinter;
 import bench.cli.help.CompletionCommand;
 import bench.cli.help.HelpCommand;
+import bench.cli.junit.JUnitCommand;
 import bench.cli.options.Validation;
 import bench.cli.release.BuildCommand;
 import bench.cli.release.PackageCommand;
@@ -123,7 +124,7 @@ public final class Cli extends RootCommand {
             case "train" -> line.addSubcommand(new TrainCommand()); // only lib/bin/maelstrom knows it
             default -> {
                 List.of(new TestCommand(), new ChallengeCommand(), new NewCommand(), new HintCommand(),
-                        new SoakCommand(), new SeedsCommand(), new WhyCommand(), new HelpCommand(),
+                        new SoakCommand(), new SeedsCommand(), new WhyCommand(), new JUnitCommand(), new HelpCommand(),
                         new CompletionCommand(), new ScorecardCommand(), new CompareCommand(), new ReportCommand(),
                         new RunsCommand(), new ServeCommand(), new CleanCommand(), new BuildCommand(),
                         new PackageCommand()).forEach(line::addSubcommand);

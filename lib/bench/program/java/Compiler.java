@@ -22,13 +22,22 @@ public final class Compiler {
     /** Compiles a script into a jar with a main class, or throws what the compiler prints. */
     public static void compile(Context context, Sources sources, List<Path> classpath, List<String> options, Path jar)
             throws IOException {
+        Path classes = Files.createDirectory(jar.resolveSibling("classes"));
+        compileClasses(context, sources, classpath, options, classes);
+        pack(classes, sources.mainClass().isPresent() ? named(context, sources, classes) : mainClass(classes,
+                context.shown(sources.script)),
+                jar);
+        FileTree.delete(classes);
+    }
+
+    static void compileClasses(Context context, Sources sources, List<Path> classpath, List<String> options,
+                               Path classes) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new BuildException("Java " + Runtime.version().feature() + " in " + System.getProperty("java.home")
                     + " is a JRE, without a compiler: install the JDK. Only nodes in other languages need none");
         }
         StringWriter messages = new StringWriter();
-        Path classes = Files.createDirectory(jar.resolveSibling("classes"));
         List<String> arguments = new ArrayList<>(options);
         if (sources.needsPreview()) {
             arguments.addAll(List.of("--enable-preview", "-source", Integer.toString(Runtime.version().feature())));
@@ -51,10 +60,6 @@ public final class Compiler {
         if (helper.isPresent()) {
             helper.get().copyClassesTo(classes);
         }
-        pack(classes, sources.mainClass().isPresent() ? named(context, sources, classes) : mainClass(classes,
-                context.shown(sources.script)),
-                jar);
-        FileTree.delete(classes);
     }
 
     /** The first errors among the compiler's messages, and how many follow. */

@@ -146,6 +146,12 @@ public final class Sources {
         });
     }
 
+    /** The values of the {@code //DEPS} lines. */
+    List<String> dependencies() {
+        return directives.stream().filter(directive -> directive.startsWith("DEPS "))
+                .map(directive -> directive.substring("DEPS ".length())).toList();
+    }
+
     /** Whether the script has parts of Java that are not final, so that Java wants an option to start it. */
     public boolean needsPreview() {
         return directives.stream().anyMatch(directive -> directive.startsWith("PREVIEW "));

@@ -1,0 +1,72 @@
+package bench.cli.junit;
+
+import static bench.base.UsageException.require;
+
+import module java.base;
+import bench.base.io.TemporaryFolder;
+import bench.check.Status;
+import bench.cli.Subcommand;
+import bench.program.java.TestScript;
+import bench.testkit.ReportOnFailure;
+import org.junit.jupiter.api.extension.Extension;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code maelstrom junit}: compiles a script with JUnit tests, and runs them in this JVM. */
+@Command(name = "junit", description = {"Runs your own JUnit tests of a node in the simulator.",
+    "lib/docs/junit.md has an example."})
+public final class JUnitCommand extends Subcommand {
+
+    @Parameters(paramLabel = "FILE", description = "A script with tests, such as BroadcastTest.java.")
+    private Path script;
+
+    @Option(names = "--debug", description = "Waits for a debugger. Breakpoints work in the test and in the node.")
+    private boolean debug;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        require(script.toString().endsWith(".java") && Files.isRegularFile(script),
+                context().shown(script) + ": there is no such .java file");
+        if (debug && !context().isDebugged()) {
+            return cli.processes.debug(typed().startingWith("junit"), script);
+        }
+        OutcomePrinter printer;
+        try (TemporaryFolder classes = TemporaryFolder.create("junit-");
+                URLClassLoader loader = loader(TestScript.compile(context(), script, classes.path()))) {
+            printer = new OutcomePrinter(context().out(), classes.path());
+            runTests(classes.path(), loader, printer);
+        }
+        require(printer.hasOutcomes(), context().shown(script) + ": there is no method with @Test");
+        printer.printTotals();
+        return (printer.hasFailures() ? Status.INVALID : Status.VALID).status();
+    }
+
+    private static URLClassLoader loader(List<Path> classpath) throws IOException {
+        List<URL> urls = new ArrayList<>();
+        for (Path entry : classpath) {
+            urls.add(entry.toUri().toURL());
+        }
+        URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new), JUnitCommand.class.getClassLoader());
+        loader.setDefaultAssertionStatus(true);
+        return loader;
+    }
+
+    private static void runTests(Path classes, ClassLoader loader, OutcomePrinter printer) throws IOException {
+        Path services = Files.createDirectories(classes.resolve("META-INF/services"));
+        Files.writeString(services.resolve(Extension.class.getName()), ReportOnFailure.class.getName());
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(loader); // JUnit finds tests and extensions through it
+        try {
+            LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
+                    .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(classes)))
+                    .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
+                    .build(), printer);
+        } finally {
+            Thread.currentThread().setContextClassLoader(before);
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Runs a user's JUnit tests: {@link bench.cli.junit.JUnitCommand}. */
+package bench.cli.junit;

@@ -1,0 +1,151 @@
+package bench.run;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.FaultTarget;
+import bench.history.Journal;
+import bench.history.Op;
+import bench.history.OpError;
+import bench.history.Partition;
+import bench.net.EventLoop;
+import bench.node.NodeDisks;
+import bench.node.NodeFactory;
+import bench.node.NodeFailure;
+import bench.run.client.RpcClient;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A simulation whose caller takes the place of the workload and the nemesis. Time stands still between two calls. */
+public final class SteppedRun implements AutoCloseable {
+
+    /** The caller's client is the first that joins the network. */
+    private static final String CLIENT_ID = "c0";
+
+    private final NodeDisks disks = NodeDisks.temporary();
+    private final SimulatedLauncher launcher;
+    private final EventLoop loop;
+    private final Journal journal;
+    private final TestRun test;
+    private final RpcClient client;
+    private final Set<String> killed = new HashSet<>();
+    private int process;
+
+    /** A node has crashed, is stuck, or floods the network, so the simulation cannot go on. */
+    public static final class BrokenException extends RuntimeException {
+        private BrokenException(NodeFailure failure) {
+            super(failure.node() + " " + failure.reason());
+        }
+    }
+
+    /** @param patience how long a node may compute, or wait for anything but input, before it counts as stuck */
+    public SteppedRun(TestOptions options, NodeFactory nodes, Journal events, Duration patience) {
+        launcher = new SimulatedLauncher(options, nodes, disks::of, events, patience);
+        loop = launcher.loop;
+        journal = Journal.all(List.of(events, launcher.budget));
+        test = new TestRun(options, loop, launcher, launcher.wallClocks, true, journal, TestRun.Observer.NOBODY);
+        client = test.newClient();
+    }
+
+    /** Launches the nodes, and waits until they have answered {@code init}. */
+    public void start() {
+        runUntilStopped(() -> {
+            test.watch();
+            test.startNodes(loop::stop);
+        });
+    }
+
+    public void advance(Duration time) {
+        runUntilStopped(() -> loop.after(time.toNanos(), loop::stop));
+    }
+
+    /** Sends a client's request, and runs until the answer or the timeout. */
+    public RpcClient.Answer request(String node, ObjectNode body, Duration timeout) {
+        String type = body.path("type").asString();
+        CompletableFuture<RpcClient.Answer> result = new CompletableFuture<>();
+        runUntilStopped(() -> {
+            record(node, Op.Type.INVOKE, type, body, null);
+            client.call(node, body, timeout.toMillis(), answer -> {
+                switch (answer) {
+                    case RpcClient.Reply reply -> record(node, Op.Type.OK, type, reply.body(), null);
+                    case RpcClient.Failure(int code, String text) ->
+                            record(node, Op.Type.INFO, type, body, new OpError.Reply(code, text));
+                    case RpcClient.Silence _ -> record(node, Op.Type.INFO, type, body, new OpError.Timeout());
+                }
+                result.complete(answer);
+                loop.stop();
+            });
+        });
+        return result.resultNow();
+    }
+
+    private void record(String node, Op.Type type, String f, ObjectNode body, OpError error) {
+        String fields = body.deepCopy().remove(List.of("type", "msg_id", "in_reply_to")).toString();
+        Op op = test.recorder.add(loop.now(), type, process, f, fields, error, List.of());
+        journal.record(loop.now(), new Event.Operation(op, node, CLIENT_ID));
+        if (type == Op.Type.INFO) {
+            process++; // as in Jepsen, a process does not go on after an unknown outcome
+        }
+    }
+
+    /** Replaces the current partition. An empty one heals the network. */
+    public void partition(Partition partition) {
+        runNow(() -> {
+            test.faults.end("partition");
+            if (!partition.isEmpty()) {
+                test.faults.begin("partition", partition);
+            }
+        });
+    }
+
+    public void kill(String node) {
+        runNow(() -> {
+            if (killed.add(node)) {
+                test.cluster.kill(node);
+                test.noteFault(new Event.Fault("kill", true, FaultTarget.of(node)));
+            }
+        });
+    }
+
+    /** Starts a node again. If it is running, it is killed first. */
+    public void restart(String node) {
+        kill(node);
+        runNow(() -> {
+            killed.remove(node);
+            test.restart(node);
+            if (killed.isEmpty()) {
+                test.noteFault(new Event.Fault("kill", false, FaultTarget.ALL));
+            }
+        });
+    }
+
+    /** What has happened so far. */
+    public TestRun.Outcome outcome() {
+        return test.outcome();
+    }
+
+    private void runNow(Runnable action) {
+        runUntilStopped(() -> {
+            action.run();
+            loop.stop();
+        });
+    }
+
+    private void runUntilStopped(Runnable firstEvent) {
+        if (test.failure().isEmpty()) {
+            Simulator.watch(launcher, TestRun.Observer.NOBODY, Executors.callable(() -> {
+                loop.soon(firstEvent);
+                loop.run();
+                test.cluster.crashes().forEach(test::crashed);
+            }), failure -> test.abandon(launcher.budget.diagnose(failure)));
+        }
+        test.failure().ifPresent(failure -> {
+            throw new BrokenException(failure);
+        });
+    }
+
+    @Override
+    public void close() {
+        try (disks) {
+            test.cluster.killAll();
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package bench.testkit;
+
+import module java.base;
+import bench.base.Context;
+import bench.engine.EngineKind;
+import bench.node.NodeFactory;
+import bench.node.jvm.NodeConsole;
+import bench.run.TestOptions;
+import bench.run.TestOptionsBuilder;
+import bench.verify.TestService;
+import bench.verify.TestSpec;
+
+/** The settings of a {@link Cluster}. By default it has one node, the seed 1, and no latency. */
+public final class ClusterBuilder {
+
+    private final String program;
+    private final Optional<NodeFactory> loaded;
+    /** The test sends all requests itself, so this names a workload that has no set-up. */
+    private final TestOptionsBuilder options = TestOptions.builder("echo").nodeCount(1).seed(1);
+    private List<String> args = List.of();
+
+    ClusterBuilder(String program, Optional<NodeFactory> loaded) {
+        this.program = program;
+        this.loaded = loaded;
+    }
+
+    public ClusterBuilder nodes(int count) {
+        options.nodeCount(count);
+        return this;
+    }
+
+    /** Decides all random numbers, so the same seed gives the same run. */
+    public ClusterBuilder seed(long seed) {
+        options.seed(seed);
+        return this;
+    }
+
+    /** How long a message between two nodes takes, in whole milliseconds. */
+    public ClusterBuilder latency(Duration latency) {
+        options.latencyMillis(latency.toMillis());
+        return this;
+    }
+
+    /** The arguments of each node's {@code main}. */
+    public ClusterBuilder args(String... arguments) {
+        if (loaded.isPresent()) {
+            throw new IllegalStateException("a loaded script already has its arguments");
+        }
+        args = List.of(arguments);
+        return this;
+    }
+
+    /** Builds the program, starts the nodes, and waits until they have answered {@code init}. */
+    public Cluster start() {
+        NodeConsole.install();
+        Context context = Context.ofProcess();
+        TestSpec spec = TestSpec.of(program, options.build()).withArgs(args).withEngine(EngineKind.SIM);
+        return new Cluster(new RecordedRun(context, spec, loaded.orElseGet(() -> build(context, spec))));
+    }
+
+    private static NodeFactory build(Context context, TestSpec spec) {
+        try {
+            TestService service = new TestService(context);
+            TestService.Prepared test = service.prepare(spec);
+            service.engines().sim().printFallback(test.request(), context.out());
+            return service.engines().sim().player(test.request()).nodes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

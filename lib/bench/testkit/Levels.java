@@ -1,0 +1,49 @@
+package bench.testkit;
+
+import module java.base;
+import bench.base.Context;
+import bench.course.Catalogue;
+import bench.engine.EngineKind;
+import bench.node.jvm.NodeConsole;
+import bench.verify.TestListener;
+import bench.verify.TestResult;
+import bench.verify.TestService;
+import bench.verify.TestSpec;
+
+/** The tests of {@code maelstrom challenge} as assertions. */
+public final class Levels {
+
+    private Levels() {
+    }
+
+    /** Asserts that a program passes a level such as {@code 3c} in the simulator, with the seed 1. */
+    public static void assertPasses(String level, String program) {
+        assertPasses(level, program, 1);
+    }
+
+    /** Asserts that a program passes the official run and the randomized runs that this seed decides. */
+    public static void assertPasses(String level, String program, long seed) {
+        NodeConsole.install();
+        Context context = Context.ofProcess().printingTo(OutputStream.nullOutputStream());
+        TestResult result = run(context, Catalogue.require(level), program, seed);
+        if (!result.isValid()) {
+            throw new AssertionError("%s does not pass level %s.\n%s%s".formatted(program, level,
+                    String.join("\n", result.story()),
+                    result.report().map(report -> "\nReport: " + context.shown(report)).orElse("")));
+        }
+    }
+
+    private static TestResult run(Context context, Catalogue.Challenge level, String program, long seed) {
+        try {
+            TestSpec spec = level.spec(program).withEngine(EngineKind.SIM).withSearchSeed(seed)
+                    .withArgs(level.optionsFor(context.home(), context.resolve(program)).args())
+                    .with(TestSpec.Rule.NO_MEMORY);
+            return new TestService(context).run(spec, TestListener.NONE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("interrupted");
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package bench.testkit;
+
+/** A node has answered a request with an error, or not in time. */
+public final class RequestFailedException extends RuntimeException {
+
+    /** Maelstrom's error code for a timeout. */
+    public static final int TIMEOUT = 0;
+
+    private final int code;
+
+    RequestFailedException(int code, String message) {
+        super(message);
+        this.code = code;
+    }
+
+    /** The code of the node's error, or {@link #TIMEOUT} if there was no answer. */
+    public int code() {
+        return code;
+    }
+}

@@ -1,0 +1,2 @@
+/** The API for JUnit tests of one's own node. Begin with {@link bench.testkit.Cluster}. */
+package bench.testkit;
