@@ -115,8 +115,9 @@ public record SimEngine(SimulationProbe programs, ScriptCache scripts, FallbackP
     @Override
     public Result run(Request request) throws IOException {
         boolean sharesJvm = runtime(request) instanceof SharedJvm;
-        context().out().println("Engine: sim (%svirtual time; --seed %d repeats this run)".formatted(
-                sharesJvm ? "in this JVM, " : "", request.options().seed()));
+        boolean repeats = !sharesJvm || obstacles(request).isEmpty();
+        context().out().println("Engine: sim (%svirtual time; --seed %d %s this run)".formatted(
+                sharesJvm ? "in this JVM, " : "", request.options().seed(), repeats ? "repeats" : "may not repeat"));
         printFallback(request, context().out());
         if (sharesJvm && request.options().plan() == null && !context().isDebugged()) {
             return runBesideProcess(request);

@@ -98,8 +98,8 @@ public record SourceLocator(SimEngine engine, Request request) {
         if (context().isDebugged()) {
             return Located.unchanged(stories);
         } else if (runtime instanceof Preloaded process && !StackHook.existsFor(process.launch())) {
-            return without(stories, "stacks cannot be recorded for this kind of program (C, C++ and Rust need "
-                    + "debug information)");
+            return without(stories, request.usesHelper() ? "the nodes of this JBang script run as Java processes"
+                    : "stacks cannot be recorded for this kind of program (C, C++ and Rust need debug information)");
         }
         ReplayPlan plan = new ReplayPlan(events, stories, broken.map(NodeFailure::node), CostModel.of(engine, request));
         Optional<String> loopingTurn = broken.flatMap(NodeFailure::loopingTurn);

@@ -6,6 +6,9 @@ import bench.net.EventLoop;
 /** One node's clock, exact to the nanosecond. It may leap ahead, and run fast or slow, but never goes back. */
 public final class NodeClock {
 
+    /** What a wall clock shows when a simulation begins, counted from 1970. */
+    public static final long WALL_EPOCH_NANOS = 2_000_000_000L * 1_000_000_000;
+
     private static final int EXACT_PERCENT = 100;
 
     /** A wait of some years. A longer one would overflow, so it ends early; no simulation lasts so long. */

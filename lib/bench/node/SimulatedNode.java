@@ -60,6 +60,16 @@ public abstract class SimulatedNode implements Node {
         return List.of();
     }
 
+    /** Asks a node to end its turn, because the run was cancelled. Called by another thread. */
+    public void cancel() {
+        // The wait for a process ends when the simulator's thread is interrupted.
+    }
+
+    /** Why a node that waits in its turn can never continue, if that is certain. Called by another thread. */
+    public Optional<String> deadlock() {
+        return Optional.empty();
+    }
+
     /** Where such a node may wait, for the author of one that waits elsewhere. */
     public abstract String placesToWait();
 

@@ -89,6 +89,7 @@ public final class Simulator {
             }
             return outcome(run, abandon);
         } catch (InterruptedException e) {
+            launcher.nodes.values().forEach(SimulatedNode::cancel);
             cancel(simulator);
             throw new CancellationException("interrupted");
         }
@@ -187,7 +188,7 @@ public final class Simulator {
                 Sight now = look(watched);
                 if (now == null || !now.continues(first)) {
                     first = now;
-                } else if (now.time.minus(first.time).compareTo(patience) >= 0) {
+                } else if (now.time.minus(first.time).compareTo(patience) >= 0 || deadlock(now).isPresent()) {
                     return Optional.of(failure(now, stop(now.node)));
                 }
                 long before = second;
@@ -197,6 +198,10 @@ public final class Simulator {
                 }
             }
             return Optional.empty();
+        }
+
+        private Optional<String> deadlock(Sight sight) {
+            return sight.activity.waits() ? nodes.get(sight.node).deadlock() : Optional.empty();
         }
 
         private Sight look(Duration watched) {
@@ -221,6 +226,10 @@ public final class Simulator {
         }
 
         private NodeFailure failure(Sight sight, List<Frame> stack) {
+            Optional<String> deadlock = deadlock(sight);
+            if (deadlock.isPresent()) {
+                return new NodeFailure(NodeFailure.Kind.STUCK, sight.node, deadlock.get()).confirmed();
+            }
             SimulatedNode.Activity activity = sight.activity;
             String what = stack.isEmpty() ? activity.what() : stack.stream().limit(SHOWN_FRAMES)
                     .map(frame -> Path.of(frame.file()).getFileName() + ":" + frame.line())

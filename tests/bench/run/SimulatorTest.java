@@ -101,28 +101,28 @@ class SimulatorTest {
         assertEquals(first, logs);
     }
 
-    /** Behind each call stands what is said of it, up to the advice. The others only look like such calls. */
+    /** Behind each call stands what is said of it, up to the advice. The others work in a simulation. */
     private static final String CALLS = """
-            Object now = System.currentTimeMillis(); // System.currentTimeMillis is the wall clock
-            LongSupplier clock = System::nanoTime; // System.nanoTime is the wall clock
-            now = Clock.systemUTC(); // Clock.systemUTC is the wall clock
-            now = LocalDate.now(ZoneId.of("Z")); // LocalDate.now is the wall clock
+            Object now = System.currentTimeMillis();
+            LongSupplier clock = System::nanoTime;
+            now = Clock.systemUTC();
+            now = LocalDate.now(ZoneId.of("Z"));
             now = Instant.now(Clock.fixed(Instant.EPOCH, ZoneId.of("Z")));
-            now = Calendar.getInstance(); // Calendar.getInstance is the wall clock
+            now = Calendar.getInstance();
             now = new GregorianCalendar(2020, 1, 1);
-            double dice = Math.random(); // Math.random is unseeded randomness
-            dice = StrictMath.random(); // StrictMath.random is unseeded randomness
-            int number = new Random().nextInt(); // Random (new) is unseeded randomness
-            now = new Random() { }; // Random (new) is unseeded randomness
+            double dice = Math.random();
+            dice = StrictMath.random();
+            int number = new Random().nextInt();
+            now = new Random() { };
             now = new Random(5) { };
-            number = System.identityHashCode(now); // System.identityHashCode is a different number in every run
+            number = System.identityHashCode(now);
             ProcessHandle.current(); // ProcessHandle.current is the same for all nodes here
             List.of(1).stream().parallel(); // Stream.parallel is a thread of its own
             new ArrayList<>(List.of(1)).parallelStream(); // ArrayList.parallelStream is a thread of its own
             CompletableFuture.runAsync(clock::getAsLong); // CompletableFuture.runAsync is a thread of its own
             now = new Thread() { }; // Thread (new) is a thread of its own
             now = new ScheduledThreadPoolExecutor(1); // ScheduledThreadPoolExecutor (new) is a thread of its own
-            Thread.sleep(1); // Thread.sleep is a wait in real time
+            Thread.sleep(1);
             this.wait(5); // Object.wait is a wait in real time
             Condition condition = new ReentrantLock().newCondition();
             condition.await(1, TimeUnit.SECONDS); // Condition.await is a wait in real time
@@ -390,16 +390,11 @@ class SimulatorTest {
             while (System.getProperty("end") == null) { }             | has computed .*:7, while it .*: does it loop\\?
             """)
     void aNodeThatGetsStuckIsNamedWithItsLine(String handler, String reason) throws Exception {
-        System.clearProperty("end");
         String answer = onEcho("if (++echoes > 3) { " + handler + " } return new EchoOk(request.echo());");
-        try {
-            TestRun.Outcome outcome = Scripts.compile("script", MESSAGES + answer + "int echoes;", folder)
-                    .runImpatiently("script", ECHO, Duration.ofMillis(300)).outcome();
-            assertTrue(outcome.broken().reason().matches(reason), outcome.broken().reason());
-            assertTrue(outcome.history().clientOps().filter(Op::isOk).count() >= 3, "the history so far is there");
-        } finally {
-            System.setProperty("end", "true"); // frees the one carrier that all virtual threads share
-        }
+        TestRun.Outcome outcome = Scripts.compile("script", MESSAGES + answer + "int echoes;", folder)
+                .runImpatiently("script", ECHO, Duration.ofMillis(300)).outcome();
+        assertTrue(outcome.broken().reason().matches(reason), outcome.broken().reason());
+        assertTrue(outcome.history().clientOps().filter(Op::isOk).count() >= 3, "the history so far is there");
     }
 
     /** The script reads a named pipe, which uses no processor time, while another thread of the JVM computes. */

@@ -3,6 +3,7 @@ package bench.node.go;
 import module java.base;
 import bench.base.os.Children;
 import bench.node.LaunchSpec;
+import bench.node.NodeClock;
 import bench.node.NodeContext;
 import bench.node.SimulationAbortedException;
 import bench.node.external.ByteQueue;
@@ -21,9 +22,6 @@ public final class GoRuntimeProcess implements SteppedProcess {
     /** Without the mark that stands before it. */
     private static final int QUESTION_BYTES = 20;
     private static final int MOST_BYTES = 1 << 16;
-
-    /** What the wall clock shows when the simulation begins: May 2033, as in the preloaded library. */
-    private static final long WALL_EPOCH_NANOS = TimeUnit.SECONDS.toNanos(2_000_000_000);
 
     /** What stands before a question, and before a piece of what the program has printed, with its size. */
     private static final int ASKS = 0x80;
@@ -122,7 +120,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
         int size = answer.position();
         answer.putLong(0, nanos).putLong(Long.BYTES, seed).putLong(2 * Long.BYTES, size - ANSWER_BYTES)
                 .putLong(3 * Long.BYTES, stalls ? 1 : 0)
-                .putLong(4 * Long.BYTES, WALL_EPOCH_NANOS - wallLag.getAsLong());
+                .putLong(4 * Long.BYTES, NodeClock.WALL_EPOCH_NANOS - wallLag.getAsLong());
         awaitsAnswer = false;
         try {
             if (trace.isPresent()) {

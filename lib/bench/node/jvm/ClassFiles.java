@@ -74,11 +74,21 @@ final class ClassFiles {
         }
     }
 
-    /** Skips {@code META-INF}, which has variants of classes for other versions of Java. */
+    /** Whether a jar or a folder has a file with this suffix whose bytes, read as Latin-1, meet the condition. */
+    static boolean anyText(Path jarOrFolder, String suffix, Predicate<String> condition) {
+        return walk(jarOrFolder, suffix, files ->
+                files.map(file -> new String(bytes(file), StandardCharsets.ISO_8859_1)).anyMatch(condition));
+    }
+
     private static <T> T walk(Path jarOrFolder, Function<Stream<Path>, T> reader) {
+        return walk(jarOrFolder, ".class", reader);
+    }
+
+    /** Skips {@code META-INF}, which has variants of classes for other versions of Java. */
+    private static <T> T walk(Path jarOrFolder, String suffix, Function<Stream<Path>, T> reader) {
         try (FileSystem jar = Files.isDirectory(jarOrFolder) ? null : FileSystems.newFileSystem(jarOrFolder);
                 Stream<Path> files = Files.walk(jar == null ? jarOrFolder : jar.getPath("/"))) {
-            return reader.apply(files.filter(file -> file.toString().endsWith(".class")
+            return reader.apply(files.filter(file -> file.toString().endsWith(suffix)
                     && !file.toString().startsWith("/META-INF") && !file.endsWith("module-info.class")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -88,6 +98,20 @@ final class ClassFiles {
     /** Whether one of these classes has a static field that is not a constant: nodes in one JVM must not share it. */
     static boolean haveVariables(List<ClassModel> classes) {
         return classes.stream().anyMatch(type -> variables(type).findAny().isPresent());
+    }
+
+    /** Whether one of these classes may lock a class. A node that sleeps with that lock must not block the others. */
+    static boolean lockAClass(List<ClassModel> classes) {
+        return classes.stream().flatMap(type -> type.methods().stream()).anyMatch(method ->
+                method.flags().has(AccessFlag.STATIC) && method.flags().has(AccessFlag.SYNCHRONIZED)
+                        || method.code().filter(ClassFiles::locksAConstant).isPresent());
+    }
+
+    /** {@code synchronized (X.class)} compiles to ldc, dup, astore, monitorenter. */
+    private static boolean locksAConstant(CodeModel code) {
+        List<CodeElement> steps = code.elementStream().filter(Instruction.class::isInstance).toList();
+        return IntStream.range(3, steps.size()).anyMatch(i -> steps.get(i) instanceof MonitorInstruction
+                && steps.get(i - 3) instanceof ConstantInstruction.LoadConstantInstruction);
     }
 
     /** Whether a static field can change, or what is in it. To look into it, its class is initialized. */

@@ -4,12 +4,17 @@ import module java.base;
 
 /**
  * Finds out why each node of a script needs a process of its own. Nodes that share the bench's JVM are faster. But they
- * share its static state and its options, too, and there, a library would have real time, threads and random numbers.
+ * share its static state and its options, too, and there, a library would have real threads and waits.
  */
 public final class InJvmEligibility {
 
     /** The answers by jar. Its name is another one after each change. */
     private static final Map<Path, List<String>> KNOWN = new ConcurrentHashMap<>();
+
+    private static final Pattern LOGGING = Pattern.compile("org/slf4j/|ch/qos/logback/");
+    /** The parts of logback that start threads. */
+    private static final Pattern BACKGROUND_LOGGING =
+            Pattern.compile("logback.\\w+.(Async|net|rolling)|scan\\s*=\\s*.true");
 
     private InJvmEligibility() {
     }
@@ -23,9 +28,20 @@ public final class InJvmEligibility {
                 reasons.add("Only a process has the options " + String.join(" ", own));
             }
             classpath.stream().skip(1).filter(library -> !ClassFiles.belongToBench(library))
+                    .filter(library -> !isLogging(library) || logsInBackground(jar))
                     .filter(Purity::isImpure).findFirst().ifPresent(library -> reasons.add(library.getFileName()
-                            + " has a clock, threads, random numbers or native code of its own"));
+                            + " has threads, waits or native code of its own"));
             return List.copyOf(reasons);
         });
+    }
+
+    /** These libraries have code for threads and sockets, but run it only if their configuration asks for it. */
+    private static boolean isLogging(Path library) {
+        return !ClassFiles.any(library, type -> !LOGGING.matcher(type.thisClass().asInternalName()).lookingAt());
+    }
+
+    private static boolean logsInBackground(Path jar) {
+        return ClassFiles.anyText(jar, ".xml", BACKGROUND_LOGGING.asPredicate())
+                || ClassFiles.anyText(jar, ".class", BACKGROUND_LOGGING.asPredicate());
     }
 }

@@ -2,6 +2,7 @@ package bench.node.jvm;
 
 import module java.base;
 import bench.base.io.Paragraph;
+import bench.node.jvm.rewrite.Redirects;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.constantpool.MethodRefEntry;
 
@@ -25,9 +26,6 @@ public final class Purity {
         }
     }
 
-    /** {@code now} of any class of java.time reads the wall clock, unless it is given another clock. */
-    private static final Pattern NOW = Pattern.compile("java\\.time\\..*\\.now\\((ZoneId)?\\)");
-
     /** Such as {@code poll} of a queue, {@code await} of a latch, {@code get} of a future; not TimeUnit.convert. */
     private static final Pattern TIMED = Pattern.compile("java\\.util\\.concurrent\\.(?!TimeUnit).*long,TimeUnit\\)");
 
@@ -42,7 +40,7 @@ public final class Purity {
     private Purity() {
     }
 
-    /** Each such call of a script's own classes, as {@code kafka.java:31: System.nanoTime is …}. */
+    /** Each such call of a script's own classes, as {@code kafka.java:31: Thread.start is …}. */
     public static List<String> impureCalls(Path jar) {
         Purity purity = new Purity();
         ClassFiles.in(jar).forEach(purity::scan);
@@ -60,6 +58,7 @@ public final class Purity {
     private static boolean isImpure(MethodRefEntry call) {
         ClassDesc owner = call.owner().asSymbol();
         return owner.packageName().startsWith("java.")
+                && !Redirects.covers(owner, call.name().stringValue(), call.typeSymbol())
                 && reason(owner, call.name().stringValue(), parameters(call.typeSymbol())) != null;
     }
 
@@ -74,9 +73,10 @@ public final class Purity {
         for (CodeElement element : code) {
             switch (element) {
                 case LineNumber number -> line = number.line();
-                case InvokeInstruction call ->
+                case InvokeInstruction call
+                        when !Redirects.covers(call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol()) ->
                         check(call.owner().asSymbol(), call.name().stringValue(), parameters(call.typeSymbol()));
-                case InvokeDynamicInstruction lambda -> { // System::nanoTime is not a call, but will become one
+                case InvokeDynamicInstruction lambda -> { // Thread::start is not a call, but will become one
                     for (ConstantDesc argument : lambda.bootstrapArgs()) {
                         if (argument instanceof DirectMethodHandleDesc method) {
                             check(method.owner(), method.methodName(), parameters(method.invocationType()));
@@ -108,9 +108,6 @@ public final class Purity {
     private static String reason(ClassDesc owner, String member, String parameters) {
         String name = owner.displayName() + "." + member;
         String call = owner.packageName() + "." + name + parameters;
-        if (NOW.matcher(call).matches()) {
-            return REASONS.get("System.nanoTime");
-        }
         if (TIMED.matcher(call).matches()) {
             return REASONS.get("Object.wait");
         }

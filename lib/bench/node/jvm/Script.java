@@ -4,6 +4,7 @@ import module java.base;
 import bench.node.NodeContext;
 import bench.node.NodeFactory;
 import bench.node.SimulatedNode;
+import bench.node.jvm.rewrite.Machine;
 import java.sql.Driver;
 import tools.jackson.databind.ObjectMapper;
 
@@ -18,6 +19,7 @@ public final class Script implements NodeFactory {
     private static final String DRIVERS = "META-INF/services/java.sql.Driver";
 
     private final URL[] classpath;
+    private final RewrittenClasses classes;
     private final String mainClass;
     private final List<String> args;
     private final JavaOptions options;
@@ -32,6 +34,7 @@ public final class Script implements NodeFactory {
     /** @param classpath the script's own jar, followed by its dependencies */
     public Script(List<Path> classpath, String mainClass, List<String> args, JavaOptions options) {
         this.classpath = classpath.stream().map(Script::url).toArray(URL[]::new);
+        this.classes = new RewrittenClasses(this.classpath);
         this.mainClass = mainClass;
         this.args = args;
         this.options = options;
@@ -42,7 +45,7 @@ public final class Script implements NodeFactory {
             this.helper = bench;
             forgetEarlierScripts();
         } else {
-            this.helper = new Loader(this.classpath, bench, ClassFiles::isHelper);
+            this.helper = new Loader(bench, ClassFiles::isHelper);
         }
         Loader loader = scriptLoader();
         this.shared = hasStaticState(classpath, loader) ? null : loader;
@@ -61,7 +64,7 @@ public final class Script implements NodeFactory {
 
     /** Loads a copy of the script's classes. */
     private Loader scriptLoader() {
-        Loader loader = new Loader(classpath, helper, name -> !name.contains(".") && !ClassFiles.isHelper(name));
+        Loader loader = new Loader(helper, name -> !name.contains(".") && !ClassFiles.isHelper(name));
         loader.setPackageAssertionStatus(null, true); // a test that ignores a failed assertion is none
         loader.setDefaultAssertionStatus(options.checkLibraries());
         return loader;
@@ -153,9 +156,16 @@ public final class Script implements NodeFactory {
 
     /** Whether a node could change a static field of the script, or one of its libraries has such fields at all. */
     private static boolean hasStaticState(List<Path> classpath, Loader loader) {
+        List<ClassModel> own = ClassFiles.in(classpath.getFirst());
         return classpath.stream().skip(1).filter(library -> !ClassFiles.belongToBench(library))
                 .anyMatch(library -> ClassFiles.haveVariables(ClassFiles.in(library)))
-                || ClassFiles.canChange(ClassFiles.in(classpath.getFirst()), loader);
+                || ClassFiles.lockAClass(own)
+                || Machine.call(Script::noMachine, () -> ClassFiles.canChange(own, loader));
+    }
+
+    /** Fails a static initializer that needs a node, as for a start time. Each node then runs it for itself. */
+    private static Machine noMachine() {
+        throw new ExceptionInInitializerError("this class can only be initialized on a node");
     }
 
     private static URL url(Path path) {
@@ -167,11 +177,11 @@ public final class Script implements NodeFactory {
     }
 
     /** Takes some classes from the script first, and all others from the parent first. */
-    private static final class Loader extends URLClassLoader {
+    private final class Loader extends URLClassLoader {
 
         private final Predicate<String> own;
 
-        private Loader(URL[] classpath, ClassLoader parent, Predicate<String> own) {
+        private Loader(ClassLoader parent, Predicate<String> own) {
             super(classpath, parent);
             this.own = own;
         }
@@ -199,7 +209,7 @@ public final class Script implements NodeFactory {
         @Override
         protected Class<?> findClass(String name) throws ClassNotFoundException {
             if (!own.test(name) || !ClassFiles.isHelper(name)) {
-                return super.findClass(name);
+                return define(name, classes.find(name));
             }
             URL file = Optional.ofNullable(findResource(name + ".class")).or(() ->
                     Optional.ofNullable(getResource(name + ".class"))).orElseThrow(ClassNotFoundException::new);
@@ -209,6 +219,15 @@ public final class Script implements NodeFactory {
             } catch (IOException e) {
                 throw new ClassNotFoundException(name, e);
             }
+        }
+
+        /** Defines the package, too: libraries read their version from it. */
+        private Class<?> define(String name, RewrittenClasses.Definition type) {
+            String packageName = ClassDesc.of(name).packageName();
+            if (!packageName.isEmpty() && getDefinedPackage(packageName) == null) {
+                type.manifest().ifPresent(found -> definePackage(packageName, found, type.source().getLocation()));
+            }
+            return defineClass(name, type.bytes(), 0, type.bytes().length, type.source());
         }
     }
 }

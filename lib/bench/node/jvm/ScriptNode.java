@@ -4,8 +4,12 @@ import module java.base;
 import bench.base.term.Printable;
 import bench.history.format.PlainJsonReader;
 import bench.net.StdoutLine;
+import bench.node.NodeClock;
 import bench.node.NodeContext;
+import bench.node.NodeFailure;
 import bench.node.SimulatedNode;
+import bench.node.SimulationAbortedException;
+import bench.node.jvm.rewrite.Machine;
 import java.lang.reflect.Proxy;
 
 /**
@@ -17,6 +21,8 @@ final class ScriptNode extends SimulatedNode {
     /** The most turns without a wait. A timer that is always due would otherwise stop the simulation's time. */
     private static final int MOST_TURNS_AT_ONCE = 1_000;
     private static final long REST_NANOS = 1_000_000;
+    /** Turns the time that a node may compute into loop iterations. An empty loop is about ten times as fast. */
+    private static final long ITERATIONS_PER_MILLI = 110_000;
 
     private final Script script;
     private final NodeContext around;
@@ -36,6 +42,12 @@ final class ScriptNode extends SimulatedNode {
     private NodeConsole console;
     /** Until when the script waits at most. */
     private long deadlineNanos = Long.MAX_VALUE;
+    /** When the last {@code Thread.sleep} ends. */
+    private long wakeNanos;
+    private long iterationsInTurn;
+    private volatile boolean isCancelled;
+    private Optional<NodeFailure> endlessLoop = Optional.empty();
+    private final BlockedReplyDetector blockedReplies = new BlockedReplyDetector();
 
     ScriptNode(Script script, NodeContext around) {
         super(around.loop());
@@ -52,7 +64,8 @@ final class ScriptNode extends SimulatedNode {
             scriptsTurn.acquireUninterruptibly();
             console = NodeConsole.connect(this::print, around.log());
             try {
-                host().call(script::run);
+                Machine machine = new NodeMachine();
+                Machine.call(() -> machine, () -> host().call(script::run));
                 end("exited with status 0: its main returned without a call of Maelstrom.serve");
             } catch (Throwable e) {
                 fail(e);
@@ -73,10 +86,24 @@ final class ScriptNode extends SimulatedNode {
 
     @Override
     protected long run() {
+        iterationsInTurn = 0;
         isScriptsTurn = true;
         scriptsTurn.release();
         simulatorsTurn.acquireUninterruptibly();
+        if (endlessLoop.isPresent()) {
+            throw new SimulationAbortedException(endlessLoop.get());
+        }
         return deadlineNanos;
+    }
+
+    @Override
+    public void cancel() {
+        isCancelled = true;
+    }
+
+    @Override
+    public Optional<String> deadlock() {
+        return new DeadlockDetector(script).explain(List.copyOf(threads));
     }
 
     @Override
@@ -113,7 +140,9 @@ final class ScriptNode extends SimulatedNode {
 
     /** Whether a thread runs code of the script or of a library. If not, it waits in the helper for input. */
     private static boolean isInScript(StackTraceElement[] trace) {
-        return Stream.of(trace).filter(frame -> frame.getModuleName() == null).findFirst()
+        return Stream.of(trace).filter(frame -> frame.getModuleName() == null)
+                .filter(frame -> !frame.getClassName().startsWith(Machine.class.getPackageName())
+                        && !frame.getClassName().equals(NodeMachine.class.getName())).findFirst()
                 .map(StackTraceElement::getClassName)
                 .filter(name -> !name.startsWith("Maelstrom") && !name.contains("ScriptNode")).isPresent();
     }
@@ -130,6 +159,8 @@ final class ScriptNode extends SimulatedNode {
     /** What the helper asks its host. It may be the helper of an earlier version, so each method goes by its name. */
     private Object call(Object host, Method method, Object... args) throws Throwable {
         console.serve();
+        noteThread();
+        finishSleep();
         return switch (method.getName()) {
             case "receive" -> {
                 String line = receive((long) args[0]);
@@ -149,6 +180,7 @@ final class ScriptNode extends SimulatedNode {
                 if (stacks.isPresent()) {
                     stacks.get().sent((String) args[0]);
                 }
+                blockedReplies.noteSent((String) args[0]);
                 around.output().line(console.takeUnfinished() + args[0]);
                 yield null;
             }
@@ -192,7 +224,7 @@ final class ScriptNode extends SimulatedNode {
     }
 
     private String receive(long deadlineNanos) {
-        noteThread();
+        blockedReplies.reset();
         boolean needsRest = ++turnsAtOnce > MOST_TURNS_AT_ONCE;
         long deadline = needsRest ? Math.max(deadlineNanos, clock.now() + REST_NANOS) : deadlineNanos;
         while (peek() == null && clock.now() < deadline) {
@@ -204,6 +236,14 @@ final class ScriptNode extends SimulatedNode {
         handling = arrival == null ? null : arrival.message().line();
         arrivedNanos = arrival == null ? arrivedNanos : arrival.nanos();
         return handling;
+    }
+
+    /** Blocks the whole node, as in a process: messages stay unread, and timers are late. */
+    private void finishSleep() {
+        while (wakeNanos > 0 && clock.now() < wakeNanos) {
+            deadlineNanos = wakeNanos;
+            handOver();
+        }
     }
 
     private void handOver() {
@@ -251,6 +291,91 @@ final class ScriptNode extends SimulatedNode {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** What the script's calls of the JDK see of this node. */
+    private final class NodeMachine extends Machine {
+
+        private final long maxIterations = around.patience().toMillis() * ITERATIONS_PER_MILLI;
+        /** Separate from the node's random numbers, so that printing an object does not change those. */
+        private final RandomGenerator hashes = new SplittableRandom(~around.random().seed());
+        private final int salt = hashes.nextInt();
+        private final Map<Object, Integer> hashCodes = new IdentityHashMap<>();
+        private final Map<Long, Long> threadIds = new HashMap<>();
+
+        @Override
+        protected long nanoTime() {
+            return Math.max(clock.now(), wakeNanos);
+        }
+
+        @Override
+        protected Instant wallTime() {
+            return Instant.EPOCH.plusNanos(NodeClock.WALL_EPOCH_NANOS + nanoTime() - around.wallLag().getAsLong());
+        }
+
+        @Override
+        protected void sleep(long nanos) throws InterruptedException {
+            if (Thread.interrupted()) {
+                throw new InterruptedException("sleep interrupted");
+            }
+            wakeNanos = nanoTime() + Math.clamp(nanos, 0, Long.MAX_VALUE / 2);
+            if (nanos > 0 && canPark()) { // otherwise the node's next call of its host finishes the sleep
+                finishSleep();
+                blockedReplies.noteSleep(nanos, unread()).ifPresent(mistake -> script
+                        .place(new Throwable().getStackTrace()).ifPresent(at -> log(at + ": mistake: " + mistake)));
+            }
+        }
+
+        @Override
+        protected RandomGenerator random() {
+            return around.random();
+        }
+
+        @Override
+        protected int identityHashCode(Object object) {
+            return hashCodes.computeIfAbsent(object, _ -> hashes.nextInt(Integer.MAX_VALUE));
+        }
+
+        @Override
+        protected long threadId(Thread thread) {
+            return threadIds.computeIfAbsent(thread.threadId(), _ -> threadIds.size() + 1L);
+        }
+
+        @Override
+        protected int salt() {
+            return salt;
+        }
+
+        @Override
+        protected void countIterations(int count, int line) {
+            iterationsInTurn += count;
+            if (iterationsInTurn > maxIterations || isCancelled || isKilled()) {
+                stopLoop(line);
+            }
+        }
+
+        /** Parks the thread for good, because the script could catch an exception. */
+        private void stopLoop(int line) {
+            String where = describe(Stream.of(new Throwable().getStackTrace())
+                    .filter(frame -> !frame.getClassName().startsWith("bench.")).findFirst()
+                    .map(frame -> frame.getFileName() + ":" + line));
+            String reason = String.format(Locale.ROOT,
+                    "has computed for %,d iterations without a break, %s: does it loop?", maxIterations, where);
+            endlessLoop = Optional.of(new NodeFailure(NodeFailure.Kind.LOOP, around.id(), reason)
+                    .withLoopingTurn(around.id() + " " + where).confirmed());
+            if (!canPark()) {
+                throw new ExceptionInInitializerError(reason);
+            }
+            while (true) {
+                handOver();
+            }
+        }
+
+        /** In a static initializer, a virtual thread would keep its carrier, which the simulator needs. */
+        private static boolean canPark() {
+            return StackWalker.getInstance().walk(frames ->
+                    frames.noneMatch(frame -> frame.getMethodName().equals(ConstantDescs.CLASS_INIT_NAME)));
         }
     }
 }

@@ -61,7 +61,7 @@ class InJvmEligibilityTest {
             return text.length();                |                            | true
             return text.length();                | -Xmx1g -Dcolour=red -ea    | true
             return text.length();                | --add-modules java.sql     | false
-            return System.nanoTime();            |                            | false
+            return System.nanoTime();            |                            | true
             new Thread().start(); return 1;      |                            | false
             """)
     void nodesShareAJvmIfTheirLibrariesAndOptionsAllowIt(String code, String options, boolean share)

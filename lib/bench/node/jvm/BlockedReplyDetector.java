@@ -1,0 +1,49 @@
+package bench.node.jvm;
+
+import module java.base;
+import bench.net.Message;
+
+/**
+ * Notices a {@code Thread.sleep} that keeps a node from reading a reply that it needs. That is so if the reply is
+ * unread while the handler repeats its request, or while it sleeps for as long as an rpc waits.
+ */
+final class BlockedReplyDetector {
+
+    /** The helper's default timeout of an rpc. */
+    private static final Duration MAX_SLEEP = Duration.ofSeconds(2);
+    /** Bounds the work for a handler that sends and sleeps for ever. */
+    private static final int MAX_LINES = 100;
+
+    private final List<String> sent = new ArrayList<>();
+    private Duration slept = Duration.ZERO;
+    private boolean hasReported;
+
+    /** The node reads its input again. */
+    void reset() {
+        sent.clear();
+        slept = Duration.ZERO;
+    }
+
+    void noteSent(String line) {
+        if (sent.size() < MAX_LINES) {
+            sent.add(line);
+        }
+    }
+
+    /** Notes a sleep that has ended, and describes the mistake, at most once. */
+    Optional<String> noteSleep(long nanos, Stream<Message> unread) {
+        slept = slept.plusNanos(nanos);
+        Optional<Message> reply = hasReported ? Optional.empty()
+                : unread.limit(MAX_LINES).filter(this::isAwaited).findFirst();
+        hasReported |= reply.isPresent();
+        return reply.map(message -> ("Thread.sleep stops all handlers of the node, so the %s from %s is not handled. "
+                + "Use node.sleep or node.rpc.").formatted(message.body().type(), message.src()));
+    }
+
+    private boolean isAwaited(Message message) {
+        String address = "\"dest\":\"" + message.src() + "\"";
+        List<String> requests = sent.stream().filter(line -> line.contains(address)).toList();
+        return slept.compareTo(MAX_SLEEP) < 0 ? Set.copyOf(requests).size() < requests.size()
+                : !requests.isEmpty() || Message.isReply(message.text());
+    }
+}

@@ -1,0 +1,134 @@
+package bench.node.jvm.rewrite;
+
+import module java.base;
+import java.lang.classfile.Attributes;
+import java.lang.constant.DirectMethodHandleDesc.Kind;
+
+/**
+ * Applies the {@link Redirects} and the {@link LoopCounter} to one class. Lines and local variables stay as they are,
+ * so stack traces and breakpoints work. The stack maps are carried over, because computing them would need the optional
+ * dependencies of every library.
+ */
+public final class ClassRewriter implements ClassTransform {
+
+    private static final ClassFile FILES = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
+    private static final MethodTypeDesc HASH_CODE = MethodTypeDesc.of(ConstantDescs.CD_int);
+
+    private final ClassModel model;
+    private final boolean isScript;
+    private final boolean hasRedirects;
+    /** For each redirected method reference, the name of a new method that makes the call. */
+    private final Map<DirectMethodHandleDesc, String> bridges = new LinkedHashMap<>();
+
+    private ClassRewriter(byte[] classFile, boolean isScript) {
+        this.model = FILES.parse(NodeLocalRandom.substituteIn(classFile));
+        this.isScript = isScript;
+        this.hasRedirects = StreamSupport.stream(model.constantPool().spliterator(), false)
+                .anyMatch(entry -> entry instanceof MemberRefEntry call && !(entry instanceof FieldRefEntry)
+                        && Redirects.covers(call.owner().asSymbol(), call.name().stringValue(),
+                                MethodTypeDesc.ofDescriptor(call.type().stringValue())));
+    }
+
+    /** Redirects calls, counts loops, and makes the default hash code depend on the seed. */
+    public static byte[] ofScript(byte[] classFile) {
+        return new ClassRewriter(classFile, true).rewrite();
+    }
+
+    /** Only redirects calls. */
+    public static byte[] ofLibrary(byte[] classFile) {
+        return new ClassRewriter(classFile, false).rewrite();
+    }
+
+    private byte[] rewrite() {
+        return FILES.transformClass(model, this);
+    }
+
+    @Override
+    public void accept(ClassBuilder type, ClassElement element) {
+        if (element instanceof Superclass parent) {
+            type.withSuperclass(Redirects.instantiated(parent.superclassEntry().asSymbol()));
+        } else if (element instanceof MethodModel method) {
+            type.transformMethod(method, this::rewriteMethod);
+        } else {
+            type.with(element);
+        }
+    }
+
+    private void rewriteMethod(MethodBuilder method, MethodElement element) {
+        if (element instanceof CodeAttribute code && isScript && LoopCounter.hasLoop(code)) {
+            method.transformCode(code, redirecting(code).andThen(new LoopCounter(code)));
+        } else if (element instanceof CodeAttribute code && hasRedirects) {
+            method.transformCode(code, redirecting(code));
+        } else {
+            method.with(element);
+        }
+    }
+
+    private CodeTransform redirecting(CodeAttribute original) {
+        CodeTransform calls = this::redirect;
+        return calls.andThen(CodeTransform.endHandler(code -> original.findAttribute(Attributes.stackMapTable())
+                .ifPresent(table -> code.with(StackMapTableAttribute.of(table.entries())))));
+    }
+
+    private void redirect(CodeBuilder code, CodeElement element) {
+        if (element instanceof InvokeInstruction call) {
+            Redirects.find(call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol())
+                    .orElse(unchanged -> unchanged.with(call)).accept(code);
+        } else if (element instanceof NewObjectInstruction creation) {
+            code.new_(Redirects.instantiated(creation.className().asSymbol()));
+        } else if (element instanceof InvokeDynamicInstruction site
+                && site.bootstrapMethod().owner().equals(Redirects.describe(LambdaMetafactory.class))) {
+            code.invokedynamic(DynamicCallSiteDesc.of(site.bootstrapMethod(), site.name().stringValue(),
+                    site.typeSymbol(), site.bootstrapArgs().stream().map(this::bridged).toArray(ConstantDesc[]::new)));
+        } else {
+            code.with(element);
+        }
+    }
+
+    private ConstantDesc bridged(ConstantDesc argument) {
+        if (argument instanceof DirectMethodHandleDesc target && replacement(target).isPresent()) {
+            return MethodHandleDesc.ofMethod(isInterface() ? Kind.INTERFACE_STATIC : Kind.STATIC,
+                    model.thisClass().asSymbol(), bridges.computeIfAbsent(target, _ -> "redirect$" + bridges.size()),
+                    target.invocationType());
+        }
+        return argument;
+    }
+
+    private static Optional<Consumer<CodeBuilder>> replacement(DirectMethodHandleDesc target) {
+        return Redirects.find(target.owner(), target.methodName(),
+                MethodTypeDesc.ofDescriptor(target.lookupDescriptor()));
+    }
+
+    @Override
+    public void atEnd(ClassBuilder type) {
+        bridges.forEach((target, name) -> type.withMethodBody(name, target.invocationType(),
+                ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC, code -> bridge(code, target)));
+        if (isScript && hasDefaultHashCode()) {
+            type.withMethodBody("hashCode", HASH_CODE, ClassFile.ACC_PUBLIC | ClassFile.ACC_SYNTHETIC, code -> code
+                    .aload(0).invokestatic(Redirects.describe(RandomSubstitutes.class), "identityHashCode",
+                            HASH_CODE.insertParameterTypes(0, ConstantDescs.CD_Object)).ireturn());
+        }
+    }
+
+    private static void bridge(CodeBuilder code, DirectMethodHandleDesc target) {
+        MethodTypeDesc type = target.invocationType();
+        if (target.kind() == Kind.CONSTRUCTOR) {
+            code.new_(Redirects.instantiated(target.owner())).dup();
+        }
+        for (int i = 0; i < type.parameterCount(); i++) {
+            code.loadLocal(TypeKind.from(type.parameterType(i)), code.parameterSlot(i));
+        }
+        replacement(target).orElseThrow().accept(code);
+        code.return_(TypeKind.from(type.returnType()));
+    }
+
+    private boolean hasDefaultHashCode() {
+        return !isInterface() && model.superclass().orElseThrow().matches(ConstantDescs.CD_Object)
+                && model.methods().stream().noneMatch(method -> method.methodName().equalsString("hashCode")
+                        && method.methodTypeSymbol().equals(HASH_CODE));
+    }
+
+    private boolean isInterface() {
+        return model.flags().has(AccessFlag.INTERFACE);
+    }
+}

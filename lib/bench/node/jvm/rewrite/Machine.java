@@ -1,0 +1,65 @@
+package bench.node.jvm.rewrite;
+
+import module java.base;
+
+/** What rewritten code sees of the machine that it runs on. This class is the real one; a simulation overrides it. */
+public class Machine {
+
+    private static final Machine REAL = new Machine();
+    private static final InheritableThreadLocal<Binding> BINDING = new InheritableThreadLocal<>();
+
+    private record Binding(Thread thread, Supplier<Machine> machine) {
+    }
+
+    /** The helper's threads are virtual. A platform thread that a library starts runs outside the simulation. */
+    static Machine current() {
+        Binding binding = BINDING.get();
+        Thread thread = Thread.currentThread();
+        return binding != null && (thread.isVirtual() || thread == binding.thread) ? binding.machine.get() : REAL;
+    }
+
+    /** Runs code on a machine, including the virtual threads that the code starts. */
+    public static <T, X extends Throwable> T call(Supplier<Machine> machine, ScopedValue.CallableOp<T, X> code)
+            throws X {
+        BINDING.set(new Binding(Thread.currentThread(), machine));
+        try {
+            return code.call();
+        } finally {
+            BINDING.remove();
+        }
+    }
+
+    protected long nanoTime() {
+        return System.nanoTime();
+    }
+
+    protected Instant wallTime() {
+        return Instant.now();
+    }
+
+    protected void sleep(long nanos) throws InterruptedException {
+        TimeUnit.NANOSECONDS.sleep(nanos);
+    }
+
+    protected RandomGenerator random() {
+        return ThreadLocalRandom.current();
+    }
+
+    protected int identityHashCode(Object object) {
+        return System.identityHashCode(object);
+    }
+
+    protected long threadId(Thread thread) {
+        return thread.threadId();
+    }
+
+    /** Decides the iteration order of immutable sets and maps. */
+    protected int salt() {
+        return 0;
+    }
+
+    /** Reports more iterations of the loop that begins on this line. */
+    protected void countIterations(int count, int line) {
+        // A real machine has no limit.
+    }
+}

@@ -1,0 +1,143 @@
+package bench.node.jvm.rewrite;
+
+import module java.base;
+
+/** The JDK's clocks and sleeps, on the current {@link Machine}. */
+public final class TimeSubstitutes {
+
+    private static final InstantSource WALL_CLOCK = () -> Machine.current().wallTime();
+    private static final int NANOS_PER_MILLI = 1_000_000;
+
+    private TimeSubstitutes() {
+    }
+
+    @Replaces(System.class)
+    public static long nanoTime() {
+        return Machine.current().nanoTime();
+    }
+
+    @Replaces(System.class)
+    public static long currentTimeMillis() {
+        return WALL_CLOCK.millis();
+    }
+
+    @Replaces(InstantSource.class)
+    public static InstantSource system() {
+        return WALL_CLOCK;
+    }
+
+    @Replaces(Clock.class)
+    public static Clock system(ZoneId zone) {
+        return WALL_CLOCK.withZone(zone);
+    }
+
+    @Replaces(Clock.class)
+    public static Clock systemUTC() {
+        return system(ZoneOffset.UTC);
+    }
+
+    @Replaces(Clock.class)
+    public static Clock systemDefaultZone() {
+        return system(ZoneId.systemDefault());
+    }
+
+    @Replaces(Clock.class)
+    public static Clock tickMillis(ZoneId zone) {
+        return Clock.tick(system(zone), Duration.ofMillis(1));
+    }
+
+    @Replaces(Clock.class)
+    public static Clock tickSeconds(ZoneId zone) {
+        return Clock.tick(system(zone), Duration.ofSeconds(1));
+    }
+
+    @Replaces(Clock.class)
+    public static Clock tickMinutes(ZoneId zone) {
+        return Clock.tick(system(zone), Duration.ofMinutes(1));
+    }
+
+    @Replaces({Calendar.class, GregorianCalendar.class})
+    public static Calendar getInstance() {
+        return setToNow(Calendar.getInstance());
+    }
+
+    @Replaces({Calendar.class, GregorianCalendar.class})
+    public static Calendar getInstance(TimeZone zone) {
+        return setToNow(Calendar.getInstance(zone));
+    }
+
+    @Replaces({Calendar.class, GregorianCalendar.class})
+    public static Calendar getInstance(Locale locale) {
+        return setToNow(Calendar.getInstance(locale));
+    }
+
+    @Replaces({Calendar.class, GregorianCalendar.class})
+    public static Calendar getInstance(TimeZone zone, Locale locale) {
+        return setToNow(Calendar.getInstance(zone, locale));
+    }
+
+    @Replaces(Thread.class)
+    public static void sleep(long millis) throws InterruptedException {
+        sleep(millis, 0);
+    }
+
+    @Replaces(Thread.class)
+    public static void sleep(long millis, int nanos) throws InterruptedException {
+        if (millis < 0 || nanos < 0 || nanos >= NANOS_PER_MILLI) {
+            throw new IllegalArgumentException("timeout value is negative or out of range");
+        }
+        sleep(Duration.ofMillis(millis).plusNanos(nanos));
+    }
+
+    @Replaces(Thread.class)
+    public static void sleep(Duration duration) throws InterruptedException {
+        Machine.current().sleep(TimeUnit.NANOSECONDS.convert(duration));
+    }
+
+    @Replaces(TimeUnit.class)
+    public static void sleep(TimeUnit unit, long timeout) throws InterruptedException {
+        Machine.current().sleep(unit.toNanos(timeout));
+    }
+
+    private static Calendar setToNow(Calendar calendar) {
+        calendar.setTimeInMillis(currentTimeMillis());
+        return calendar;
+    }
+
+    /** Created and extended in place of its superclass, so it has the same constructors. */
+    @SuppressWarnings("this-escape") // the superclass's constructors call setTimeInMillis, too
+    public static class NodeCalendar extends GregorianCalendar {
+
+        public NodeCalendar() {
+            super();
+            setToNow(this);
+        }
+
+        public NodeCalendar(TimeZone zone) {
+            super(zone);
+            setToNow(this);
+        }
+
+        public NodeCalendar(Locale locale) {
+            super(locale);
+            setToNow(this);
+        }
+
+        public NodeCalendar(TimeZone zone, Locale locale) {
+            super(zone, locale);
+            setToNow(this);
+        }
+
+        public NodeCalendar(int year, int month, int day) {
+            super(year, month, day);
+        }
+
+        public NodeCalendar(int year, int month, int day, int hour, int minute) {
+            super(year, month, day, hour, minute);
+        }
+
+        public NodeCalendar(int year, int month, int day, int hour, int minute, int second) {
+            super(year, month, day, hour, minute, second);
+        }
+    }
+}
