@@ -151,6 +151,7 @@ final class ClassFiles {
         return value == null || value instanceof String || value instanceof Boolean || value instanceof Character
                 || value.getClass().getName().startsWith("java.lang.") && value instanceof Number
                 || value instanceof Comparator
+                || value == List.of() || value == Set.of() || value == Map.of() // each is one immutable object
                 || value instanceof Enum<?> && hasNoFields(value.getClass())
                 || (value instanceof Record || value.getClass().isHidden()) && holdsConstants(value);
     }

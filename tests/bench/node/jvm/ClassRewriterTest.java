@@ -73,8 +73,8 @@ class ClassRewriterTest {
                 "new GregorianCalendar().getTimeInMillis()", "Calendar.getInstance().getTimeInMillis()",
                 "Clock.systemUTC().millis()");
         List<String> log = log(compile("""
-                static final long START = System.currentTimeMillis();
-                static { try { Thread.sleep(5); } catch (InterruptedException e) { } }""",
+                static final long START = start(System.currentTimeMillis());
+                static long start(long now) { try { Thread.sleep(5); } catch (Exception e) { } return now; }""",
                 logging(List.of("START", "START + node.now() + 30"))
                         + "Thread.sleep(10); TimeUnit.MILLISECONDS.sleep(20);" + logging(clocks)), 1, "n0");
         assertEquals("2000000000000", log.getFirst());
