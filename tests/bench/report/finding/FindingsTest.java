@@ -77,7 +77,8 @@ class FindingsTest {
         assertEquals("exception", json.at("/findings/0/kind").asString());
         assertEquals("violation", json.at("/findings/1/kind").asString());
         assertEquals(leading().evidence().title(), json.at("/story/0").asString());
-        assertTrue(Files.readString(folder.resolve("result.xml")).contains("message=\"n0, node.java:8"));
+        assertTrue(Files.readString(folder.resolve("result.xml"))
+                .contains("message=\"java.lang.IllegalStateException: worn out, at node.java:8"));
     }
 
     @Test
