@@ -33,11 +33,12 @@ final class BlockedReplyDetector {
     /** Notes a sleep that has ended, and describes the mistake, at most once. */
     Optional<String> noteSleep(long nanos, Stream<Message> unread) {
         slept = slept.plusNanos(nanos);
-        Optional<Message> reply = hasReported ? Optional.empty()
-                : unread.limit(MAX_LINES).filter(this::isAwaited).findFirst();
-        hasReported |= reply.isPresent();
-        return reply.map(message -> ("Thread.sleep stops all handlers of the node, so the %s from %s is not handled. "
-                + "Use node.sleep or node.rpc.").formatted(message.body().type(), message.src()));
+        if (hasReported || unread.limit(MAX_LINES).noneMatch(this::isAwaited)) {
+            return Optional.empty();
+        }
+        hasReported = true;
+        return Optional.of("Thread.sleep stops all handlers of the node, so the reply that it waits for is not "
+                + "handled. Use node.sleep or node.rpc.");
     }
 
     private boolean isAwaited(Message message) {

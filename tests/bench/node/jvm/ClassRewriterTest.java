@@ -118,17 +118,21 @@ class ClassRewriterTest {
     void aSleepIsAMistakeOnlyIfItBlocksAnAwaitedReply(String handler, boolean isMistake) throws IOException {
         List<String> log = log(compile("", "if (peer.equals(\"n1\")) { " + handler + " }"), 1, "n0");
         assertEquals(isMistake ? List.of("script.java:3: mistake: Thread.sleep stops all handlers of the node, so the "
-                + "ack from n1 is not handled. Use node.sleep or node.rpc.") : List.of(), log);
+                + "reply that it waits for is not handled. Use node.sleep or node.rpc.") : List.of(), log);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             synchronized (this) { node.rpc(peer, new Ping(), Ack.class); } | synchronized
+            lockedLoop(() -> node.rpc(peer, new Ping(), Ack.class));       | synchronized
             lock.lock(); node.rpc(peer, new Ping(), Ack.class);            | the Lock
             """)
     void aLockAroundAnRpcIsNamed(String handler, String lock) throws IOException {
-        NodeFailure failure = compile("Lock lock = new ReentrantLock();", handler).run("script", ECHO, 1).outcome()
-                .broken();
+        NodeFailure failure = compile("""
+                Lock lock = new ReentrantLock();
+                synchronized void lockedLoop(Runnable call) { while (true) { call.run(); } }""", handler)
+                .run("script", ECHO, 1).outcome().broken();
+        assertTrue(failure.reason().matches("is deadlocked at script.java:(3|10): .*"), failure.reason());
         assertTrue(failure.reason().contains("waits in node.rpc at script.java:3. Remove " + lock), failure.reason());
         assertFalse(failure.isSimulators());
     }

@@ -13,14 +13,16 @@ public final class LoopCounter implements CodeTransform {
     /** A power of two. Large enough to hide the cost of a report, and small enough to stop a slow loop soon. */
     private static final int BATCH = 256;
 
+    private final CodeAttribute original;
     private final int slot;
     /** The line of each label that has been passed. */
     private final Map<Label, Integer> lines = new HashMap<>();
     private final List<Label> labelsOfNextInstruction = new ArrayList<>();
     private int line;
 
-    LoopCounter(CodeAttribute code) {
-        slot = code.maxLocals();
+    LoopCounter(CodeAttribute original) {
+        this.original = original;
+        this.slot = original.maxLocals();
     }
 
     /** Called by rewritten code before a backward jump. Returns the new count. */
@@ -45,6 +47,9 @@ public final class LoopCounter implements CodeTransform {
 
     @Override
     public void atStart(CodeBuilder code) {
+        if (original.parent().orElseThrow().flags().has(AccessFlag.SYNCHRONIZED)) { // a thread may wait right here
+            original.elementStream().filter(LineNumber.class::isInstance).findFirst().ifPresent(code);
+        }
         code.iconst_0().istore(slot);
     }
 
