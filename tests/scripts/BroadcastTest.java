@@ -3,11 +3,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.history.format.Edn;
+import bench.testkit.SentMessage;
 import org.junit.jupiter.api.Test;
 
 /** What broadcast.java promises beyond the challenges. */
 class BroadcastTest extends BroadcastPromise {
+
+    record Broadcast(long message) {}
+    record Read() {}
+    record ReadOk(Set<Long> messages) {}
 
     BroadcastTest() {
         super("broadcast");
@@ -41,39 +45,46 @@ class BroadcastTest extends BroadcastPromise {
     @Test
     void aValueCrossesAnyPathOfLinks() {
         for (int seed = 1; seed <= 4 * SEEDS; seed++) {
-            List<String> nodes = new ArrayList<>(List.of("n0", "n1", "n2", "n3", "n4", "n5"));
-            Collections.shuffle(nodes, new SplittableRandom(seed));
-            List<String> line = nodes.subList(1, nodes.size());
-            Map<String, List<String>> blocked = new TreeMap<>();
-            nodes.forEach(node -> blocked.put(node, nodes.stream().filter(other -> !other.equals(node))
-                    .filter(other -> !line.containsAll(List.of(node, other))
-                            || Math.abs(line.indexOf(node) - line.indexOf(other)) > 1).toList()));
-            assertEquals(List.of(7L), play("broadcast", "-w broadcast --node-count 6 --seed " + seed,
-                    "0 s cut %s; 0.1 s %s broadcast 7; 11 s %s read nil".formatted(Edn.write(blocked),
-                            line.getFirst(), line.getLast())).ops().getLast().value(), line::toString);
+            try (var cluster = cluster("broadcast").nodes(6).seed(seed).start()) {
+                List<String> line = new ArrayList<>(cluster.nodes());
+                Collections.shuffle(line, new SplittableRandom(seed));
+                cluster.isolate(line.removeFirst());
+                line.forEach(node -> line.stream().skip(line.indexOf(node) + 2)
+                        .forEach(distant -> cluster.partition(node, distant)));
+                cluster.request(line.getFirst(), new Broadcast(7));
+                cluster.advance(Duration.ofMillis(10_900));
+                assertEquals(Set.of(7L), cluster.request(line.getLast(), new Read(), ReadOk.class).messages(),
+                        line::toString);
+            }
         }
     }
 
     @Test
     void aRestartedNodeCatchesUpAndKeepsItsNewValuesApart() {
-        Object read = play("broadcast", "-w broadcast --node-count 3", "0.1 s n1 broadcast 1; 1 s kill n1; "
-                + "2 s restart; 2.01 s n1 broadcast 2; 3 s kill n1; 4 s restart; 6 s n1 read nil")
-                .ops().getLast().value();
-        assertEquals(Set.of(1L, 2L), Set.copyOf((List<?>) read));
+        try (var cluster = cluster("broadcast").nodes(3).start()) {
+            for (long value : List.of(1L, 2L)) {
+                cluster.request("n1", new Broadcast(value));
+                cluster.advance(Duration.ofSeconds(1));
+                cluster.kill("n1");
+                cluster.advance(Duration.ofSeconds(1));
+                cluster.restart("n1");
+            }
+            cluster.advance(Duration.ofSeconds(2));
+            assertEquals(Set.of(1L, 2L), cluster.request("n1", new Read(), ReadOk.class).messages());
+        }
     }
 
     /** If all nodes went through the list of nodes in order, they would all ask the same peer in each round. */
     @Test
     void digestsGoToEveryPeerInRandomOrder() {
-        List<String> peers = IntStream.rangeClosed(1, 9).mapToObj(i -> "n" + i).toList();
-        HandHeldNode node = HandHeldNode.running(scripts.script("broadcast")::run);
-        node.receive("c0", "{'type': 'init', 'msg_id': 1, 'node_id': 'n0', 'node_ids': ['n0', '%s']}"
-                .formatted(String.join("', '", peers)));
-        node.sent();
-        node.pass(900 * peers.size());
-        List<String> asked = node.sent().stream().map(message -> message.split(" ")[0]).toList();
-        assertEquals(peers, asked.stream().sorted().toList());
-        assertFalse(asked.equals(peers) || asked.equals(peers.reversed()), asked::toString);
+        try (var cluster = cluster("broadcast").nodes(10).start()) {
+            List<String> peers = cluster.nodes().subList(1, 10);
+            cluster.advance(Duration.ofMillis(900 * peers.size()));
+            List<String> asked = cluster.messages().stream().filter(sent -> sent.src().equals("n0"))
+                    .map(SentMessage::dest).toList();
+            assertEquals(peers, asked.stream().sorted().toList());
+            assertFalse(asked.equals(peers) || asked.equals(peers.reversed()), asked::toString);
+        }
     }
 
     @Test

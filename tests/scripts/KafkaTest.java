@@ -2,12 +2,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.testkit.ClusterBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What kafka.java promises beyond the challenges. */
 class KafkaTest extends ScriptPromise {
+
+    record Send(String key, int msg) {}
+    record Poll(Map<String, Integer> offsets) {}
+    record PollOk(Map<String, List<List<Integer>>> msgs) {}
+    record CommitOffsets(Map<String, Integer> offsets) {}
+    record ListCommittedOffsets(String... keys) {}
+    record ListCommittedOffsetsOk(Map<String, Integer> offsets) {}
+    record Fetched(int from) {}
 
     KafkaTest() {
         super("kafka");
@@ -25,19 +34,16 @@ class KafkaTest extends ScriptPromise {
 
     @Test
     void aLongLogIsFetchedAndPolledInParts() {
-        HandHeldNode leader = node("n0");
-        HandHeldNode follower = node("n1");
-        IntStream.range(0, 1_050).forEach(i -> leader.receive("c1", "{'type': 'send', 'key': 'k', 'msg': " + i + "}"));
-        follower.pass(100);
-        for (int part = 0; part < 2; part++) {
-            deliver(follower, "n1", leader, "n0");
-            deliver(leader, "n0", follower, "n1");
+        try (var cluster = cluster("kafka").nodes(2).start()) {
+            cluster.kill("n1");
+            IntStream.range(0, 1_050).forEach(i -> cluster.request("n0", new Send("k", i)));
+            cluster.restart("n1");
+            cluster.advance(Duration.ofMillis(150)); // the follower's timer fires only once
+            assertEquals(IntStream.range(940, 1_040).mapToObj(i -> List.of(i, i)).toList(),
+                    cluster.request("n1", new Poll(Map.of("k", 940)), PollOk.class).msgs().get("k"));
+            cluster.advance(Duration.ofSeconds(1));
+            assertEquals(List.of(new Fetched(0), new Fetched(1_000)), cluster.messages(Fetched.class));
         }
-        follower.receive("c1", "{'type': 'poll', 'msg_id': 2, 'offsets': {'k': 940}}");
-        String polled = follower.sent().getFirst();
-        assertTrue(polled.contains("[[940,940],") && polled.endsWith("[1039,1039]]}}"), polled);
-        leader.receive("n1", "{'type': 'fetch', 'from': 1050}");
-        assertEquals(List.of(), leader.sent());
     }
 
     @Test
@@ -117,54 +123,37 @@ class KafkaTest extends ScriptPromise {
 
     @Test
     void committedOffsetsAreListedAndOnlyGrow() {
-        assertCommittedOffsetsAreListedAndOnlyGrow(node("n0"));
+        assertCommittedOffsetsAreListedAndOnlyGrow(cluster("kafka").nodes(2));
     }
 
     @Test
     void anOffsetCommittedOnAFollowerIsListedOnBothNodes() {
-        HandHeldNode leader = node("n0");
-        HandHeldNode follower = node("n1");
-        follower.receive("c1", "{'type': 'commit_offsets', 'msg_id': 2, 'offsets': {'k': 7}}");
-        deliver(follower, "n1", leader, "n0");
-        deliver(leader, "n0", follower, "n1");
-        assertEquals(List.of("c1 {'type': 'commit_offsets_ok', 'in_reply_to': 2}"), follower.sent());
-
-        String list = "{'type': 'list_committed_offsets', 'msg_id': 3, 'keys': ['k']}";
-        String listed = "c1 {'type': 'list_committed_offsets_ok', 'in_reply_to': 3, 'offsets': {'k': 7}}";
-        leader.receive("c1", list);
-        assertEquals(List.of(listed), leader.sent());
-        follower.receive("c1", list);
-        deliver(follower, "n1", leader, "n0");
-        deliver(leader, "n0", follower, "n1");
-        assertEquals(List.of(listed), follower.sent());
-    }
-
-    /** Delivers the one message that a node has sent, which must be addressed to the receiver. */
-    private static void deliver(HandHeldNode sender, String senderId, HandHeldNode receiver, String receiverId) {
-        List<String> sent = sender.sent();
-        assertEquals(1, sent.size(), sent::toString);
-        String[] destAndBody = sent.getFirst().split(" ", 2);
-        assertEquals(receiverId, destAndBody[0]);
-        receiver.receive(senderId, destAndBody[1]);
+        try (var cluster = cluster("kafka").nodes(2).start()) {
+            cluster.request("n1", new CommitOffsets(Map.of("k", 7)));
+            for (String node : cluster.nodes()) {
+                assertEquals(Map.of("k", 7),
+                        cluster.request(node, new ListCommittedOffsets("k"), ListCommittedOffsetsOk.class).offsets());
+            }
+        }
     }
 
     /** Maelstrom's client commits offsets, but never looks at those that are committed. */
-    static void assertCommittedOffsetsAreListedAndOnlyGrow(HandHeldNode node) {
-        node.receive("c1", "{'type': 'commit_offsets', 'msg_id': 1, 'offsets': {'a': 7, 'b': 1}}");
-        node.receive("c1", "{'type': 'commit_offsets', 'msg_id': 2, 'offsets': {'a': 3, 'c': 5}}");
-        node.sent();
-        node.receive("c1", "{'type': 'list_committed_offsets', 'msg_id': 3, 'keys': ['a', 'b', 'd']}");
-        assertEquals(List.of("c1 {'type': 'list_committed_offsets_ok', 'in_reply_to': 3, "
-                + "'offsets': {'a': 7, 'b': 1}}"), node.sent());
+    static void assertCommittedOffsetsAreListedAndOnlyGrow(ClusterBuilder kafka) {
+        try (var cluster = kafka.start()) {
+            cluster.request("n0", new CommitOffsets(Map.of("a", 7, "b", 1)));
+            cluster.request("n0", new CommitOffsets(Map.of("a", 3, "c", 5)));
+            var listed = cluster.request("n0", new ListCommittedOffsets("a", "b", "d"), ListCommittedOffsetsOk.class);
+            assertEquals(Map.of("a", 7, "b", 1), listed.offsets());
+        }
     }
 
     @Test
     void aSendWithoutAKeyHidesNoOtherMessage() {
-        HandHeldNode node = node("n0");
-        node.receive("c1", "{'type': 'send', 'msg_id': 1, 'key': null, 'msg': 8}");
-        node.receive("c1", "{'type': 'send', 'msg_id': 2, 'key': 'k', 'msg': 7}");
-        node.sent();
-        node.receive("c1", "{'type': 'poll', 'msg_id': 3, 'offsets': {'k': -1}}");
-        assertEquals(List.of("c1 {'type': 'poll_ok', 'in_reply_to': 3, 'msgs': {'k': [[1,7]]}}"), node.sent());
+        try (var cluster = cluster("kafka").nodes(2).start()) {
+            cluster.request("n0", new Send(null, 8));
+            cluster.request("n0", new Send("k", 7));
+            assertEquals(Map.of("k", List.of(List.of(1, 7))),
+                    cluster.request("n0", new Poll(Map.of("k", -1)), PollOk.class).msgs());
+        }
     }
 }

@@ -46,7 +46,7 @@ class RecordsTest extends ScriptPromise {
             """)
     void newsTravelsThroughAThirdNode(String script, String steps, String read) {
         String last = play(script, workload(script) + "--nodes n0,n1,n2 --latency 100 --nemesis partition",
-                TxnTest.CUT_FOR_GOOD + steps).ops().getLast().toString();
+                "0 s cut {\"n0\" [\"n1\"] \"n1\" [\"n0\"] \"n2\" []};" + steps).ops().getLast().toString();
         assertTrue(last.contains(read), last);
     }
 
@@ -62,8 +62,7 @@ class RecordsTest extends ScriptPromise {
 
     @Test
     void committedOffsetsAreListedAndOnlyGrow() {
-        KafkaTest.assertCommittedOffsetsAreListedAndOnlyGrow(
-                HandHeldNode.running(scripts.script("kafka")::run).initialized());
+        KafkaTest.assertCommittedOffsetsAreListedAndOnlyGrow(cluster("kafka").nodes(3));
     }
 
     /** Otherwise each request would take memory. A peer that knows nothing shows what is kept. */

@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.testkit.Cluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -9,8 +10,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What txn.java promises beyond the challenges: causality, with any number of nodes. */
 class TxnTest extends ScriptPromise {
 
-    /** n0 and n1 do not reach each other, and n2 reaches both. */
-    static final String CUT_FOR_GOOD = "0 s cut {\"n0\" [\"n1\"] \"n1\" [\"n0\"] \"n2\" []};";
+    record Txn(List<List<Object>> txn) {}
+    record TxnOk(List<List<Object>> txn) {}
 
     TxnTest() {
         super("txn");
@@ -43,10 +44,16 @@ class TxnTest extends ScriptPromise {
     /** The restarted n1 first gets the delta with key 2 alone, which its earlier incarnation had asked for. */
     @Test
     void aRestartedNodeCatchesUp() {
-        String read = play("txn", "-w txn-rw-register --node-count 2 --latency 200", "0.1 s n0 txn [[:w 1 7]]; "
-                + "2.3 s n0 txn [[:w 2 8]]; 2.55 s kill n1; 2.6 s restart; 6 s n1 txn [[:r 1 nil] [:r 2 nil]]")
-                .ops().getLast().toString();
-        assertTrue(read.contains("[:r, 1, 7], [:r, 2, 8]"), read);
+        try (var cluster = cluster("txn").nodes(2).latency(Duration.ofMillis(200)).start()) {
+            cluster.request("n0", write(1, 7));
+            cluster.advance(Duration.ofMillis(2_300));
+            cluster.request("n0", write(2, 8));
+            cluster.advance(Duration.ofMillis(300));
+            cluster.restart("n1");
+            cluster.advance(Duration.ofMillis(3_400));
+            assertEquals(7, read(cluster, "n1", 1));
+            assertEquals(8, read(cluster, "n1", 2));
+        }
     }
 
     @ParameterizedTest
@@ -59,8 +66,20 @@ class TxnTest extends ScriptPromise {
 
     @Test
     void writesTravelThroughAThirdNode() {
-        String read = play("txn", "-w txn-rw-register --nodes n0,n1,n2 --latency 100 --nemesis partition", CUT_FOR_GOOD
-                + "0.1 s n0 txn [[:w 1 7]]; 10 s n1 txn [[:r 1 nil]]").ops().getLast().toString();
-        assertTrue(read.contains(":r, 1, 7]"), read);
+        try (var cluster = cluster("txn").nodes(3).latency(Duration.ofMillis(100)).start()) {
+            cluster.partition("n0", "n1");
+            cluster.request("n0", write(1, 7));
+            cluster.advance(Duration.ofSeconds(10));
+            assertEquals(7, read(cluster, "n1", 1));
+        }
+    }
+
+    private static Txn write(int key, int value) {
+        return new Txn(List.of(List.of("w", key, value)));
+    }
+
+    private static Object read(Cluster cluster, String node, int key) {
+        Txn read = new Txn(List.of(Arrays.asList("r", key, null)));
+        return cluster.request(node, read, TxnOk.class).txn().getFirst().getLast();
     }
 }

@@ -8,6 +8,8 @@ import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
 import bench.net.Message;
+import bench.testkit.Cluster;
+import bench.testkit.ClusterBuilder;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
@@ -29,6 +31,12 @@ abstract class ScriptPromise {
     @BeforeAll
     void compile(@TempDir Path classes) throws IOException {
         scripts = Scripts.compile(files, classes);
+    }
+
+    /** Stands for {@code Cluster.of(script + ".java")}, with classes that tests/Mutants.java can replace. */
+    ClusterBuilder cluster(String script) {
+        return Cluster.of(files.stream().filter(file -> file.endsWith(script + ".java")).findFirst().orElseThrow(),
+                scripts.script(script));
     }
 
     /** Simulates a test on the first seeds, each of which must be valid. */

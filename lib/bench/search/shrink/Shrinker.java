@@ -80,15 +80,16 @@ public record Shrinker(Predicate<TestOptions> fails, BooleanSupplier isTimeOver)
     static List<Plan> units(Plan plan) {
         List<Plan> units = new ArrayList<>();
         plan.mishaps().forEach(mishap -> units.add(new Plan(List.of(), List.of(), List.of(mishap), null)));
-        Map<String, Plan.FaultChange> begun = new LinkedHashMap<>();
+        Map<String, List<Plan.FaultChange>> begun = new LinkedHashMap<>();
         for (Plan.FaultChange change : plan.faults()) {
             if (change.begins()) {
-                begun.put(change.fault(), change);
+                begun.computeIfAbsent(change.fault(), _ -> new ArrayList<>()).add(change);
             } else if (begun.containsKey(change.fault())) {
-                units.add(new Plan(List.of(), List.of(begun.remove(change.fault()), change), List.of(), null));
+                begun.get(change.fault()).add(change);
+                units.add(new Plan(List.of(), begun.remove(change.fault()), List.of(), null));
             }
         }
-        begun.values().forEach(begin -> units.add(new Plan(List.of(), List.of(begin), List.of(), null)));
+        begun.values().forEach(begins -> units.add(new Plan(List.of(), begins, List.of(), null)));
         (plan.hasOwnRequests() ? Stream.of(plan.calls()) : plan.calls().stream().map(List::of))
                 .forEach(calls -> units.add(new Plan(calls, List.of(), List.of(), null)));
         return units;

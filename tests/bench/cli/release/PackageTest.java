@@ -68,6 +68,16 @@ class PackageTest {
         }
     }
 
+    @Test
+    void theManualsJUnitExamplePassesOfflineInAnotherFolder(@TempDir Path own) throws IOException {
+        Stream<String> arguments = Stream.of(JUnitExample.writeTo(own, UnaryOperator.identity()));
+        Shell.Result run = new Shell(own, offline.environment())
+                .run("", Stream.concat(Stream.of(maelstrom), arguments).toArray());
+        assertEquals(0, run.status(), run.out() + run.err());
+        assertTrue(run.out().endsWith("2 passed, 0 failed\n"), run.out());
+        assertFalse(Files.exists(folder.resolve("calls")), "a program that needs the network was called");
+    }
+
     /** One person unpacks it for many, who may read all of it and write nothing. */
     @Test
     void itsOwnScriptsRunAndChangeNothingInIt() throws IOException {

@@ -1,0 +1,43 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code maelstrom junit} in a user's folder. PackageTest runs the manual's example with a correct node. */
+class JUnitCommandTest {
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void theManualsExampleFailsWithABuggyNodeAndNamesReports() throws IOException {
+        String[] command = JUnitExample.writeTo(folder,
+                node -> node.replace("new ReadOk(values)", "new ReadOk(Set.of())"));
+        Shell.Result result = MaelstromCommand.alone(Shell.in(folder), command);
+        assertEquals(1, result.status(), result::toString);
+        String page = JUnitExample.page();
+        String shown = page.substring(page.indexOf("    ✗"), page.indexOf('…')).stripIndent();
+        assertTrue(result.out().contains(shown) && result.out().contains("does not pass level 3b"), result::toString);
+        List<Path> reports = Pattern.compile("Report: (.+)").matcher(result.out()).results()
+                .map(found -> folder.resolve(found.group(1))).filter(Files::exists).sorted().toList();
+        assertEquals(2, reports.size(), result::toString);
+        assertTrue(Files.readString(reports.getLast()).contains("aValueCrossesAHealedPartition() failed: expected"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            MyTest.java | class MyTest {}        | MyTest.java: there is no method with @Test
+            MyTest.java | class MyTest { int x } | MyTest.java:1: error
+            Other.java  | class Other {}         | MyTest.java: there is no such .java file
+            """)
+    void aFileWithoutRunnableTestsIsRefused(String file, String text, String reason) throws IOException {
+        Files.writeString(folder.resolve(file), text);
+        Shell.Result result = MaelstromCommand.run(folder, "junit", "MyTest.java");
+        assertEquals(254, result.status(), result::toString);
+        assertTrue(result.err().contains(reason), result::toString);
+    }
+}

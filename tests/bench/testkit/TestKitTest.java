@@ -1,0 +1,72 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import module java.base;
+import bench.testkit.RequestFailedException;
+import bench.testkit.SentMessage;
+import org.junit.jupiter.api.Test;
+
+/** The faults, errors and repeatability of a cluster that a test controls. */
+class TestKitTest extends ScriptPromise {
+
+    record Broadcast(long message) {}
+    record Read() {}
+    record ReadOk(Set<Long> messages) {}
+    record Unknown() {}
+
+    TestKitTest() {
+        super("broadcast");
+    }
+
+    @Test
+    void partitionsAddUpUntilTheyAreHealed() {
+        try (var cluster = cluster("broadcast").nodes(3).start()) {
+            cluster.partition("n0", "n2");
+            cluster.partition("n1", "n2");
+            cluster.request("n0", new Broadcast(7));
+            cluster.advance(Duration.ofSeconds(2));
+            assertEquals(Set.of(), cluster.request("n2", new Read(), ReadOk.class).messages());
+            cluster.heal();
+            cluster.advance(Duration.ofSeconds(2));
+            assertEquals(Set.of(7L), cluster.request("n2", new Read(), ReadOk.class).messages());
+        }
+    }
+
+    @Test
+    void onlyTheRestartedNodeComesBackAndItHasLostItsMemory() {
+        try (var cluster = cluster("broadcast").nodes(2).start()) {
+            cluster.request("n0", new Broadcast(7));
+            cluster.nodes().forEach(cluster::kill);
+            cluster.restart("n0");
+            assertEquals(Set.of(), cluster.request("n0", new Read(), ReadOk.class).messages());
+            assertEquals(RequestFailedException.TIMEOUT,
+                    assertThrows(RequestFailedException.class, () -> cluster.request("n1", new Read())).code());
+        }
+    }
+
+    @Test
+    void errorsAndMistakesInTheTestAreExceptions() {
+        try (var cluster = cluster("broadcast").start()) {
+            assertEquals(10,
+                    assertThrows(RequestFailedException.class, () -> cluster.request("n0", new Unknown())).code());
+            assertThrows(AssertionError.class, () -> cluster.request("n0", new Broadcast(7), ReadOk.class));
+            assertEquals("there is no node n1; the nodes are [n0]",
+                    assertThrows(IllegalArgumentException.class, () -> cluster.kill("n1")).getMessage());
+        }
+    }
+
+    @Test
+    void theSeedDecidesTheMessages() {
+        assertEquals(messages(1), messages(1));
+        assertNotEquals(messages(1), messages(2));
+    }
+
+    private List<SentMessage> messages(long seed) {
+        try (var cluster = cluster("broadcast").nodes(3).seed(seed).start()) {
+            cluster.request("n1", new Broadcast(7));
+            cluster.advance(Duration.ofSeconds(1));
+            return cluster.messages();
+        }
+    }
+}
