@@ -67,7 +67,9 @@ void main() {
 /** Returns once a write that began after this call has succeeded, whichever request made it. */
 void commit(Maelstrom.Node node) {
     long ticket = ++requested;
-    node.waitUntil(() -> committed >= ticket || !isWriting, Long.MAX_VALUE);
+    if (!node.waitUntil(() -> committed >= ticket || !isWriting, Maelstrom.RPC_TIMEOUT_MILLIS)) {
+        throw new Maelstrom.RpcError(Maelstrom.Code.TIMEOUT, "the store is slow");
+    }
     while (committed < ticket) {
         isWriting = true;
         try {
