@@ -33,10 +33,8 @@ import bench.cli.test.TestCommand;
 import bench.cli.test.WhyCommand;
 import bench.course.Catalogue;
 import bench.engine.jepsen.RealMaelstrom;
-import bench.program.BuildException;
 import bench.program.Cache;
-import bench.program.InstallException;
-import bench.run.storage.Store;
+import bench.verify.Breakdown;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -97,17 +95,11 @@ public final class Cli extends RootCommand {
 
     private static int fail(Context context, Exception error) {
         ShutdownHook.haltIfEnding(); // after a signal, errors come from the shutdown itself
-        return switch (error) {
-            case BuildException _, Version.Newer _ -> fail(context, Status.REFUSED, error.getMessage());
-            case LenientText.Unreadable _ -> fail(context, Status.REFUSED, context.shown(error.getMessage()));
-            case InstallException _ -> fail(context, Status.BROKEN, error.getMessage());
-            case IOException e -> fail(context, Status.BROKEN, "maelstrom: " + Store.reason(e)); // no bug
-            case UncheckedIOException e -> fail(context, e.getCause());
-            default -> {
-                error.printStackTrace(context.err());
-                yield fail(context, Status.BROKEN, "The bench itself failed: " + error);
-            }
-        };
+        Breakdown breakdown = Breakdown.of(error, context).orElseGet(() -> {
+            error.printStackTrace(context.err());
+            return new Breakdown(Status.BROKEN, "The bench itself failed: " + error);
+        });
+        return fail(context, breakdown.status(), breakdown.message());
     }
 
     private static int fail(Context context, Status ending, String message) {
