@@ -97,6 +97,7 @@ public final class Maelstrom {
         /** The same, with the sender's name. */
         public <M> void on(Class<M> type, HandlerFrom<M> handler) {
             JSON.readerFor(type); // prepares Jackson; otherwise the first message would be slow
+            JSON.writerFor(type); // what nodes take from each other, they also send
             checkStatic(type);
             places.put(typeOf(type), here());
             String name = places.get(typeOf(type)) + "the handler of " + type.getSimpleName();
@@ -747,6 +748,15 @@ public final class Maelstrom {
             System.setOut(System.err); // a forgotten println must not reach Maelstrom
             Thread.ofPlatform().daemon().start(this::read);
             Thread.ofPlatform().daemon().start(this::beat);
+            warmUp();
+        }
+
+        /** A JVM is slow at its first message with fields. That is better spent before init than on a client. */
+        private static void warmUp() {
+            record Part(String name, int number, List<Object> values) {}
+            record Sample(List<Part> parts, Map<String, Set<Object>> sets) {}
+            Sample sample = new Sample(List.of(new Part("", 0, List.of(0))), Map.of("", Set.of(0)));
+            JSON.treeToValue(JSON.valueToTree(sample), Sample.class);
         }
 
         /**
