@@ -60,13 +60,12 @@ public final class Levels {
     /** One of them: what it asks, the official test, and how to go about it. */
     public void print(Catalogue.Challenge challenge) {
         Lesson lesson = Lesson.of(challenge.level());
-        out.println("Level " + challenge.level() + ", " + lesson.title() + ": " + lesson.asks());
+        out.println(lesson.heading());
         Progress.Pass pass = progress.passed().get(challenge.level());
         if (pass != null) {
             out.println(styled(pass, sign(pass) + " " + describe(pass)));
         }
-        out.println("\nBesides a valid official test, the level requires:");
-        challenge.requirements().stream().sorted().forEach(each -> out.printf("  %-10s%s%n", each, each.rule()));
+        out.println("\n" + lesson.statement());
         String script = challenge.isFlyIos() ? challenge.script() : challenge.workload().replace('-', '_') + ".java";
         out.println("\nThe official test: maelstrom test " + String.join(" ",
                 new Words(challenge.options()).options()));

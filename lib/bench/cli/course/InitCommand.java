@@ -1,0 +1,61 @@
+package bench.cli.course;
+
+import static bench.base.UsageException.require;
+
+import module java.base;
+import bench.cli.Subcommand;
+import bench.program.ShellWords;
+import bench.run.storage.Store;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code maelstrom init}: makes the folder in which a participant of a workshop solves the levels. */
+@Command(name = "init", description = {"Creates a workshop folder with a starter for each challenge.",
+    "It needs no network. In an existing folder it adds the missing files, and overwrites none."})
+public final class InitCommand extends Subcommand {
+
+    private static final List<String> LANGUAGES = List.of("java", "go", "py", "js");
+
+    @Parameters(paramLabel = "DIR", description = "The folder to create.")
+    private Path folder;
+
+    @Option(names = "--language", paramLabel = "NAME",
+            description = "The language of the starters: java, go, py or js. Default: java.")
+    private String language = "java";
+
+    @Override
+    public Integer call() throws IOException {
+        require(LANGUAGES.contains(language),
+                "--language " + language + ": there are starters in " + String.join(", ", LANGUAGES));
+        if (Files.exists(folder)) {
+            require(Files.isDirectory(folder), context().shown(folder) + " is a file, not a folder");
+            require(!Files.isSameFile(folder, context().home()),
+                    "That folder holds the solutions. Name a new one, as in: maelstrom init ~/glomers");
+        }
+        WorkshopFolder workshop = new WorkshopFolder(context(), folder, language);
+        try {
+            workshop.write();
+        } catch (IOException e) {
+            throw new IOException(context().shown(folder) + " cannot be written: " + Store.reason(e), e);
+        }
+        PrintStream out = context().out();
+        if (workshop.keptFiles() > 0) {
+            out.println("Files that already existed, and were left as they are: " + workshop.keptFiles());
+        }
+        out.println("The workshop folder is ready. Open it in your editor, and begin with:\n");
+        if (!Files.isSameFile(folder, context().absoluteFolder())) {
+            out.println("  " + ShellWords.join(List.of("cd", folder.toString())));
+        }
+        out.println("  " + ShellWords.join(List.of(launcher(), "watch")));
+        return ExitCode.OK;
+    }
+
+    /** How to start this bench from another folder. The PATH may lack it, or lead to upstream Maelstrom. */
+    private String launcher() throws IOException {
+        Path own = context().home().toRealPath().resolve("lib/bin/maelstrom");
+        Optional<Path> onPath = context().onPath("maelstrom");
+        return onPath.isPresent() && Files.isSameFile(onPath.get(), own) ? "maelstrom" : own.toString();
+    }
+}

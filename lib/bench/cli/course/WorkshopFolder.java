@@ -1,0 +1,106 @@
+package bench.cli.course;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.io.AtomicFile;
+import bench.base.io.Resource;
+import bench.course.Catalogue;
+import bench.course.Lesson;
+import bench.course.WorkloadPage;
+
+/** Writes the files that a participant's folder lacks: starters, statements, and what Java and its IDEs need. */
+final class WorkshopFolder {
+
+    private static final String TEMPLATES = "bench/cli/course/starters/";
+    private static final String HELPER = "lib/Maelstrom.java";
+
+    /** The jars that the helper and a JUnit test compile against, besides the bench's own. */
+    private static final String LIBRARIES = "{jackson,junit,opentest4j,apiguardian,jspecify}-*.jar";
+
+    private final Context context;
+    private final Path folder;
+    private final String extension;
+    private int keptFiles;
+
+    private interface FileCreator {
+        void create(Path file) throws IOException;
+    }
+
+    WorkshopFolder(Context context, Path folder, String extension) {
+        this.context = context;
+        this.folder = folder.toAbsolutePath();
+        this.extension = extension;
+    }
+
+    /** How many files {@link #write} has left alone because they existed. */
+    int keptFiles() {
+        return keptFiles;
+    }
+
+    void write() throws IOException {
+        Files.createDirectories(folder);
+        addStarters();
+        for (Catalogue.Challenge challenge : Catalogue.levels()) {
+            Lesson lesson = Lesson.of(challenge.level());
+            addText("levels/" + lesson.level() + ".txt", lesson.heading() + "\n\n" + lesson.statement() + "\n");
+        }
+        String readme = template("readme.md.txt").replace("{extension}", extension);
+        if (extension.equals("java")) {
+            addJavaFiles();
+            readme += "\n" + template("readme_java.md.txt");
+        }
+        addText("README.md", readme);
+        addText(".gitignore", "store/\n.ide/\n.idea/\n.vscode/\n");
+        addText(".maelstrom-workshop", "This file marks a folder that maelstrom init has made.\n");
+    }
+
+    private void addStarters() throws IOException {
+        Path helper = folder.toRealPath().resolve(HELPER);
+        Set<String> scripts = new HashSet<>();
+        for (Catalogue.Challenge challenge : Catalogue.challenges()) {
+            if (scripts.add(challenge.script())) {
+                WorkloadPage page = WorkloadPage.of(challenge.workload()).orElseThrow();
+                add(challenge.script().replace(".java", "." + extension),
+                        file -> new NewCommand.Starter(file, page, helper).write());
+            }
+        }
+    }
+
+    private void addJavaFiles() throws IOException {
+        addCopy(HELPER, context.home().resolve(HELPER));
+        addText("tests/BroadcastTest.java", template("BroadcastTest.java.txt"));
+        addText(".vscode/settings.json", template("vscode_settings.json"));
+        addText(".idea/modules.xml", template("idea_modules.xml"));
+        addText(".idea/workshop.iml", template("idea_workshop.xml"));
+        // The IDEs get copies, because the cache deletes a build of the bench when a newer one replaces it.
+        Path build = context.installation().build().orElseThrow();
+        addCopy(".ide/jars/bench.jar", build.resolve("bench.jar"));
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(build.resolve("lib"), LIBRARIES)) {
+            for (Path jar : jars) {
+                addCopy(".ide/jars/" + jar.getFileName(), jar);
+            }
+        }
+    }
+
+    private static String template(String name) {
+        return Resource.text(TEMPLATES + name);
+    }
+
+    private void addText(String name, String text) throws IOException {
+        add(name, file -> AtomicFile.create(file, text));
+    }
+
+    private void addCopy(String name, Path source) throws IOException {
+        add(name, file -> AtomicFile.write(file, Files.readAllBytes(source)));
+    }
+
+    private void add(String name, FileCreator creator) throws IOException {
+        Path file = folder.resolve(name);
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            keptFiles++;
+        } else {
+            Files.createDirectories(file.getParent());
+            creator.create(file);
+        }
+    }
+}
