@@ -39,7 +39,7 @@ public final class Maelstrom {
 
     /** Runs a node until its input ends, then exits. The set-up runs once Maelstrom has told the node who it is. */
     public static void serve(Setup setup) {
-        Host host = HOST.isBound() ? HOST.get() : new StandardStreams(); // only a simulator binds HOST
+        Host host = HOST.isBound() ? HOST.get() : new StandardStreams(setup); // only a simulator binds HOST
         new Node(host, setup).loop(); // may return: while a handler waits, a virtual thread goes on with the loop
         new CompletableFuture<>().join(); // for ever, because a virtual thread keeps no process alive
     }
@@ -97,7 +97,6 @@ public final class Maelstrom {
         /** The same, with the sender's name. */
         public <M> void on(Class<M> type, HandlerFrom<M> handler) {
             JSON.readerFor(type); // prepares Jackson; otherwise the first message would be slow
-            JSON.writerFor(type); // what nodes take from each other, they also send
             checkStatic(type);
             places.put(typeOf(type), here());
             String name = places.get(typeOf(type)) + "the handler of " + type.getSimpleName();
@@ -744,19 +743,26 @@ public final class Maelstrom {
         private final BlockingQueue<Line> inbox = new LinkedBlockingQueue<>();
         private long arrivedNanos; // of the last line
 
-        private StandardStreams() {
+        private StandardStreams(Setup setup) {
             System.setOut(System.err); // a forgotten println must not reach Maelstrom
             Thread.ofPlatform().daemon().start(this::read);
             Thread.ofPlatform().daemon().start(this::beat);
-            warmUp();
+            warmUp(setup.getClass().getNestHost());
         }
 
-        /** A JVM is slow at its first message with fields. That is better spent before init than on a client. */
-        private static void warmUp() {
+        /** Jackson is slow whenever it meets a new class. That time is better spent before init than on a client. */
+        private static void warmUp(Class<?> script) {
             record Part(String name, int number, List<Object> values) {}
-            record Sample(List<Part> parts, Map<String, Set<Object>> sets) {}
-            Sample sample = new Sample(List.of(new Part("", 0, List.of(0))), Map.of("", Set.of(0)));
-            JSON.treeToValue(JSON.valueToTree(sample), Sample.class);
+            record Parts(List<Part> parts) {}
+            record Sample(Object value) {}
+            List<Object> usual = Arrays.asList(0, new ArrayList<>(), new LinkedHashSet<>(), Map.of("", 0));
+            JSON.treeToValue(body(new Parts(List.of(new Part("", 0, usual)))), Parts.class);
+            JSON.treeToValue(body(new Sample(new HashMap<>())), Sample.class);
+            for (Class<?> member : script.getNestMembers()) {
+                if (member.isRecord()) {
+                    JSON.writerFor(member);
+                }
+            }
         }
 
         /**
