@@ -56,6 +56,19 @@ public final class Builder {
         });
     }
 
+    /** Whether a file is a JBang script that builds from its sources alone, without JBang or a download. */
+    public static boolean isSelfContained(Path file, Context context) {
+        if (!file.toString().endsWith(".java")) {
+            return false;
+        }
+        try {
+            Sources sources = Sources.of(file, context);
+            return sources.isPlain && sources.needsOnly(Runtime.version().feature(), JACKSON);
+        } catch (BuildException e) {
+            return false;
+        }
+    }
+
     /** Builds a program if it is a Java script. */
     public Optional<Build> build(Program program) {
         return program instanceof Program.JavaFile ? Optional.of(build(program.file())) : Optional.empty();

@@ -180,7 +180,8 @@ public sealed interface Program {
                     "--bin: there is no file " + file.normalize() + ", and no program " + command + " on the PATH"
                             + Optional.of(WslPaths.program(command)).filter(other -> !other.equals(command)
                                     && context.onPath(other).isPresent())
-                                    .map(other -> "; did you mean " + other + "?").orElseGet(() -> alternative(file)))),
+                                    .map(other -> "; did you mean " + other + "?")
+                                    .or(() -> neededFor(args, context)).orElseGet(() -> alternative(file)))),
                     found);
         }
         return of(file, found, context);
@@ -240,6 +241,12 @@ public sealed interface Program {
             throw new BuildException("--bin: " + file.normalize() + why);
         });
         return new Executable(file.toAbsolutePath().normalize(), args);
+    }
+
+    /** A missing command that is given a file is an interpreter, and no misspelled file. */
+    private static Optional<String> neededFor(List<String> args, Context context) {
+        return args.stream().map(context::resolve).filter(Files::isRegularFile).findFirst()
+                .map(file -> "; it is needed to run " + file.getFileName());
     }
 
     /** Asks for the file whose name is that of the missing one, without its ending or with a slip. */

@@ -33,12 +33,22 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
      * @param story   what went wrong there, in a sentence
      * @param run     the folder of that run, if there is one
      * @param waiting the levels that a program is for, but which are not judged yet
+     * @param copies  the files that do not count, because they are this project's solutions
      */
     public record Person(String name, Map<String, Status> endings, String failed, String story, Optional<Path> run,
-                         Set<String> waiting) {
+                         Set<String> waiting, List<String> copies) {
 
         public Person(String name, Map<String, Status> endings, String failed, String story, Optional<Path> run) {
-            this(name, endings, failed, story, run, Set.of());
+            this(name, endings, failed, story, run, Set.of(), List.of());
+        }
+
+        /** What went wrong, and which files do not count. */
+        public String why() {
+            return copies.isEmpty() ? story : (story + " " + aboutCopies()).strip();
+        }
+
+        private String aboutCopies() {
+            return "Not counted, because shipped with the project: " + Printable.text(String.join(", ", copies));
         }
 
         public long passed() {
@@ -51,12 +61,13 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
         people = people.stream().sorted(Comparator.comparing(Person::passed).thenComparing(Person::name)).toList();
     }
 
-    /** A line for each person, which fits a terminal. */
+    /** A line for each person, and another for any copies. They fit a terminal. */
     public String forTerminal(TerminalStream out) {
         return out.dim(LINE.formatted("name", "passed", "fails", "why")) + people.stream().map(person -> {
             String line = cut(LINE.formatted(cut(Printable.text(person.name), NAME_COLUMNS),
                     person.passed() + " of " + levels.size(), person.failed, person.story).stripTrailing(), COLUMNS);
-            return "\n" + (person.story.isEmpty() ? out.good(line) : line);
+            return "\n" + (person.story.isEmpty() ? out.good(line) : line)
+                    + (person.copies.isEmpty() ? "" : "\n" + out.dim(cut("  " + person.aboutCopies(), COLUMNS)));
         }).collect(Collectors.joining());
     }
 
@@ -68,7 +79,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
         return "| name | passed | levels | fails | why |\n| --- | --- | --- | --- | --- |\n"
                 + people.stream().map(person -> Stream.of(person.name, person.passed() + " of " + levels.size(),
                         levels.stream().filter(level -> person.endings.get(level) == Status.VALID)
-                                .collect(Collectors.joining(" ")), person.failed, person.story)
+                                .collect(Collectors.joining(" ")), person.failed, person.why())
                         .map(ClassroomTable::inMarkdown).collect(Collectors.joining(" | ", "| ", " |")))
                 .collect(Collectors.joining("\n"));
     }
@@ -84,7 +95,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
                 List.of("fails", "why")).<Object>flatMap(List::stream).toList());
         people.forEach(person -> rows.add(Stream.of(List.of(person.name, person.passed()),
                 levels.stream().map(level -> Objects.toString(person.endings.get(level), "")).toList(),
-                List.of(person.failed, person.story)).<Object>flatMap(List::stream).toList()));
+                List.of(person.failed, person.why())).<Object>flatMap(List::stream).toList()));
         return Csv.write(rows);
     }
 
@@ -92,7 +103,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     public String json() {
         return Json.print(people.stream().map(person -> Keyword.map("name", person.name, "passed", person.passed(),
                 "levels", person.endings, "fails", person.failed.isEmpty() ? null : person.failed,
-                "why", person.story.isEmpty() ? null : person.story,
+                "why", person.why().isEmpty() ? null : person.why(),
                 "store", person.run.map(Path::toString).orElse(null))).toList());
     }
 
@@ -101,7 +112,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
         Path store = Store.root(parent);
         AtomicFile.write(store.resolve(FILE), Json.write(Keyword.map(Version.FIELD, Version.FILES, "levels", levels,
                 "people", people.stream().map(person -> Keyword.map("name", person.name,
-                        "endings", person.endings, "failed", person.failed, "story", person.story,
+                        "endings", person.endings, "failed", person.failed, "story", person.why(),
                         "run", person.run.map(run -> store.relativize(run).toString()).orElse(null),
                         "waiting", person.waiting)).toList()))
                 + "\n");

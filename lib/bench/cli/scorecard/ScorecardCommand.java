@@ -81,7 +81,7 @@ public final class ScorecardCommand extends Subcommand {
         return card.results();
     }
 
-    private List<TestResult> ofClass(Grader grader, Map<String, Path> people) throws InterruptedException {
+    private List<TestResult> ofClass(Grader grader, Map<String, Path> people) throws IOException, InterruptedException {
         ClassProgressPrinter progress = new ClassProgressPrinter(context());
         Classroom classroom = Classroom.grade(grader, people, Duration.ofSeconds(patienceSeconds), progress);
         progress.clear();

@@ -30,6 +30,8 @@ public final class SubmissionFinder {
     private final StartChecker starts;
     private final WorkloadDetector detector;
     private final Map<Path, List<String>> servedByGoPackage = new HashMap<>();
+    private final List<String> copies = new ArrayList<>();
+    private boolean hasUntestedNode;
 
     public SubmissionFinder(Builder builder, Path folder) throws IOException {
         this.context = builder.context();
@@ -48,14 +50,42 @@ public final class SubmissionFinder {
         return builds.hasFailure();
     }
 
+    /** Whether something that looks like a node got no level, because it could not be started or did not answer. */
+    public boolean hasUntestedNode() {
+        return hasUntestedNode;
+    }
+
+    /** The files that {@link #findOwn} has left out. */
+    public List<String> copies() {
+        return copies;
+    }
+
+    /** Upstream's demos are found only in a copy of Maelstrom that has no other node, working or not. */
     public List<Submission> find() throws IOException, InterruptedException {
-        List<Submission> found = findAmong(builds.programs());
-        if (!found.isEmpty() || builds.hasFailure()) {
-            ProgramFinder.upstreamDemos(top).ifPresent(demos ->
-                    notes.add(context.shown(demos) + " was not tested: it has the demos of upstream Maelstrom."));
-            return found;
+        return find(_ -> false, () -> !hasUntestedNode);
+    }
+
+    /** Finds only the person's own work: no copies, and never upstream's demos. */
+    public List<Submission> findOwn(Predicate<Path> isCopy) throws IOException, InterruptedException {
+        return find(isCopy, () -> false);
+    }
+
+    private List<Submission> find(Predicate<Path> isCopy, BooleanSupplier acceptsDemos)
+            throws IOException, InterruptedException {
+        List<Submission> found = findAmong(withoutCopies(builds.programs(), isCopy));
+        Optional<Path> demos = ProgramFinder.upstreamDemos(top);
+        if (found.isEmpty() && !builds.hasFailure() && (demos.isEmpty() || acceptsDemos.getAsBoolean())) {
+            return findAmong(withoutCopies(builds.examples(), isCopy));
         }
-        return findAmong(builds.examples());
+        demos.ifPresent(folder ->
+                notes.add(context.shown(folder) + " was not tested: it has the demos of upstream Maelstrom."));
+        return found;
+    }
+
+    private List<Found> withoutCopies(List<Found> programs, Predicate<Path> isCopy) {
+        List<Found> copied = programs.stream().filter(program -> isCopy.test(program.file())).toList();
+        copied.forEach(program -> copies.add(top.relativize(program.file()).toString()));
+        return programs.stream().filter(program -> !copied.contains(program)).toList();
     }
 
     private List<Submission> findAmong(List<Found> programs) throws IOException, InterruptedException {
@@ -152,6 +182,7 @@ public final class SubmissionFinder {
     }
 
     private void noteUnbuilt(Found program) {
+        hasUntestedNode = true;
         notes.add(context.shown(program.file()) + " was not tested: " + (builds.hasBuilt(program)
                 ? "its project builds, but into no program that starts by itself, such as a jar with a main class."
                 : "build it first."));
@@ -174,6 +205,7 @@ public final class SubmissionFinder {
             probed.problem().filter(_ -> byName == null).ifPresent(problem -> untested.computeIfAbsent(problem,
                     _ -> new ArrayList<>()).add(probed.program()));
         }
+        hasUntestedNode |= !untested.isEmpty();
         untested.forEach((problem, same) -> note("was not tested: " + problem, same));
         return candidates;
     }

@@ -11,8 +11,8 @@ sealed interface Author {
 
     /**
      * One of a class. Each test has its own process and a timeout, so no program can keep the others from their
-     * results. All students get the same search, and nothing is remembered.
+     * results. All students get the same search, and no failure is replayed.
      */
-    record Student(String name, Duration timeout) implements Author {
+    record Student(String name, StudentFolder folder, Duration timeout) implements Author {
     }
 }

@@ -9,7 +9,7 @@ import bench.check.Status;
 import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
 import bench.course.discover.Submission;
-import bench.course.discover.SubmissionFinder;
+import bench.program.java.Sources;
 import bench.report.ClassroomTable;
 import bench.verify.TestResult;
 
@@ -19,14 +19,15 @@ public final class Classroom {
     private final Grader grader;
     private final GradeListener listener;
     private final List<Row> rows = new ArrayList<>();
+    private final List<Runnable> tests = new ArrayList<>();
 
     /** @param problems why programs of this student could not be found or graded */
-    private record Row(Author.Student student, List<Submission> programs, List<Grade> grades,
+    private record Row(String name, List<Submission> programs, List<String> copies, List<Grade> grades,
                        List<TestResult> problems) {
     }
 
     private Classroom(Grader grader, GradeListener listener) {
-        this.grader = grader;
+        this.grader = grader.in(Sources.lendingHelper(grader.context()));
         this.listener = listener;
     }
 
@@ -37,37 +38,39 @@ public final class Classroom {
      * @param timeout how long one test may take, in real time
      */
     public static Classroom grade(Grader grader, Map<String, Path> folders, Duration timeout, GradeListener listener)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
+        GradeCache cache = GradeCache.in(grader.context(), timeout);
         Classroom classroom = new Classroom(grader, listener);
         for (String name : folders.keySet()) {
-            classroom.enroll(new Author.Student(name, timeout), folders.get(name));
+            classroom.enroll(name, folders.get(name), cache, timeout);
         }
         listener.found(classroom.rows.stream().flatMap(row -> row.programs.stream()).toList());
         try (ExecutorService threads = Executors.newFixedThreadPool(grader.context().processors())) {
-            for (Row row : classroom.rows) {
-                row.programs.forEach(program -> threads.execute(() -> classroom.grade(row, program)));
-            }
+            classroom.tests.forEach(threads::execute);
         }
         return classroom;
     }
 
-    private void enroll(Author.Student student, Path folder) throws InterruptedException {
-        Row row = new Row(student, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    private void enroll(String name, Path folder, GradeCache cache, Duration timeout) throws InterruptedException {
+        Row row = new Row(name, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         rows.add(row);
         try {
-            SubmissionFinder finder = grader.finder(folder);
-            row.programs.addAll(finder.find());
-            finder.notes().forEach(listener::noted);
+            Author.Student student = new Author.Student(name, new StudentFolder(grader, cache, folder), timeout);
+            StudentFolder.Contents found = student.folder().find();
+            row.programs.addAll(found.programs());
+            row.copies.addAll(found.copies());
+            found.programs().forEach(program -> tests.add(() -> grade(row, student, program)));
+            found.notes().forEach(listener::noted);
             require(!row.programs.isEmpty(), "No program for any level was found.");
         } catch (IOException | RuntimeException e) {
             addProblem(row, e);
         }
     }
 
-    private void grade(Row row, Submission program) {
+    private void grade(Row row, Author.Student student, Submission program) {
         try {
             grader.in(grader.context().printingErrorsTo(OutputStream.nullOutputStream()))
-                    .grade(row.student, List.of(program), grade -> add(row, grade));
+                    .grade(student, List.of(program), grade -> add(row, grade));
         } catch (IOException | RuntimeException e) { // whatever it is, the others must get their results
             addProblem(row, e);
         }
@@ -80,7 +83,7 @@ public final class Classroom {
     }
 
     private synchronized void addProblem(Row row, Exception problem) {
-        row.problems.add(TestResult.refused("programs", row.student.name(), problem));
+        row.problems.add(TestResult.refused("programs", row.name, problem));
         save();
     }
 
@@ -114,12 +117,12 @@ public final class Classroom {
         Set<String> open = row.programs.stream().flatMap(program -> program.levels().stream()).map(Challenge::level)
                 .filter(level -> !endings.containsKey(level) && row.problems.isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
-        String name = row.student.name();
         return Stream.concat(best.stream(), row.problems.stream()).filter(result -> !result.isValid()).findFirst()
-                .map(failure -> new ClassroomTable.Person(name, endings,
+                .map(failure -> new ClassroomTable.Person(row.name, endings,
                         failure.ending() == Status.REFUSED ? "" : failure.test(),
-                        Printable.text(failure.story().getFirst()), failure.store(), open))
-                .orElse(new ClassroomTable.Person(name, endings, "", warning(card.results()), Optional.empty(), open));
+                        Printable.text(failure.story().getFirst()), failure.store(), open, row.copies))
+                .orElse(new ClassroomTable.Person(row.name, endings, "", warning(card.results()), Optional.empty(),
+                        open, row.copies));
     }
 
     private static String warning(List<TestResult> own) {

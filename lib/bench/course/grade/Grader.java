@@ -37,6 +37,7 @@ public record Grader(Context context, CommandLauncher launcher, UnaryOperator<Te
         List<Submission> found = finder.find();
         finder.notes().forEach(listener::noted);
         require(!found.isEmpty() || !finder.hasFailedBuild(), "Found no program in " + top + " that builds");
+        require(!found.isEmpty() || !finder.hasUntestedNode(), "Found no program in " + top + " that can be tested");
         require(!found.isEmpty(), "Found no program in " + top + " for any level. Put the level or its workload "
                 + "into the name of a program (my_broadcast.java) or of its folder (3a/main.py), or add a line such "
                 + "as: // test: -w broadcast");

@@ -118,7 +118,7 @@ final class SubmissionRunner {
 
     private TestResult execute(BatchTest test, Runnable becomeAlone) throws IOException, InterruptedException {
         if (author instanceof Author.Student student) {
-            return test.runInChild(grader.launcher(), student.timeout());
+            return student.folder().test(submission, test, student.timeout());
         }
         if (!submission.file().toString().endsWith(".java")) { // a script could break the JVM that simulates it
             try {

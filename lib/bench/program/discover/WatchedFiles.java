@@ -36,7 +36,7 @@ public final class WatchedFiles {
     }
 
     /** The source files in and below a folder. */
-    static List<Path> sourcesIn(Path folder) {
+    public static List<Path> sourcesIn(Path folder) {
         return in(folder, DEEPEST).limit(MOST_FILES).toList();
     }
 

@@ -31,6 +31,9 @@ public final class Sources {
     private static final Set<String> BEYOND_JAVAC =
             Set.of("FILES", "GROOVY", "JAVAAGENT", "KOTLIN", "MANIFEST", "MODULE");
 
+    /** Names a folder with stand-ins for missing files. As an environment variable, it reaches child processes. */
+    private static final String SPARE_SOURCES = "MAELSTROM_SPARE_SOURCES";
+
     public final Path script;
     private final Context context;
     private final Map<Path, byte[]> contents = new LinkedHashMap<>();
@@ -54,6 +57,11 @@ public final class Sources {
         }
         sources.requireJavaForHelper();
         return sources;
+    }
+
+    /** A context in which a script that comes without the helper's files gets those of this project. */
+    public static Context lendingHelper(Context context) {
+        return context.with(SPARE_SOURCES, context.home().resolve("lib").toAbsolutePath().normalize().toString());
     }
 
     /** JBang would only say that it finds no such JDK, and installing that JDK would not help. */
@@ -119,7 +127,10 @@ public final class Sources {
     }
 
     private void include(String source, Path file, int line) {
-        Path included = real(file).resolveSibling(source).normalize();
+        Path named = real(file).resolveSibling(source).normalize();
+        Path included = Optional.ofNullable(context.environment().get(SPARE_SOURCES))
+                .map(folder -> Path.of(folder).resolve(named.getFileName()))
+                .filter(spare -> !Files.exists(named) && Files.exists(spare)).map(this::real).orElse(named);
         add(included, context.shown(file) + ":" + line + ": error: there is no file " + context.shown(included));
     }
 

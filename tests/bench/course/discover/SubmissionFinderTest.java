@@ -271,6 +271,13 @@ class SubmissionFinderTest {
     }
 
     @Test
+    void upstreamsDemosDoNotStandInForANodeThatCannotStart() throws Exception {
+        write("demo/ruby/echo.rb", NODE.formatted("echo_ok"));
+        write("mine/main.py", "#!/usr/bin/env mojo0\n" + NODE.formatted("add_ok")).toFile().setExecutable(true);
+        assertEquals("", find());
+    }
+
+    @Test
     void upstreamsDemosDoNotStandInForAProjectThatFailsToLink() throws Exception {
         write("demo/ruby/echo.rb", NODE.formatted("echo_ok"));
         write("src/maelstrom/workload/echo.clj", "; echo_ok");

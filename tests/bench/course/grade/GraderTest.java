@@ -59,6 +59,7 @@ class GraderTest {
     @Test
     void aStudentsLaterLevelsRunAfterATimeout() throws Exception {
         copy("broadcast.java", "broadcast_bc.java");
+        Files.writeString(folder.resolve("broadcast_bc.java"), "int ownWork;", StandardOpenOption.APPEND);
         AtomicInteger started = new AtomicInteger();
         CommandLauncher firstHangs = command -> {
             if (started.getAndIncrement() == 0) {

@@ -120,7 +120,7 @@ class RunsBrowserTest {
     void aClassSeesHowFarEverybodyHasCome() throws IOException {
         List<String> levels = List.of("1", "2");
         new ClassroomTable(levels, List.of(new ClassroomTable.Person("ada", Map.of("1", Status.VALID), "", "",
-                Optional.empty(), Set.of("2")))).write(folder);
+                Optional.empty(), Set.of("2"), List.of()))).write(folder);
         waitFor("#people", "ada");
         assertTrue(text("#people").contains("ada 1 ✓ …"), text("#people"));
         assertTrue(text("#signs").contains("not tested yet"), text("#signs"));

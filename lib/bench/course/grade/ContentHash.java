@@ -1,0 +1,58 @@
+package bench.course.grade;
+
+import module java.base;
+import bench.program.Cache;
+import bench.program.discover.WatchedFiles;
+
+/** Hashes the names and contents of files. Timestamps do not count, because collecting a class's work renews them. */
+final class ContentHash {
+
+    /** These change without an edit. */
+    private static final Set<String> LEFT_OUT = Set.of(".git", "__pycache__");
+
+    /** More than a project with its dependencies has. A link may lead to a whole disk. */
+    private static final int MAX_FILES = 50_000;
+
+    private ContentHash() {
+    }
+
+    /** The hash of a file, or of everything below a folder. Empty if there are too many files. */
+    static Optional<String> ofTree(Path top) throws IOException {
+        SortedSet<Path> files = new TreeSet<>();
+        Files.walkFileTree(top, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+                if (folder.endsWith("store")) { // stored runs, or a package of the program
+                    files.addAll(WatchedFiles.sourcesIn(folder));
+                    return FileVisitResult.SKIP_SUBTREE;
+                }
+                return LEFT_OUT.stream().anyMatch(folder::endsWith) ? FileVisitResult.SKIP_SUBTREE
+                        : FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                files.add(file);
+                return files.size() > MAX_FILES ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException why) {
+                return FileVisitResult.CONTINUE; // a cycle of links, or a folder that no program can read either
+            }
+        });
+        return files.size() > MAX_FILES ? Optional.empty() : Optional.of(of(files));
+    }
+
+    static String of(Collection<Path> files) throws IOException {
+        List<Object> parts = new ArrayList<>();
+        for (Path file : files) {
+            MessageDigest content = Cache.sha256();
+            if (Files.isRegularFile(file) && Files.isReadable(file)) {
+                Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), content));
+            }
+            parts.addAll(List.of(file, Files.isExecutable(file), content.digest()));
+        }
+        return Cache.key(parts);
+    }
+}

@@ -1,0 +1,46 @@
+package bench.course.grade;
+
+import module java.base;
+import bench.base.io.LenientText;
+import bench.base.io.Resource;
+import bench.program.Cache;
+
+/** Recognizes copies of this project's solutions, of any version, whatever their comments and layout. */
+public final class ShippedSolutions {
+
+    /** A comment or white space, or else a literal (group 1), in which neither can begin. */
+    private static final Pattern LAYOUT = Pattern.compile(
+            "//[^\\r\\n]*|/\\*(?s:.*?)\\*/|\\s+|(\"(?:[^\"\\\\\\r\\n]|\\\\.)*+\"|'\\\\?.')");
+
+    /** The starter of echo has this line, and our solution does not. */
+    private static final Pattern ECHO_STARTER = Pattern.compile("(?m)^// test: -w echo\\b");
+
+    /** Far more than any solution has. */
+    private static final int MAX_BYTES = 1 << 20;
+
+    private static final Map<String, String> SCRIPT_BY_FINGERPRINT = Resource.text("bench/course/shipped.txt").lines()
+            .filter(line -> !line.startsWith("#")).map(line -> line.split(" "))
+            .collect(Collectors.toMap(fields -> fields[0], fields -> fields[1]));
+
+    private ShippedSolutions() {
+    }
+
+    /** Echo is one statement, so somebody who tidies up its starter can arrive at exactly our code. That is no copy. */
+    public static boolean isCopy(Path file) {
+        if (!file.toString().endsWith(".java")) {
+            return false;
+        }
+        try {
+            String source = LenientText.head(file, MAX_BYTES);
+            String original = SCRIPT_BY_FINGERPRINT.get(fingerprint(source));
+            return original != null && !(original.equals("echo.java") && ECHO_STARTER.matcher(source).find());
+        } catch (IOException e) {
+            return false; // its test reports that it cannot be read
+        }
+    }
+
+    /** A hash of Java code without its comments and white space. */
+    public static String fingerprint(String source) {
+        return Cache.key(List.of(LAYOUT.matcher(source).replaceAll("$1")));
+    }
+}

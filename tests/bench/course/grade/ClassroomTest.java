@@ -1,0 +1,137 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.os.CommandLauncher;
+import bench.course.grade.Classroom;
+import bench.course.grade.GradeListener;
+import bench.course.grade.Grader;
+import bench.course.grade.ShippedSolutions;
+import bench.engine.EngineKind;
+import bench.report.ClassroomTable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which programs of a student count, and which are tested again. */
+class ClassroomTest {
+
+    private final AtomicInteger tests = new AtomicInteger();
+    private CommandLauncher launcher = command -> CommandThread.start(command).onExit().join(); // it cannot time out
+    private int randomizedRuns = 1;
+
+    @TempDir
+    private Path folder;
+
+    private static String solution(String script) throws IOException {
+        return Files.readString(Shell.home().resolve(script));
+    }
+
+    private Path handIn(String name, String text) throws IOException {
+        Path file = folder.resolve("ada").resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, text);
+    }
+
+    private ClassroomTable.Person grade(int expectedTests) throws IOException, InterruptedException {
+        Context context = Contexts.of(Shell.in(folder), OutputStream.nullOutputStream(),
+                OutputStream.nullOutputStream(), 1, Context.NodeLimits.DEFAULT);
+        Grader grader = new Grader(context, command -> {
+            tests.incrementAndGet();
+            return launcher.start(command);
+        }, test -> test.withEngine(EngineKind.SIM).withRandomizedRuns(randomizedRuns));
+        ClassroomTable.Person ada = Classroom.grade(grader, Map.of("ada", folder.resolve("ada")),
+                Duration.ofSeconds(1), GradeListener.NONE).table().people().getFirst();
+        assertEquals(expectedTests, tests.getAndSet(0), ada.toString());
+        return ada;
+    }
+
+    @Test
+    void everySolutionIsRecognized() throws IOException {
+        List<Path> scripts = Stream.of("", "lib/records", "lib/examples")
+                .flatMap(each -> Releases.files(Shell.home().resolve(each)).stream())
+                .filter(file -> file.getFileName().toString().matches("(?!my_)[a-z_]+\\.java")).toList();
+        assertFalse(scripts.isEmpty());
+        for (Path script : scripts) {
+            String source = Files.readString(script);
+            String disguised = "\uFEFF/* Ada's */" + source.replaceAll("(?m)^//.*", "").replace("\n", "\r\n\t");
+            assertTrue(ShippedSolutions.isCopy(handIn("mine.java", disguised)), "Add to lib/bench/course/shipped.txt: "
+                    + ShippedSolutions.fingerprint(source) + " " + script.getFileName());
+        }
+    }
+
+    @Test
+    void onlyEchoMayGrowFromItsStarterIntoOurCode() throws IOException {
+        assertFalse(ShippedSolutions.isCopy(handIn("echo.java", "// test: -w echo\n" + solution("echo.java"))));
+        assertTrue(ShippedSolutions.isCopy(handIn("txn.java", "// test: -w echo\n" + solution("txn.java"))));
+    }
+
+    @Test
+    void aCopyDoesNotHideTheStudentsFailure() throws Exception {
+        handIn("echo.java", solution("echo.java"));
+        handIn("mine/echo.java", solution("echo.java").replace("request.echo()", "1"));
+        ClassroomTable.Person ada = grade(1);
+        assertEquals("1", ada.failed());
+        assertTrue(ada.why().endsWith(" Not counted, because shipped with the project: echo.java"), ada.why());
+        assertEquals(ada, grade(0));
+    }
+
+    @Test
+    void upstreamsDemosDoNotCount() throws Exception {
+        handIn("demo/ruby/echo.rb", "");
+        handIn("demo/java/echo.java", solution("echo.java").replace("request", "message"));
+        assertEquals(0, grade(0).passed());
+    }
+
+    @Test
+    void onlyWhatHasChangedIsTestedAgain() throws Exception {
+        handIn("echo.java", "//SOURCES lib/Part.java\n" + solution("echo.java").replace("request", "message"));
+        handIn("lib/Part.java", "class Part {}");
+        assertEquals(1, grade(1).passed());
+        handIn("unique_ids.java", solution("unique_ids.java") + "does not compile");
+        assertEquals(grade(1), grade(0));
+        handIn("lib/Part.java", "class Part {{");
+        assertEquals(0, grade(1).passed());
+        randomizedRuns++;
+        grade(2);
+    }
+
+    @Test
+    void anUnchangedProgramIsNotEvenProbed() throws Exception {
+        Path started = folder.resolve("started");
+        handIn("main.py", """
+                import json, sys
+                open("%s", "w").close()
+                for line in sys.stdin:
+                    m = json.loads(line)
+                    body = {key: value for key, value in m["body"].items() if not key.startswith("node_")}
+                    body.update(type={"init": "init_ok", "echo": "echo_ok"}[body["type"]], in_reply_to=body["msg_id"])
+                    print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
+                """.formatted(started));
+        ClassroomTable.Person first = grade(1);
+        Files.delete(started);
+        assertEquals(first, grade(0));
+        assertFalse(Files.exists(started));
+        handIn("settings.json", "{}");
+        grade(1);
+    }
+
+    @Test
+    void aDamagedCacheIsIgnored() throws Exception {
+        handIn("echo.java", solution("echo.java") + "does not compile");
+        ClassroomTable.Person first = grade(1);
+        for (Path entry : Releases.files(folder.resolve("store/.grades"))) {
+            Files.writeString(entry, Files.readString(entry).replace("echo", "ohce"));
+        }
+        assertEquals(first, grade(1));
+    }
+
+    @Test
+    void aTimeoutIsNotCached() throws Exception {
+        handIn("echo.java", solution("echo.java").replace("request", "message"));
+        launcher = _ -> new ProcessBuilder("sleep", "600").start();
+        assertEquals("The test did not finish within 1 s.", grade(1).story());
+        grade(1);
+    }
+}
