@@ -10,7 +10,6 @@ import bench.report.finding.Finding;
 import bench.run.result.Figures;
 import bench.run.result.RunResult;
 import bench.verify.TestEvent.Notice;
-import bench.verify.TestResult;
 import bench.verify.TestSpec.Rule;
 
 /**

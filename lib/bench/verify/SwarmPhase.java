@@ -21,10 +21,8 @@ import bench.search.swarm.IdEntropyEstimator;
 import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
-import bench.verify.ConclusiveRun;
 import bench.verify.FailureDisplay.Shown;
 import bench.verify.TestEvent.Notice;
-import bench.verify.TestResult;
 import bench.verify.TestSpec.Rule;
 
 /**

@@ -3,7 +3,6 @@ package bench.cli.main;
 import module java.base;
 import bench.base.os.CommandLauncher;
 import bench.cli.Subcommand;
-import bench.cli.main.Cli;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
