@@ -75,6 +75,9 @@ final class EmbeddedRun {
                 : Optional.empty();
         this.store = Store.create(scratch.map(TemporaryFolder::path).orElse(context.absoluteFolder()),
                 options.workload());
+        if (request.has(RunFlag.DISPOSABLE)) {
+            store.markDisposable();
+        }
         this.recording = new Recording(store.journal());
         this.terminal = context;
         this.out = untilInterrupted.out();

@@ -12,6 +12,7 @@ import bench.check.Status;
 import bench.cli.RootCommand;
 import bench.cli.compare.CompareCommand;
 import bench.cli.course.HintCommand;
+import bench.cli.course.InitCommand;
 import bench.cli.course.NewCommand;
 import bench.cli.help.CapabilitiesPrinter;
 import bench.cli.help.CompletionCommand;
@@ -31,6 +32,7 @@ import bench.cli.test.SeedsCommand;
 import bench.cli.test.SoakCommand;
 import bench.cli.test.TestCommand;
 import bench.cli.test.WhyCommand;
+import bench.cli.watch.WatchCommand;
 import bench.course.Catalogue;
 import bench.engine.jepsen.RealMaelstrom;
 import bench.program.Cache;
@@ -54,6 +56,11 @@ public final class Cli extends RootCommand {
     /** Shows a folder, or else the files in it, with a program that is there. */
     private static final String PAGER = "command -v glow >/dev/null && exec glow \"$0\"; "
             + "command -v less >/dev/null && exec less \"$@\"";
+
+    private static final String HOW_TO_BEGIN = """
+            To begin, make a folder for your solutions:  maelstrom init my-glomers
+            In that folder, work through the levels:     maelstrom watch
+            All commands:                                maelstrom help""";
 
     @Spec
     private CommandSpec spec;
@@ -79,7 +86,7 @@ public final class Cli extends RootCommand {
                     .setUsageHelpWidth(100)
                     .setUsageHelpAutoWidth(context.out().isTerminal())
                     .setParameterExceptionHandler((error, _) ->
-                            refuse(context, words, Validation.explain(error, words)))
+                            refuse(context, words, words.length == 0 ? HOW_TO_BEGIN : Validation.explain(error, words)))
                     .setExecutionExceptionHandler((error, _, _) -> error instanceof UsageException
                             ? refuse(context, words, error.getMessage()) : fail(context, error))
                     .execute(words);
@@ -115,7 +122,8 @@ public final class Cli extends RootCommand {
             case "challenge" -> line.addSubcommand(new ChallengeCommand());
             case "train" -> line.addSubcommand(new TrainCommand()); // only lib/bin/maelstrom knows it
             default -> {
-                List.of(new TestCommand(), new ChallengeCommand(), new NewCommand(), new HintCommand(),
+                List.of(new InitCommand(), new WatchCommand(),
+                        new TestCommand(), new ChallengeCommand(), new NewCommand(), new HintCommand(),
                         new SoakCommand(), new SeedsCommand(), new WhyCommand(), new JUnitCommand(), new HelpCommand(),
                         new CompletionCommand(), new ScorecardCommand(), new CompareCommand(), new ReportCommand(),
                         new RunsCommand(), new ServeCommand(), new CleanCommand(), new BuildCommand(),

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
-/** {@code maelstrom clean}: deletes old runs, which can take hundreds of MB. Nothing else deletes them. */
+/** {@code maelstrom clean}: deletes old runs, which can take hundreds of MB. */
 @Command(name = "clean", description = "Deletes all but the newest runs in store/, and prints their size on disk.")
 public final class CleanCommand extends Subcommand {
 

@@ -14,7 +14,7 @@ import bench.cli.options.HuntOptions;
 import bench.cli.options.Validation;
 import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.TestPrinter;
-import bench.cli.watch.WatchLoop;
+import bench.cli.watch.RerunSession;
 import bench.program.Program;
 import bench.program.ShellWords;
 import bench.scenario.Scenario;
@@ -166,7 +166,7 @@ final class TestInvocation {
         input.simOnly().ifPresent(option ->
                 require(option.equals("--scenario"), "--watch cannot be combined with " + option));
         long firstSeed = spec(input, input.simOnly()).options().seed();
-        return new WatchLoop(context, Program.parse(input.bin(), context), firstSeed, seed -> {
+        return new RerunSession(context, Program.parse(input.bin(), context), firstSeed, seed -> {
             TestSpec spec = grading.apply(spec(input, input.simOnly()));
             return runOne(input, service.prepare(spec.withOptions(spec.options().withSeed(seed))));
         }).run().status();

@@ -5,13 +5,16 @@ import module java.base;
 /**
  * Notices files that were saved with a new content.
  *
- * <p>It looks at the files' times and sizes, a hundred times a second, which costs next to nothing for the few files of
+ * <p>It looks at the files' times and sizes, twenty times a second, which costs next to nothing for the few files of
  * a script. Java's WatchService would need no looking on Linux, but on macOS it looks only every two seconds, and it
  * hears nothing of files that a virtual machine shares with its host. Editors save in several steps: they empty a file
  * and write it, or put another one in its place. So a save counts when nothing has changed for a moment.
  */
 final class SavedFiles {
 
+    private static final int IDLE_MILLIS = 50;
+
+    /** The interval while a save is under way. */
     private static final int LOOK_MILLIS = 10;
 
     /** An editor's steps follow each other within a few milliseconds. */
@@ -35,7 +38,7 @@ final class SavedFiles {
     /** Waits until the content of files has changed since the last call, and returns these files. */
     List<Path> await() throws InterruptedException {
         while (true) {
-            Thread.sleep(LOOK_MILLIS);
+            Thread.sleep(IDLE_MILLIS);
             if (!stampsOf(stamps.keySet()).equals(stamps)) {
                 awaitQuiet();
                 Map<Path, ByteBuffer> before = contents;

@@ -1,2 +1,2 @@
-/** {@code --watch}: reruns a test whenever a file is saved. */
+/** {@code maelstrom watch} and {@code --watch}: two sessions of one event loop that tests on every save. */
 package bench.cli.watch;

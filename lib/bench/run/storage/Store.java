@@ -3,6 +3,7 @@ package bench.run.storage;
 import module java.base;
 import bench.base.Version;
 import bench.base.io.AtomicFile;
+import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.history.History;
 import bench.history.Op;
@@ -26,6 +27,7 @@ public final class Store {
     private static final String HISTORY = "history.edn";
     private static final String RESULTS = "results.edn";
     private static final String SCENARIO = "test.scenario";
+    private static final String DISPOSABLE = ".disposable-";
 
     private final Path folder;
     private volatile IOException trouble;
@@ -102,6 +104,28 @@ public final class Store {
         } catch (IOException | UnsupportedOperationException e) {
             fresh.toFile().delete(); // links are optional: some file systems have none
         }
+    }
+
+    /** Lets {@code maelstrom watch} delete this run. The mark names the folder, so a renamed copy does not have it. */
+    public void markDisposable() {
+        write(DISPOSABLE + folder.getFileName(), Stream.empty());
+    }
+
+    public static boolean isDisposable(Path run) {
+        return Files.exists(run.resolve(DISPOSABLE + run.getFileName()));
+    }
+
+    /** Deletes the folder of a run, and the links that then lead nowhere. */
+    public static void delete(Path run) {
+        FileTree.delete(run);
+        Stream.of("latest", "../latest", "../current").map(run::resolveSibling)
+                .filter(link -> Files.isSymbolicLink(link) && Files.notExists(link)).forEach(FileTree::delete);
+    }
+
+    /** Makes a run smaller. Its history, results and report stay. */
+    public static void deleteJournalAndLogs(Path run) {
+        FileTree.delete(new Store(run).journal());
+        FileTree.delete(run.resolve("node-logs"));
     }
 
     public Path folder() {

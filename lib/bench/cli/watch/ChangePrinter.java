@@ -1,0 +1,46 @@
+package bench.cli.watch;
+
+import module java.base;
+import bench.run.result.Figures;
+import bench.verify.TestResult;
+
+/** Prints how the anomalies and metrics of a test differ from those of the test before it. */
+final class ChangePrinter {
+
+    private ChangePrinter() {
+    }
+
+    /** Prints nothing if either run broke, because such a run has no metrics. */
+    static void print(PrintStream out, TestResult before, TestResult after) {
+        if (before.ending().isJudged() && after.ending().isJudged()) {
+            String changes = changes(before, after);
+            out.println("Changed     " + (changes.isEmpty() ? "nothing" : changes));
+        }
+    }
+
+    /** Such as {@code lost: 36 → 0; messages 4 → 1.1 an operation}; empty if the metrics are the same. */
+    private static String changes(TestResult before, TestResult after) {
+        List<String> parts = new ArrayList<>();
+        TreeSet<String> anomalies = new TreeSet<>(before.cases().keySet());
+        anomalies.addAll(after.cases().keySet());
+        anomalies.forEach(anomaly -> note(parts, anomaly + ":", before.cases().getOrDefault(anomaly, 0).doubleValue(),
+                after.cases().getOrDefault(anomaly, 0).doubleValue(), ""));
+        Figures old = before.figures();
+        Figures now = after.figures();
+        note(parts, "messages", old.msgsPerOp(), now.msgsPerOp(), " per operation");
+        note(parts, "median latency", old.medianMillis(), now.medianMillis(), " ms");
+        note(parts, "largest latency", old.maxMillis(), now.maxMillis(), " ms");
+        note(parts, "succeeded", percent(old.okFraction()), percent(now.okFraction()), " % of operations");
+        return String.join("; ", parts);
+    }
+
+    private static Double percent(Double fraction) {
+        return fraction == null ? null : 100 * fraction;
+    }
+
+    private static void note(List<String> parts, String name, Double before, Double after, String unit) {
+        if (before != null && after != null && !Figures.digits(before).equals(Figures.digits(after))) {
+            parts.add("%s %s → %s%s".formatted(name, Figures.digits(before), Figures.digits(after), unit));
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package bench.cli.watch;
+
+import module java.base;
+import bench.base.term.Printable;
+import bench.base.term.TerminalStream;
+import bench.course.Catalogue.Challenge;
+import bench.course.Catalogue;
+import bench.course.Lesson;
+import bench.course.Progress;
+import bench.run.result.Figures;
+import bench.verify.TestResult;
+
+/** Prints what {@code maelstrom watch} says between tests. */
+record CoursePrinter(TerminalStream out) {
+
+    private static final String ROW = "%-32s %8s %8s%n";
+
+    void statement(Exercise exercise) {
+        Lesson lesson = Lesson.of(exercise.level());
+        out.println("\n" + lesson.heading() + "\n\n" + lesson.statement());
+        out.println("\nEdit " + exercise.fileName() + ". Each save tests it.");
+    }
+
+    void testing(String what) {
+        out.println(out.dim("Testing " + what + " …"));
+    }
+
+    /** The short form of a test whose output was not shown. */
+    void summary(TestResult result) {
+        result.notes().forEach(note -> out.println(Printable.lines(note)));
+        if (!result.isValid()) {
+            out.println(out.fitted(Printable.text(result.story().getFirst()) + " (Press r for the details.)", 2));
+        }
+    }
+
+    void verdict(Exercise exercise, TestResult result) {
+        if (!result.isValid()) {
+            out.println(out.bad("✗ %s does not pass level %s yet.".formatted(exercise.fileName(), exercise.level())));
+            return;
+        }
+        String passed = "Level " + exercise.level() + " is passed";
+        String warning = result.findings().warning();
+        out.println(warning.isEmpty() ? out.good("✓ " + passed + ".")
+                : out.doubtful("! " + passed + ", with a warning: " + Printable.text(warning)));
+        if (exercise.level().equals(Catalogue.LAST_OF_FLY_IO)) {
+            out.println("It was fly.io's last one.");
+        }
+        exercise.next().ifPresentOrElse(next -> out.printf("Press n for level %s, %s.%n", next.level(),
+                Lesson.of(next.level()).title()), this::noNextLevel);
+    }
+
+    void noNextLevel() {
+        out.println("This is the last level.");
+    }
+
+    void passFirst(Exercise exercise) {
+        out.println("Pass level " + exercise.level() + " first. Press h for a hint, or l to choose another level.");
+    }
+
+    void keys(Exercise exercise, boolean isPassed) {
+        out.printf("%nLevel %s, watching %s.%s%n", exercise.level(), exercise.fileName(),
+                isPassed ? " You have passed it: n next level, s our solution" : "");
+        out.println("Keys: h hint, t task, l levels, o open the report, r rerun, q quit");
+    }
+
+    void levels(Exercise current, Progress progress) {
+        out.println();
+        for (Challenge each : Catalogue.levels()) {
+            String sign = Optional.ofNullable(progress.passed().get(each.level()))
+                    .map(pass -> pass.warning() == null ? out.good("✓") : out.doubtful("!")).orElse(" ");
+            out.printf("%s %s %-3s %s%s%n", each.equals(current.challenge()) ? ">" : " ", sign, each.level(),
+                    Lesson.of(each.level()).title(), each.isFlyIos() ? "" : out.dim(" (beyond fly.io)"));
+        }
+        out.println("To go to a level, type its number, such as 3b.");
+    }
+
+    void parts(List<Challenge> levels) {
+        out.println("Now its letter: " + levels.stream().map(Challenge::level).collect(Collectors.joining(", ")));
+    }
+
+    void solution(Exercise exercise, String source) {
+        out.println("\n" + source.stripTrailing() + "\n\nThat is our solution, " + exercise.solution());
+        testing("it");
+    }
+
+    void comparison(Progress.Pass own, TestResult ours) {
+        if (!ours.isValid()) {
+            out.println(out.bad("Our solution did not pass here: " + Printable.text(ours.story().getFirst())));
+            return;
+        }
+        out.printf("%n" + ROW, "Official run of level " + ours.test(), "yours", "ours");
+        out.printf(ROW, "engine", own.engine(), ours.engine());
+        row("server messages per operation", own.msgsPerOp(), ours.figures().msgsPerOp());
+        row("median latency (ms)", own.medianMillis(), ours.figures().medianMillis());
+        row("largest latency (ms)", own.maxMillis(), ours.figures().maxMillis());
+    }
+
+    /** Leaves out a metric that the workload does not have. */
+    private void row(String metric, Double own, Double ours) {
+        if (own != null && ours != null) {
+            out.printf(ROW, metric, Figures.digits(own), Figures.digits(ours));
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package bench.cli.watch;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.io.LenientText;
+import bench.cli.print.TestPrinter;
+import bench.course.Catalogue.Challenge;
+import bench.course.Catalogue;
+import bench.course.Progress;
+import bench.course.RunRetention;
+import bench.run.storage.Store;
+import bench.verify.TestListener;
+import bench.verify.TestResult;
+import bench.verify.TestService;
+
+/** The state of {@code maelstrom watch}: the current level, and what a save or a key does there. */
+final class CourseSession implements WatchLoop.Session {
+
+    private final Context context;
+    private final Subcommands subcommands;
+    private final WatchLoop loop;
+    private final CoursePrinter printer;
+    private final RunRetention retention;
+    /** All tests use one seed, so that two results differ only because of the edit between them. */
+    private final long seed;
+    private Exercise exercise;
+    private Optional<TestResult> last = Optional.empty();
+    /** What has been typed of a level's number; empty unless the list of levels has asked for one. */
+    private Optional<String> choice = Optional.empty();
+
+    /** Runs another command of {@code maelstrom}, which prints its own errors. */
+    interface Subcommands {
+        void run(String... arguments);
+    }
+
+    CourseSession(Context context, Challenge first, Subcommands subcommands) {
+        this.context = context;
+        this.subcommands = subcommands;
+        this.loop = new WatchLoop(context, this);
+        this.printer = new CoursePrinter(context.out());
+        this.retention = new RunRetention(context.absoluteFolder().resolve("store"));
+        this.seed = first.test().seed();
+        this.exercise = Exercise.of(context, first);
+    }
+
+    void run() throws InterruptedException {
+        loop.run();
+    }
+
+    @Override
+    public void onStart() {
+        enter(exercise.challenge());
+    }
+
+    /** The first test at a level prints only its result, so that the statement stays on the screen. */
+    private void enter(Challenge challenge) {
+        Exercise entered = Exercise.of(context, challenge);
+        exercise = entered;
+        last = Optional.empty();
+        loop.cancelTasks();
+        loop.watch(entered::watchedFiles);
+        Progress.in(context).withLast(entered.level()).keepIn(context);
+        printer.statement(entered);
+        printer.testing(entered.fileName());
+        TestService quiet = new TestService(context.printingTo(OutputStream.nullOutputStream()));
+        loop.submit(() -> quiet.run(entered.spec(seed), TestListener.NONE), result -> {
+            printer.summary(result);
+            conclude(entered, result);
+        });
+    }
+
+    /** Each test has a service of its own, so that nothing stays in memory of earlier versions of the file. */
+    @Override
+    public void onRerun() {
+        Exercise tested = exercise;
+        loop.cancelTasks();
+        loop.submit(() -> new TestService(context).run(tested.spec(seed),
+                new TestPrinter(context, tested.fileName(), tested.whyCommand())), result -> conclude(tested, result));
+    }
+
+    private void conclude(Exercise tested, TestResult result) {
+        Progress.save(context, tested.level(), tested.file(), result);
+        if (tested.equals(exercise)) {
+            last.ifPresent(before -> ChangePrinter.print(context.out(), before, result));
+            last = Optional.of(result);
+        } else { // the test ended just as another level was chosen
+            Progress.in(context).withLast(exercise.level()).keepIn(context);
+        }
+        if (result.isValid() && result.store().isPresent()) {
+            try {
+                retention.markPassed(result.store().get(), tested.level());
+            } catch (IOException e) {
+                context.out().println("Note        this run cannot be kept: " + Store.reason(e));
+            }
+        }
+        printer.verdict(tested, result);
+    }
+
+    @Override
+    public void onKey(char key) {
+        if (continueChoice(key)) {
+            return;
+        }
+        switch (key) {
+            case 'h' -> {
+                context.out().println();
+                subcommands.run("hint", exercise.level());
+                printKeys();
+            }
+            case 't' -> {
+                printer.statement(exercise);
+                printKeys();
+            }
+            case 'l' -> {
+                printer.levels(exercise, Progress.in(context));
+                choice = Optional.of("");
+            }
+            case 'c' -> subcommands.run("new", exercise.fileName(), "-w", exercise.challenge().workload());
+            case 'o' -> loop.openReport(last);
+            case 'n' -> ifPassed(_ -> exercise.next().ifPresentOrElse(this::enter, printer::noNextLevel));
+            case 's' -> ifPassed(this::showSolution);
+            case '?' -> printKeys();
+            default -> { }
+        }
+    }
+
+    /** Returns false if the key is no part of a level's number. No number begins with another, so none needs Enter. */
+    private boolean continueChoice(char key) {
+        Optional<String> typed = choice.map(prefix -> prefix + Character.toLowerCase(key));
+        List<Challenge> matches = Catalogue.levels().stream()
+                .filter(each -> typed.filter(each.level()::startsWith).isPresent()).toList();
+        choice = typed.filter(_ -> matches.size() > 1);
+        if (matches.size() == 1) {
+            enter(matches.getFirst());
+        } else if (choice.isPresent()) {
+            printer.parts(matches);
+        }
+        return !matches.isEmpty();
+    }
+
+    private Optional<Progress.Pass> pass() {
+        return Optional.ofNullable(Progress.in(context).passed().get(exercise.level()));
+    }
+
+    private void ifPassed(Consumer<Progress.Pass> action) {
+        pass().ifPresentOrElse(action, () -> printer.passFirst(exercise));
+    }
+
+    private void showSolution(Progress.Pass own) {
+        Exercise solved = exercise;
+        loop.submit(() -> LenientText.read(solved.solution()), source -> printer.solution(solved, source));
+        loop.submit(() -> solved.testSolution(seed), ours -> printer.comparison(own, ours));
+    }
+
+    @Override
+    public void onTaskEnded() {
+        retention.prune(last.flatMap(TestResult::store));
+    }
+
+    @Override
+    public void onIdle() {
+        printKeys();
+    }
+
+    private void printKeys() {
+        printer.keys(exercise, pass().isPresent());
+    }
+}

@@ -1,0 +1,36 @@
+package bench.cli.watch;
+
+import module java.base;
+import bench.base.UsageException;
+import bench.cli.Subcommand;
+import bench.cli.options.Completions;
+import bench.course.Catalogue.Challenge;
+import bench.course.Catalogue;
+import bench.course.Progress;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Parameters;
+
+/** {@code maelstrom watch}: the one command that a participant of a workshop needs. */
+@Command(name = "watch", description = {"Guides you through the levels, and tests your file on every save.",
+    "Run it in a folder that 'maelstrom init' has made."})
+public final class WatchCommand extends Subcommand {
+
+    @Parameters(arity = "0..1", paramLabel = "LEVEL", completionCandidates = Completions.OfLevels.class,
+            description = "The level to begin with. Default: the one at which you stopped.")
+    private String level;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Challenge first = level == null ? resumed() : Catalogue.require(level);
+        UsageException.require(Exercise.isWorkshop(context()),
+                "This is not a workshop folder. Make one: maelstrom init my-glomers; then run maelstrom watch in it");
+        new CourseSession(context(), first, spec.root().commandLine()::execute).run();
+        return ExitCode.OK;
+    }
+
+    private Challenge resumed() {
+        return Optional.ofNullable(Progress.in(context()).last()).flatMap(Catalogue::named)
+                .orElse(Catalogue.levels().getFirst());
+    }
+}

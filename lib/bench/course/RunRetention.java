@@ -1,0 +1,82 @@
+package bench.course;
+
+import module java.base;
+import bench.base.io.FileTree;
+import bench.base.io.LenientText;
+import bench.report.StoredRun;
+import bench.run.result.Figures;
+import bench.run.storage.Store;
+
+/**
+ * Limits what {@code maelstrom watch} leaves in {@code store/} to its last few runs and the best run of each level.
+ *
+ * <p>It touches only {@linkplain Store#isDisposable disposable} runs. All state is in the runs' folders, so it survives
+ * a restart.
+ */
+public record RunRetention(Path store) {
+
+    /** A failing test can store several runs: the official one, a randomized one, and a shrunk one. */
+    private static final int MAX_RECENT_RUNS = 5;
+    /** With the best runs of all levels, the store should stay below 200 MB. */
+    private static final long MAX_RECENT_BYTES = 60_000_000;
+    /** An older best run that is larger loses its journal and logs, which are most of its size. */
+    private static final long MAX_BEST_BYTES = 5_000_000;
+
+    /** The file in a run's folder that names the level of which it is the best run. */
+    private static final String BEST = ".best-of-";
+
+    private static final Comparator<Figures> BEST_FIRST =
+            Comparator.comparing(Figures::msgsPerOp, Comparator.nullsLast(Double::compare))
+                    .thenComparing(Figures::medianMillis, Comparator.nullsLast(Double::compare));
+
+    /** Makes a run the best of its level, unless an earlier one has fewer messages, or as many and a lower latency. */
+    public void markPassed(Path run, String level) throws IOException {
+        String mark = BEST + level;
+        Files.writeString(run.resolve(mark), "");
+        List<Path> ranked = ownRuns().stream().filter(each -> Files.exists(each.resolve(mark)))
+                .sorted(Comparator.comparing(RunRetention::metrics, BEST_FIRST)).toList();
+        ranked.stream().skip(1).forEach(beaten -> FileTree.delete(beaten.resolve(mark)));
+    }
+
+    /** @param shown the run whose result is on the screen, which stays whatever its age and size */
+    public void prune(Optional<Path> shown) {
+        int count = 0;
+        long totalBytes = 0;
+        for (Path run : ownRuns()) {
+            long bytes = size(run);
+            count++;
+            totalBytes += bytes;
+            boolean isRecent = count == 1 || count <= MAX_RECENT_RUNS && totalBytes <= MAX_RECENT_BYTES;
+            if (isRecent || shown.equals(Optional.of(run))) {
+                continue;
+            }
+            if (children(run).noneMatch(file -> file.getFileName().toString().startsWith(BEST))) {
+                Store.delete(run);
+            } else if (bytes > MAX_BEST_BYTES) {
+                Store.deleteJournalAndLogs(run);
+            }
+        }
+    }
+
+    /** Newest first. */
+    private List<Path> ownRuns() {
+        return StoredRun.allIn(store).stream().map(StoredRun::folder).filter(Store::isDisposable).toList();
+    }
+
+    private static Figures metrics(Path run) {
+        try {
+            return Figures.of(Optional.of(run));
+        } catch (IOException | LenientText.Unreadable e) {
+            return Figures.NONE; // a damaged run ranks last
+        }
+    }
+
+    private static long size(Path path) {
+        return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) ? children(path).mapToLong(RunRetention::size).sum()
+                : path.toFile().length();
+    }
+
+    private static Stream<Path> children(Path folder) {
+        return Stream.ofNullable(folder.toFile().listFiles()).flatMap(Stream::of).map(File::toPath);
+    }
+}

@@ -1,0 +1,140 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+
+// The time from a save to the official verdict and to the level's result in `maelstrom watch`, as ratios to a cold
+// `maelstrom challenge` after the same kind of edit, at level 3c. The goals are 0.25 and 0.5.
+//
+//     lib/bin/jbang tests/benchmarks/SaveToResult.java [pairs, 15 by default]
+//
+// With --saves, it shows what a long session costs: live heap, threads, the size of store/, and CPU time while idle.
+//
+//     lib/bin/jbang tests/benchmarks/SaveToResult.java --saves 200 3c broadcast.java
+
+static final int SAMPLES = 5;
+static final Duration IDLE = Duration.ofSeconds(10);
+
+final Path home = Path.of("").toAbsolutePath();
+
+record Times(double officialSeconds, double levelSeconds) {}
+
+void main(String... args) throws Exception {
+    Path scratch = Files.createTempDirectory("save-to-result");
+    try {
+        if (args.length == 4 && args[0].equals("--saves")) {
+            longSession(workshop(scratch, args[3]), args[2], Integer.parseInt(args[1]));
+        } else {
+            compare(workshop(scratch.resolve("watch"), "broadcast.java"),
+                    workshop(scratch.resolve("cold"), "broadcast.java"),
+                    args.length > 0 ? Integer.parseInt(args[0]) : 15);
+        }
+    } finally {
+        for (ProcessHandle child : ProcessHandle.current().children().toList()) {
+            child.destroy();
+            child.onExit().join();
+        }
+        output("rm", "-rf", scratch.toString());
+    }
+}
+
+/** The two commands take turns, so that both see the same load. */
+void compare(Path watched, Path other, int pairs) throws Exception {
+    Process watch = start(watched, "watch", "3c");
+    await(watch, "Keys:");
+    List<Times> warm = new ArrayList<>();
+    List<Times> cold = new ArrayList<>();
+    for (int i = 0; i < pairs; i++) {
+        warm.add(save(watch, watched));
+        edit(other);
+        Process challenge = start(other, "challenge", "3c", "broadcast.java", "--engine", "sim");
+        cold.add(time(challenge));
+        challenge.waitFor();
+    }
+    IO.println("| median time until | watch (s) | cold challenge (s) | ratio |");
+    IO.println("| --- | ---: | ---: | ---: |");
+    row("the official verdict", median(warm, Times::officialSeconds), median(cold, Times::officialSeconds));
+    row("the level's result", median(warm, Times::levelSeconds), median(cold, Times::levelSeconds));
+}
+
+void row(String name, double warm, double cold) {
+    IO.println("| %s | %.2f | %.2f | %.2f |".formatted(name, warm, cold, warm / cold));
+}
+
+double median(List<Times> times, ToDoubleFunction<Times> part) {
+    return times.stream().mapToDouble(part).sorted().toArray()[times.size() / 2];
+}
+
+void longSession(Path file, String level, int saves) throws Exception {
+    Process watch = start(file, "watch", level);
+    await(watch, "Keys:");
+    IO.println("| saves | live heap (MB) | threads | store/ (MB) |");
+    IO.println("| ---: | ---: | ---: | ---: |");
+    for (int i = 1; i <= saves; i++) {
+        save(watch, file);
+        if (i % Math.ceilDiv(saves, SAMPLES) == 0 || i == saves) {
+            String total = jcmd(watch, "GC.class_histogram").getLast(); // collects the garbage first
+            long threads = jcmd(watch, "Thread.print").stream().filter(line -> line.startsWith("\"")).count();
+            String kibibytes = output("du", "-sk", file.resolveSibling("store").toString()).getFirst().split("\t")[0];
+            IO.println("| %d | %.1f | %d | %.1f |".formatted(i, Long.parseLong(total.split(" +")[2]) / 1e6, threads,
+                    Long.parseLong(kibibytes) * 1024 / 1e6));
+        }
+    }
+    Thread.sleep(IDLE); // the JIT compiler finishes its queue
+    Duration before = watch.info().totalCpuDuration().orElseThrow();
+    Thread.sleep(IDLE);
+    Duration used = watch.info().totalCpuDuration().orElseThrow().minus(before);
+    IO.println("%nIdle: %.1f %% of one core".formatted(100.0 * used.toMillis() / IDLE.toMillis()));
+}
+
+/** Makes a folder with the helper and one of our solutions, and returns the solution's file. */
+Path workshop(Path folder, String script) throws IOException {
+    Files.createDirectories(folder.resolve("lib"));
+    Files.copy(home.resolve("lib/Maelstrom.java"), folder.resolve("lib/Maelstrom.java"));
+    edit(folder.resolve(script));
+    return folder.resolve(script);
+}
+
+/** Changes the compiled code, so that no cache has seen this version. */
+void edit(Path file) throws IOException {
+    Files.writeString(file, Files.readString(home.resolve(file.getFileName()))
+            + "static final long EDIT = " + System.nanoTime() + "L;\n");
+}
+
+Times save(Process watch, Path file) throws IOException {
+    edit(file);
+    Times times = time(watch);
+    await(watch, "Keys:");
+    return times;
+}
+
+Times time(Process command) throws IOException {
+    long begin = System.nanoTime();
+    await(command, "✓");
+    long official = System.nanoTime();
+    await(command, " is passed");
+    return new Times((official - begin) / 1e9, (System.nanoTime() - begin) / 1e9);
+}
+
+/** Reads up to a line with this text. Fails if the test ends without one. */
+void await(Process command, String text) throws IOException {
+    BufferedReader lines = command.inputReader(StandardCharsets.UTF_8);
+    StringBuilder seen = new StringBuilder();
+    for (String line = ""; !line.contains(text); line = Objects.requireNonNull(lines.readLine(), seen::toString)) {
+        seen.append(line).append('\n');
+        if (line.startsWith("Keys:")) {
+            throw new IllegalStateException("'" + text + "' is missing from:" + seen);
+        }
+    }
+}
+
+Process start(Path file, String... arguments) throws IOException {
+    return new ProcessBuilder(Stream.concat(Stream.of(home + "/lib/bin/maelstrom"), Stream.of(arguments)).toList())
+            .directory(file.getParent().toFile()).redirectErrorStream(true).start();
+}
+
+List<String> jcmd(Process jvm, String command) throws IOException {
+    return output(System.getProperty("java.home") + "/bin/jcmd", Long.toString(jvm.pid()), command);
+}
+
+List<String> output(String... command) throws IOException {
+    return new ProcessBuilder(command).redirectErrorStream(true).start().inputReader().readAllLines();
+}
