@@ -1,3 +1,4 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -31,6 +32,30 @@ class CounterScriptTest extends CounterPromise {
         double bytes = bytesPerOperation("counter",
                 "-w g-counter --rate 1000 --latency 10 --time-limit 3 --availability total " + size);
         assertTrue(bytes < 4_000, () -> bytes + " bytes per operation");
+    }
+
+    @Test
+    void requestsThatArriveDuringAWriteShareTheNextOne() {
+        HandHeldNode node = HandHeldNode.running(scripts.script("counter")::run).initialized();
+        IntStream.rangeClosed(1, 3).forEach(i -> node.receive("c" + i, "{'type': 'add', 'msg_id': 1, 'delta': 1}"));
+        for (int sent : List.of(1, 2)) { // the first write; then its reply, and the second write
+            List<String> messages = node.sent();
+            assertEquals(sent, messages.size(), messages::toString);
+            String id = messages.getLast().replaceFirst(".*'msg_id': (\\d+).*", "$1");
+            node.receive("seq-kv", "{'type': 'cas_ok', 'in_reply_to': " + id + "}");
+        }
+        assertEquals(List.of("c2 {'type': 'add_ok', 'in_reply_to': 1}", "c3 {'type': 'add_ok', 'in_reply_to': 1}"),
+                node.sent());
+    }
+
+    @Test
+    void aRequestGivesUpBehindAWriteThatGetsNoAnswer() {
+        HandHeldNode node = HandHeldNode.running(scripts.script("counter")::run).initialized();
+        node.receive("c1", "{'type': 'add', 'msg_id': 1, 'delta': 1}");
+        node.receive("c2", "{'type': 'add', 'msg_id': 1, 'delta': 1}");
+        node.pass(2_500);
+        List<String> sent = node.sent();
+        assertTrue(sent.stream().anyMatch(each -> each.matches("c2 .*'code': 0.*")), sent::toString);
     }
 
     /** An add that was acknowledged before a read begins is in it, also if its node was killed in the meantime. */

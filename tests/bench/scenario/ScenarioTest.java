@@ -53,12 +53,12 @@ class ScenarioTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-            ONCE + ", -w broadcast --nodes n0,n1,n2 --latency 100, --nemesis partition",
-            ONCE + ", -w broadcast --nodes n0,n1,n2 --latency 50 --latency-dist exponential, --nemesis loss",
-            "counter_of_totals, -w pn-counter --nodes n0,n1,n2 --latency 10, --nemesis partition",
-            "owner_logs, -w kafka --nodes n0,n1 --concurrency 2n --latency 10, --rate 50",
-            "transactions_by_a_leader, -w txn-rw-register --nodes n0,n1,n2 --latency 10, --rate 50"
+    @CsvSource(delimiter = '|', value = {
+            ONCE + " | -w broadcast --nodes n0,n1,n2 --latency 100 | --nemesis partition",
+            ONCE + " | -w broadcast --nodes n0,n1,n2 --latency 50 --latency-dist exponential | --nemesis loss",
+            "counter_of_totals | -w pn-counter --nodes n0,n1,n2 --latency 10 | --nemesis partition",
+            "owner_logs | -w kafka --nodes n0,n1 --concurrency 2n --latency 10 | --rate 50",
+            "transactions_by_a_leader | -w txn-rw-register --nodes n0,n1,n2 --latency 10 | --rate 50"
     })
     void aRecordedRunIsPlayedAgainToTheLastDetail(String script, String command, String more) {
         Recorder recorded = record(script, command + " --time-limit 10 --nemesis-interval 2 " + more, 1);
