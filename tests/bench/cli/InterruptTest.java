@@ -119,19 +119,19 @@ class InterruptTest {
             terminal.type("JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=" + temporary + " ./maelstrom scorecard --engine live "
                     + Shell.home());
             terminal.await("avail.");
-            while (notes(temporary).isEmpty()) {
+            while (batchFolders(temporary).isEmpty()) {
                 Thread.sleep(20);
             }
             terminal.press("C-c");
             terminal.type("echo ended with $?");
             terminal.await("ended with 130");
-            assertEquals(List.of(), notes(temporary));
+            assertEquals(List.of(), batchFolders(temporary));
         }
     }
 
-    private static List<Path> notes(Path folder) throws IOException {
+    private static List<Path> batchFolders(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith(".store")).toList();
+            return files.filter(file -> file.getFileName().toString().matches("gossip-glomers.{36}")).toList();
         }
     }
 
