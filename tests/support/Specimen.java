@@ -1,7 +1,9 @@
 import module java.base;
 import bench.base.io.FileTree;
+import bench.base.shell.Words;
 import bench.check.Anomaly;
 import bench.check.Verdict;
+import bench.course.Catalogue;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.format.EdnMap;
@@ -90,10 +92,21 @@ record Specimen(Path file, List<String> options, String crime) {
 
     /** All scripts in a folder next to this one. Files with a capital initial contain what those scripts share. */
     static List<Specimen> in(String folder) {
+        return scripts(folder).stream().filter(file -> !header(file, "test").isEmpty()).map(Specimen::of).toList();
+    }
+
+    /** The scripts without a test of their own, with the options and requirements of their levels. */
+    static List<Specimen> withOnlyALevel(String folder) {
+        return scripts(folder).stream().filter(file -> header(file, "test").isEmpty()).map(file -> {
+            Catalogue.Challenge level = Catalogue.require(header(file, "level"));
+            return new Specimen(file, new Words(level.options()).with(level.requireOption()).options(), "");
+        }).toList();
+    }
+
+    private static List<Path> scripts(String folder) {
         try (Stream<Path> files = Files.list(Shell.home().resolve("tests").resolve(folder))) {
             return files.filter(file -> Character.isLowerCase(file.getFileName().toString().charAt(0)))
-                    .filter(file -> file.toString().endsWith(".java")).filter(file -> !header(file, "test").isEmpty())
-                    .sorted().map(Specimen::of).toList();
+                    .filter(file -> file.toString().endsWith(".java")).sorted().toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,6 +3,7 @@ package bench.check.linear;
 import module java.base;
 import bench.history.History;
 import bench.history.Op;
+import bench.history.OpError;
 
 /**
  * An operation on one of several registers: the value that it must find there, and the one that it leaves there; null
@@ -10,11 +11,21 @@ import bench.history.Op;
  */
 public record RegisterCall(String f, Object key, Object found, Object left) {
 
+    public static final int NO_SUCH_KEY = 20;
+    public static final int PRECONDITION_FAILED = 22;
+
     private static final Set<String> KINDS = Set.of("read", "write", "cas");
 
     /** Whether an operation that began like this is one. Reads of sets and counters have no key. */
     public static boolean isOne(Op invocation) {
         return KINDS.contains(invocation.f()) && invocation.value() instanceof List<?>;
+    }
+
+    /** Whether an operation failed with an error that is its answer: the key is missing, or has another value. */
+    public static boolean isNegativeAnswer(Op end) {
+        return isOne(end) && end.error() instanceof OpError.Reply(int code, _)
+                && (code == NO_SUCH_KEY && !end.f().equals("write")
+                || code == PRECONDITION_FAILED && end.f().equals("cas"));
     }
 
     /** Reads the value of an operation: {@code [key value]}, or {@code [key [from to]]} for a compare-and-set. */

@@ -14,14 +14,13 @@ import bench.history.OpError;
 record Attempt(String node, Op begin, Op end) {
 
     private static final int UNAVAILABLE = 11;
-    private static final int NO_SUCH_KEY = 20;
-    private static final int PRECONDITION_FAILED = 22;
 
     /** Timeout (which is also an abort with an unknown outcome), temporarily unavailable, abort, and conflict. */
     private static final Set<Integer> REFUSALS = Set.of(0, UNAVAILABLE, 14, 30);
 
     /** A key is missing, exists already, or has another value. Nodes pass these on from a service. */
-    private static final Set<Integer> KEY_ERRORS = Set.of(NO_SUCH_KEY, 21, PRECONDITION_FAILED);
+    private static final Set<Integer> KEY_ERRORS =
+            Set.of(RegisterCall.NO_SUCH_KEY, 21, RegisterCall.PRECONDITION_FAILED);
 
     /**
      * In the order of their completions. A kind of operation that never succeeded is left to {@link Stats}, and a Kafka
@@ -58,10 +57,9 @@ record Attempt(String node, Op begin, Op end) {
         };
     }
 
-    /** Whether the client got its answer. For a register, a missing key and a failed comparison are answers. */
+    /** Whether the client got its answer. */
     boolean isServed() {
-        return end.isOk() || RegisterCall.isOne(begin) && (hasCode(NO_SUCH_KEY) && !begin.f().equals("write")
-                || hasCode(PRECONDITION_FAILED) && begin.f().equals("cas"));
+        return end.isOk() || RegisterCall.isNegativeAnswer(end);
     }
 
     boolean isSilent() {
@@ -70,7 +68,7 @@ record Attempt(String node, Op begin, Op end) {
 
     /** Whether the node said that it cannot serve now, as a follower does. */
     boolean isUnavailable() {
-        return hasCode(UNAVAILABLE);
+        return end.error() instanceof OpError.Reply(int code, _) && code == UNAVAILABLE;
     }
 
     /** Whether the error is one that a conflict with another request can cause. */
@@ -88,9 +86,5 @@ record Attempt(String node, Op begin, Op end) {
     Violation asFirstOf(String anomaly, String claim) {
         return new Violation(anomaly, List.of(), List.of(end), clients -> List.of(claim,
                 "The first came from %s%s.".formatted(clients.at(begin), Phrases.because(end))));
-    }
-
-    private boolean hasCode(int expected) {
-        return end.error() instanceof OpError.Reply(int code, _) && code == expected;
     }
 }

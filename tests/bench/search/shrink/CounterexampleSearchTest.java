@@ -14,6 +14,9 @@ import bench.scenario.Scenario;
 import bench.search.RecordedRun;
 import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.Fairness;
+import bench.search.swarm.RunsPerWorkload;
+import bench.search.swarm.SwarmPlan;
+import bench.search.swarm.SwarmSearch;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,10 +29,11 @@ class CounterexampleSearchTest {
 
     private static final int FAILING_SEEDS = 3;
     private static final int MAX_SEED = 20;
+    private static final int MAX_RANDOMIZED_RUNS = 500;
     private static final Map<String, String> CORRECT = Map.of("echo", "echo_after_a_pause",
             "unique-ids", "ids_from_the_oracle", "broadcast", "gossip_everything", "g-counter", "counter_of_operations",
             "pn-counter", "counter_of_operations", "kafka", "logs_in_lin_kv",
-            "txn-rw-register", "transactions_in_one_cell");
+            "txn-rw-register", "transactions_in_one_cell", "lin-kv", "lin_kv_by_itself");
 
     /** A broadcast node that keeps nothing, with one more statement in its handler. */
     private static final String FORGETFUL = """
@@ -48,15 +52,24 @@ class CounterexampleSearchTest {
             }
             """;
 
-    private static Player durable;
+    private static Scripts examples;
+    private static Scripts rare;
 
     @TempDir
     private Path folder;
 
     @BeforeAll
-    static void compile(@TempDir Path classes) throws IOException {
-        durable = Scripts.compile(List.of(Shell.home().resolve("lib/examples/write_ahead.java")), classes)
-                .player("write_ahead");
+    static void compile(@TempDir Path exampleClasses, @TempDir Path rareClasses) throws IOException {
+        examples = Scripts.compile(Stream
+                .of("lib/examples/write_ahead.java", "lib/examples/list_append.java", "txn.java")
+                .map(Shell.home()::resolve).toList(), exampleClasses);
+        rare = Scripts.compile(rarelyFailing().stream().map(Specimen::file).toList(), rareClasses);
+    }
+
+    /** Short ids are detected by an estimate of their entropy, so there is no failing run to shrink. */
+    static List<Specimen> rarelyFailing() {
+        return Specimen.withOnlyALevel("broken").stream()
+                .filter(each -> !each.name().equals("ids_of_31_random_bits")).toList();
     }
 
     static List<Specimen> buggy() {
@@ -86,14 +99,34 @@ class CounterexampleSearchTest {
         assertTrue(shrunk > 0 || failures.getFirst().result().cause().ending() == Status.UNKNOWN);
     }
 
+    @ParameterizedTest
+    @MethodSource("rarelyFailing")
+    void onlyTheBuggyNodeFailsWhatASearchFound(Specimen buggy) {
+        Player player = rare.player(buggy.name());
+        TestOptions official = Scripts.parse(buggy.name(), buggy.options(), 1);
+        SwarmPlan plan = new SwarmSearch(official, RunsPerWorkload.of(official, player), CostModel.IN_JVM).plan();
+        RecordedRun large = IntStream.range(0, MAX_RANDOMIZED_RUNS).mapToObj(plan::run)
+                .map(test -> RecordedRun.of(test, player))
+                .filter(run -> SwarmSearch.status(run.result(), official).isFailure()).findFirst().orElseThrow();
+        assertOnlyFailedBy(player, large, shrink(large, player).orElseThrow());
+    }
+
     private static void assertOnlyFailedBy(Player buggy, RecordedRun large, String stored) {
         TestOptions small = Scripts.parse(Scripts.scenario(stored));
         assertTrue(Fairness.isFair(small, large.test().settings().nodes()), stored);
         assertTrue(large.result().failsLike(buggy.play(small, Journal.NOBODY)), stored);
-        Player correct = small.workload().equals("broadcast") && large.test().nemesis().contains("kill") ? durable
-                : Specimen.compiled().player(CORRECT.get(small.workload()));
-        RunResult fixed = correct.play(small, Journal.NOBODY);
+        RunResult fixed = correctNode(large.test()).play(small, Journal.NOBODY);
         assertFalse(fails(fixed), fixed.reason() + "\n" + stored);
+    }
+
+    private static Player correctNode(TestOptions test) {
+        if (test.workload().equals("broadcast") && test.nemesis().contains("kill")) {
+            return examples.player("write_ahead");
+        } else if (test.workload().equals("txn-rw-register") && test.availability() != null) {
+            return examples.player("txn");
+        }
+        return test.workload().equals("txn-list-append") ? examples.player("list_append")
+                : Specimen.compiled().player(CORRECT.get(test.workload()));
     }
 
     @ParameterizedTest
