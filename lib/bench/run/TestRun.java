@@ -362,7 +362,7 @@ public final class TestRun {
         History history = recorder.history();
         Caveats.lateness(loop.lateness()).filter(_ -> broken == null).ifPresent(notes::add);
         RequirementChecker requirements = new RequirementChecker(options, history,
-                warnings.stream().map(Cluster.Warning::node).toList(), safety, audited.lostWrites());
+                warnings, safety, audited.lostWrites());
         boolean auditCounts = isSimulated || options.required().contains(Requirement.SAFETY);
         return new Outcome(history, stats, warnings, conduct.kinds(), auditCounts ? audited.verdicts() : Map.of(),
                 new Remarks(options, history, requirements, auditCounts ? Map.of() : audited.verdicts(), notes),

@@ -233,8 +233,7 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom, Summary su
         List<Cluster.Warning> deaf = deafNodes(recording);
         SafetyChecker safety = options.newWorkload().safetyChecker();
         recording.replay(safety);
-        RequirementChecker requirements = new RequirementChecker(options, history,
-                deaf.stream().map(Cluster.Warning::node).toList(), safety, List.of());
+        RequirementChecker requirements = new RequirementChecker(options, history, deaf, safety, List.of());
         Map<String, Verdict> verdicts = Judge.judge(options, history);
         verdicts.putAll(requirements.verdicts());
         List<Incident> incidents = new ArrayList<>(Incident.ofDeafNodes(deaf));

@@ -11,6 +11,7 @@ import bench.check.liveness.MajorityChecker;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.OpError;
+import bench.net.Cluster;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.TestOptions;
 
@@ -24,7 +25,7 @@ public final class RequirementChecker {
 
     private final TestOptions options;
     private final History history;
-    private final List<String> deafNodes;
+    private final List<Cluster.Warning> deafNodes;
     private final SafetyChecker safety;
     private final List<Violation> audited;
     private final Map<Requirement, List<Violation>> violations = new ConcurrentHashMap<>();
@@ -34,11 +35,11 @@ public final class RequirementChecker {
      * @param safety    the workload's checker, which has read the run's journal
      * @param audited   the violations of safety that a closing audit has found; upstream Maelstrom has no audit
      */
-    public RequirementChecker(TestOptions options, History history, Collection<String> deafNodes,
+    public RequirementChecker(TestOptions options, History history, List<Cluster.Warning> deafNodes,
                               SafetyChecker safety, List<Violation> audited) {
         this.options = options;
         this.history = history;
-        this.deafNodes = deafNodes.stream().distinct().toList();
+        this.deafNodes = deafNodes;
         this.safety = safety;
         this.audited = audited;
     }
@@ -104,10 +105,13 @@ public final class RequirementChecker {
             return Optional.empty();
         }
         List<Op> unanswered = history.clientOps()
-                .filter(op -> op.error() instanceof OpError.Timeout && deafNodes.contains(nodeOf(op)))
+                .filter(op -> op.error() instanceof OpError.Timeout)
+                .filter(op -> deafNodes.stream()
+                        .anyMatch(deaf -> deaf.node().equals(nodeOf(op)) && deaf.nanos() <= op.time()))
                 .limit(1).toList();
+        List<String> names = deafNodes.stream().map(Cluster.Warning::node).distinct().toList();
         return Optional.of(new Violation(DEAF_NODE, List.of(), unanswered,
-                _ -> List.of("Maelstrom stopped listening to " + Nouns.list(deafNodes) + ".")));
+                _ -> List.of("Maelstrom stopped listening to " + Nouns.list(names) + ".")));
     }
 
     private String nodeOf(Op op) {

@@ -119,6 +119,14 @@ class FindingsTest {
     }
 
     @Test
+    void deafnessIsAnErrorEvenIfARequestTimedOutBeforeIt() throws IOException {
+        echo("if (++count == 2) node.sleep(60_000); if (count == 9) node.send(\"n7\", request);");
+        assertEquals(1, maelstrom("challenge 1 node.java").status());
+        assertEquals(Kind.DEAF_NODE, leading().kind());
+        assertEquals(Finding.Severity.ERROR, leading().severity());
+    }
+
+    @Test
     void aMissingHandlerIsFoundWhateverTheNodesAreCalled() throws IOException {
         Files.writeString(folder.resolve("node.java"), Files.readString(Shell.home()
                 .resolve("lib/examples/flooding.java")).replace("../Maelstrom", Shell.home() + "/lib/Maelstrom")
