@@ -5,11 +5,9 @@ import bench.check.Status;
 import bench.cli.Subcommand;
 import bench.cli.options.Completions;
 import bench.course.Catalogue;
-import bench.course.Lesson;
 import bench.course.Progress;
 import bench.report.FinishedRun;
 import bench.report.StoredRun;
-import bench.report.explain.Story;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
@@ -29,9 +27,10 @@ public final class HintCommand extends Subcommand {
         Optional<FinishedRun> failure = latest.isEmpty() ? Optional.empty() : failureOf(latest.get());
         Optional<Catalogue.Challenge> challenge = level == null ? suggested(latest, failure, progress)
                 : Optional.of(Catalogue.require(level));
+        HintPrinter printer = new HintPrinter(context());
         failure.filter(run -> challenge.isEmpty() || challenge.get().workload().equals(run.workload()))
-                .ifPresent(this::print);
-        challenge.ifPresentOrElse(each -> hint(each.level(), progress), () -> context().out().println(
+                .ifPresent(run -> printer.advice(run.stories().getFirst()));
+        challenge.ifPresentOrElse(each -> printer.next(each.level(), progress), () -> context().out().println(
                 "No level has the workload " + failure.orElseThrow().workload() + ", so there is no other hint."));
         return ExitCode.OK;
     }
@@ -48,33 +47,8 @@ public final class HintCommand extends Subcommand {
                 .or(() -> levels.stream().reduce((_, last) -> last));
     }
 
-    private void hint(String of, Progress progress) {
-        Lesson lesson = Lesson.of(of);
-        int shown = progress.hints().getOrDefault(of, 0);
-        List<String> hints = lesson.hints();
-        if (shown < hints.size()) {
-            print("Hint %d of %d for %s, %s:".formatted(shown + 1, hints.size(), of, lesson.title()),
-                    hints.subList(shown, shown + 1));
-            progress.withHint(of, shown + 1).keepIn(context());
-        } else {
-            print("All hints for %s, %s:".formatted(of, lesson.title()),
-                    hints.stream().map(hint -> "- " + hint.indent(2).strip()).toList());
-        }
-    }
-
     /** What went wrong in a run, if that can be told. */
     private static Optional<FinishedRun> failureOf(StoredRun run) throws IOException {
         return Optional.of(run.read()).filter(each -> each.ending() != Status.VALID && !each.stories().isEmpty());
-    }
-
-    private void print(FinishedRun failure) {
-        Story story = failure.stories().getFirst();
-        print("The last run: " + story.title(), story.hint().isEmpty() ? story.lines() : story.hint());
-    }
-
-    private void print(String title, List<String> texts) {
-        context().out().println(context().out().fitted(title, 2));
-        texts.forEach(text -> context().out().println(context().out().paragraph(text.indent(2).stripTrailing(), 2)));
-        context().out().println();
     }
 }

@@ -69,8 +69,12 @@ public final class Levels {
         String script = challenge.isFlyIos() ? challenge.script() : challenge.workload().replace('-', '_') + ".java";
         out.println("\nThe official test: maelstrom test " + String.join(" ",
                 new Words(challenge.options()).options()));
-        out.println("Start a script:    maelstrom new my_" + script + " -w " + challenge.workload());
-        out.println("Run the test:      maelstrom challenge " + challenge.level() + " my_" + script);
+        if (WorkshopFolder.isMarked(here)) {
+            out.println("Work on it:        maelstrom watch " + challenge.level());
+        } else {
+            out.println("Start a script:    maelstrom new my_" + script + " -w " + challenge.workload());
+            out.println("Run the test:      maelstrom challenge " + challenge.level() + " my_" + script);
+        }
         out.println("Its messages:      maelstrom help " + challenge.workload());
         out.println("A hint:            maelstrom hint " + challenge.level());
     }

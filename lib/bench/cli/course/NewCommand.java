@@ -101,6 +101,10 @@ public final class NewCommand extends Subcommand {
 
         /** Writes the script, unless there is a file, or its name will not do: then says which one would. */
         public void write() throws IOException {
+            write("");
+        }
+
+        void write(String header) throws IOException {
             String text = switch (name().substring(name().lastIndexOf('.') + 1)) {
                 case "java" -> java();
                 case "py" -> filled("node.py", "# ", "");
@@ -109,7 +113,7 @@ public final class NewCommand extends Subcommand {
                 default -> throw new IllegalArgumentException(file.getFileName() + ": there are starters in .java, "
                         + ".py, .js and .go only. For another language, see: maelstrom help protocol");
             };
-            AtomicFile.create(file, text);
+            AtomicFile.create(file, header + text);
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
 

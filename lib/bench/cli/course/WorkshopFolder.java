@@ -9,9 +9,10 @@ import bench.course.Lesson;
 import bench.course.WorkloadPage;
 
 /** Writes the files that a participant's folder lacks: starters, statements, and what Java and its IDEs need. */
-final class WorkshopFolder {
+public final class WorkshopFolder {
 
     private static final String TEMPLATES = "bench/cli/course/starters/";
+    private static final String MARKER = ".maelstrom-workshop";
     private static final String HELPER = "lib/Maelstrom.java";
 
     /** The jars that the helper and a JUnit test compile against, besides the bench's own. */
@@ -30,6 +31,11 @@ final class WorkshopFolder {
         this.context = context;
         this.folder = folder.toAbsolutePath();
         this.extension = extension;
+    }
+
+    /** Whether {@code init} has made this folder. */
+    public static boolean isMarked(Path folder) {
+        return Files.exists(folder.resolve(MARKER));
     }
 
     /** How many files {@link #write} has left alone because they existed. */
@@ -51,17 +57,19 @@ final class WorkshopFolder {
         }
         addText("README.md", readme);
         addText(".gitignore", "store/\n.ide/\n.idea/\n.vscode/\n");
-        addText(".maelstrom-workshop", "This file marks a folder that maelstrom init has made.\n");
+        addText(MARKER, "This file marks a folder that maelstrom init has made.\n");
     }
 
     private void addStarters() throws IOException {
         Path helper = folder.toRealPath().resolve(HELPER);
+        // Without this line, an editor takes the six programs for one package that declares everything six times.
+        String header = extension.equals("go") ? "//go:build ignore\n\n" : "";
         Set<String> scripts = new HashSet<>();
         for (Catalogue.Challenge challenge : Catalogue.challenges()) {
             if (scripts.add(challenge.script())) {
                 WorkloadPage page = WorkloadPage.of(challenge.workload()).orElseThrow();
                 add(challenge.script().replace(".java", "." + extension),
-                        file -> new NewCommand.Starter(file, page, helper).write());
+                        file -> new NewCommand.Starter(file, page, helper).write(header));
             }
         }
     }

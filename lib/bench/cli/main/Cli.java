@@ -141,13 +141,14 @@ public final class Cli extends RootCommand {
         return ExitCode.OK;
     }
 
-    @Command(description = {"Downloads and builds everything, so that every command works offline.",
+    @Command(description = {"Checks this machine, and downloads and builds all that commands need offline.",
         "If one of your own scripts does not build, the command reports it but does not fail."})
-    int prefetch() throws IOException {
-        List<Path> notBuilt = new Prefetch(engines.builder(), new RealMaelstrom(cache)).run();
+    int prefetch() throws IOException, InterruptedException {
+        Prefetch prefetch = new Prefetch(engines.builder(), new RealMaelstrom(cache));
+        List<Path> notBuilt = prefetch.run();
         boolean hasAll = Catalogue.challenges().stream()
                 .noneMatch(challenge -> notBuilt.contains(context.home().resolve(challenge.script())));
-        return hasAll ? ExitCode.OK : Status.REFUSED.status();
+        return (hasAll ? prefetch.check() : Status.REFUSED).status();
     }
 
     @Command(description = "Prints the version, and how this machine can test nodes in each language.")

@@ -1,6 +1,10 @@
 package bench.cli.release;
 
 import module java.base;
+import bench.base.Context;
+import bench.check.Status;
+import bench.course.Catalogue;
+import bench.course.ReferenceRun;
 import bench.engine.jepsen.RealMaelstrom;
 import bench.node.go.GoPatchException;
 import bench.node.go.PatchedGoBuild;
@@ -8,6 +12,7 @@ import bench.node.go.RaceBuild;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.InstallException;
+import bench.verify.TestResult;
 
 /** Downloads and builds everything that a command may need later, so that all commands work offline. */
 public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
@@ -51,6 +56,17 @@ public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
                     .collect(Collectors.joining(", ")) + " (the reason is above). All other scripts are ready.");
         }
         return notBuilt;
+    }
+
+    /** Runs our solution of the first level, and says whether this machine is ready for a workshop. */
+    public Status check() throws IOException, InterruptedException {
+        Context context = builder.context();
+        Catalogue.Challenge first = Catalogue.levels().getFirst();
+        context.out().println("testing " + first.script());
+        TestResult result = ReferenceRun.of(context, first, 1);
+        context.out().println(result.isValid() ? "This machine is ready, and needs no network from now on."
+                : "This machine is not ready: " + String.join("\n", result.story()));
+        return result.ending();
     }
 
     private void prepareGo(Path folder) {

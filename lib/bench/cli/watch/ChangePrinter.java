@@ -13,25 +13,40 @@ final class ChangePrinter {
     /** Prints nothing if either run broke, because such a run has no metrics. */
     static void print(PrintStream out, TestResult before, TestResult after) {
         if (before.ending().isJudged() && after.ending().isJudged()) {
-            String changes = changes(before, after);
-            out.println("Changed     " + (changes.isEmpty() ? "nothing" : changes));
+            List<String> changes = new ArrayList<>(anomalies(before, after));
+            changes.addAll(metrics(before, after));
+            out.println("Changed     " + (changes.isEmpty() ? "nothing" : String.join("; ", changes)));
         }
     }
 
-    /** Such as {@code lost: 36 → 0; messages 4 → 1.1 an operation}; empty if the metrics are the same. */
-    private static String changes(TestResult before, TestResult after) {
+    /** For tests with a search, whose anomalies may come from different runs. Metrics are those of the official run. */
+    static void printMetrics(PrintStream out, TestResult before, TestResult after) {
+        List<String> changes = metrics(before, after);
+        if (!changes.isEmpty()) {
+            out.println("Changed     " + String.join("; ", changes));
+        }
+    }
+
+    /** Such as {@code lost: 36 → 0}. */
+    private static List<String> anomalies(TestResult before, TestResult after) {
         List<String> parts = new ArrayList<>();
         TreeSet<String> anomalies = new TreeSet<>(before.cases().keySet());
         anomalies.addAll(after.cases().keySet());
         anomalies.forEach(anomaly -> note(parts, anomaly + ":", before.cases().getOrDefault(anomaly, 0).doubleValue(),
                 after.cases().getOrDefault(anomaly, 0).doubleValue(), ""));
+        return parts;
+    }
+
+    /** Such as {@code messages 4 → 1.1 per operation}. */
+    private static List<String> metrics(TestResult before, TestResult after) {
+        List<String> parts = new ArrayList<>();
         Figures old = before.figures();
         Figures now = after.figures();
         note(parts, "messages", old.msgsPerOp(), now.msgsPerOp(), " per operation");
         note(parts, "median latency", old.medianMillis(), now.medianMillis(), " ms");
         note(parts, "largest latency", old.maxMillis(), now.maxMillis(), " ms");
         note(parts, "succeeded", percent(old.okFraction()), percent(now.okFraction()), " % of operations");
-        return String.join("; ", parts);
+        return parts;
     }
 
     private static Double percent(Double fraction) {

@@ -30,6 +30,9 @@ record CoursePrinter(TerminalStream out) {
         result.notes().forEach(note -> out.println(Printable.lines(note)));
         if (!result.isValid()) {
             out.println(out.fitted(Printable.text(result.story().getFirst()) + " (Press r for the details.)", 2));
+        } else if (result.figures().msgsPerOp() != null) {
+            out.printf("%s server messages per operation. (Press r for the details.)%n",
+                    Figures.digits(result.figures().msgsPerOp()));
         }
     }
 
@@ -57,10 +60,15 @@ record CoursePrinter(TerminalStream out) {
         out.println("Pass level " + exercise.level() + " first. Press h for a hint, or l to choose another level.");
     }
 
+    void fixErrorFirst(Exercise exercise) {
+        out.println(out.fitted(exercise.fileName() + " could not be tested. Fix the first error above, and save: the "
+                + "others often follow from it. Press r to see it again, or t for the task.", 0));
+    }
+
     void keys(Exercise exercise, boolean isPassed) {
         out.printf("%nLevel %s, watching %s.%s%n", exercise.level(), exercise.fileName(),
                 isPassed ? " You have passed it: n next level, s our solution" : "");
-        out.println("Keys: h hint, t task, l levels, o open the report, r rerun, q quit");
+        out.println("Keys: h hint, t task, l levels, p printed lines, o open the report, r rerun, q quit");
     }
 
     void levels(Exercise current, Progress progress) {

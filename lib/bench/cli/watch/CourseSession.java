@@ -3,11 +3,15 @@ package bench.cli.watch;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.LenientText;
+import bench.check.Status;
+import bench.cli.course.HintPrinter;
 import bench.cli.print.TestPrinter;
 import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
 import bench.course.Progress;
+import bench.course.ReferenceRun;
 import bench.course.RunRetention;
+import bench.engine.RunFlag;
 import bench.run.storage.Store;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
@@ -17,6 +21,7 @@ import bench.verify.TestService;
 final class CourseSession implements WatchLoop.Session {
 
     private final Context context;
+    private final Set<RunFlag> flags;
     private final Subcommands subcommands;
     private final WatchLoop loop;
     private final CoursePrinter printer;
@@ -25,6 +30,8 @@ final class CourseSession implements WatchLoop.Session {
     private final long seed;
     private Exercise exercise;
     private Optional<TestResult> last = Optional.empty();
+    /** Whether the file could not be tested at all, so that the last result is of an earlier version. */
+    private boolean hasError;
     /** What has been typed of a level's number; empty unless the list of levels has asked for one. */
     private Optional<String> choice = Optional.empty();
 
@@ -33,8 +40,9 @@ final class CourseSession implements WatchLoop.Session {
         void run(String... arguments);
     }
 
-    CourseSession(Context context, Challenge first, Subcommands subcommands) {
+    CourseSession(Context context, Challenge first, Set<RunFlag> flags, Subcommands subcommands) {
         this.context = context;
+        this.flags = flags;
         this.subcommands = subcommands;
         this.loop = new WatchLoop(context, this);
         this.printer = new CoursePrinter(context.out());
@@ -57,13 +65,14 @@ final class CourseSession implements WatchLoop.Session {
         Exercise entered = Exercise.of(context, challenge);
         exercise = entered;
         last = Optional.empty();
+        hasError = false;
         loop.cancelTasks();
         loop.watch(entered::watchedFiles);
         Progress.in(context).withLast(entered.level()).keepIn(context);
         printer.statement(entered);
         printer.testing(entered.fileName());
         TestService quiet = new TestService(context.printingTo(OutputStream.nullOutputStream()));
-        loop.submit(() -> quiet.run(entered.spec(seed), TestListener.NONE), result -> {
+        loop.submit(() -> quiet.run(entered.spec(seed, flags), TestListener.NONE), result -> {
             printer.summary(result);
             conclude(entered, result);
         });
@@ -74,15 +83,16 @@ final class CourseSession implements WatchLoop.Session {
     public void onRerun() {
         Exercise tested = exercise;
         loop.cancelTasks();
-        loop.submit(() -> new TestService(context).run(tested.spec(seed),
+        loop.submit(() -> new TestService(context).run(tested.spec(seed, flags),
                 new TestPrinter(context, tested.fileName(), tested.whyCommand())), result -> conclude(tested, result));
     }
 
     private void conclude(Exercise tested, TestResult result) {
         Progress.save(context, tested.level(), tested.file(), result);
         if (tested.equals(exercise)) {
-            last.ifPresent(before -> ChangePrinter.print(context.out(), before, result));
+            last.ifPresent(before -> ChangePrinter.printMetrics(context.out(), before, result));
             last = Optional.of(result);
+            hasError = false;
         } else { // the test ended just as another level was chosen
             Progress.in(context).withLast(exercise.level()).keepIn(context);
         }
@@ -102,11 +112,8 @@ final class CourseSession implements WatchLoop.Session {
             return;
         }
         switch (key) {
-            case 'h' -> {
-                context.out().println();
-                subcommands.run("hint", exercise.level());
-                printKeys();
-            }
+            case 'h' -> showHint();
+            case 'p' -> showNodeLogs();
             case 't' -> {
                 printer.statement(exercise);
                 printKeys();
@@ -122,6 +129,27 @@ final class CourseSession implements WatchLoop.Session {
             case '?' -> printKeys();
             default -> { }
         }
+    }
+
+    private void showHint() {
+        context.out().println();
+        if (hasError) {
+            printer.fixErrorFirst(exercise);
+        } else {
+            HintPrinter hints = new HintPrinter(context);
+            last.filter(result -> !result.isValid())
+                    .flatMap(result -> result.findings().explanations().stream().findFirst()).ifPresent(hints::advice);
+            hints.next(exercise.level(), Progress.in(context));
+        }
+        printKeys();
+    }
+
+    private void showNodeLogs() {
+        context.out().println();
+        List<String> nodes = exercise.challenge().test().settings().nodes();
+        last.flatMap(TestResult::store).ifPresentOrElse(run -> new NodeLogPrinter(context).print(run, nodes),
+                () -> context.out().println("There is no run yet."));
+        printKeys();
     }
 
     /** Returns false if the key is no part of a level's number. No number begins with another, so none needs Enter. */
@@ -149,7 +177,12 @@ final class CourseSession implements WatchLoop.Session {
     private void showSolution(Progress.Pass own) {
         Exercise solved = exercise;
         loop.submit(() -> LenientText.read(solved.solution()), source -> printer.solution(solved, source));
-        loop.submit(() -> solved.testSolution(seed), ours -> printer.comparison(own, ours));
+        loop.submit(() -> ReferenceRun.of(context, solved.challenge(), seed), ours -> printer.comparison(own, ours));
+    }
+
+    @Override
+    public void onError(Status status) {
+        hasError = true;
     }
 
     @Override

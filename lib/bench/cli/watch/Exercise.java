@@ -3,24 +3,20 @@ package bench.cli.watch;
 import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
-import bench.base.io.TemporaryFolder;
 import bench.base.shell.Words;
+import bench.cli.course.WorkshopFolder;
 import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
 import bench.engine.RunFlag;
 import bench.program.BuildException;
 import bench.program.Program;
 import bench.program.discover.WatchedFiles;
-import bench.verify.TestListener;
-import bench.verify.TestResult;
-import bench.verify.TestService;
 import bench.verify.TestSpec.Rule;
 import bench.verify.TestSpec;
 
 /** A level, and the name of the participant's file for it. The file may be missing. */
 record Exercise(Context context, Challenge challenge, String fileName) {
 
-    private static final String MARKER = ".maelstrom-workshop";
     private static final List<String> EXTENSIONS = List.of(".java", ".go", ".py", ".js");
 
     /** A missing file is expected in the language of the other files. */
@@ -32,7 +28,7 @@ record Exercise(Context context, Challenge challenge, String fileName) {
 
     /** Whether {@code init} has made the working directory, or it has files for levels that are not our solutions. */
     static boolean isWorkshop(Context context) throws IOException {
-        return Files.exists(context.resolve(MARKER))
+        return WorkshopFolder.isMarked(context.absoluteFolder())
                 || anyExtension(context).isPresent() && !Files.isSameFile(context.absoluteFolder(), context.home());
     }
 
@@ -74,29 +70,16 @@ record Exercise(Context context, Challenge challenge, String fileName) {
     }
 
     /** The test that passes the level. */
-    TestSpec spec(long seed) throws IOException {
+    TestSpec spec(long seed, Set<RunFlag> flags) throws IOException {
         UsageException.require(Files.exists(file()),
                 fileName + " is missing. Restore it in your editor, or press c to create a starter.");
-        return spec(fileName, seed).withFlags(Set.of(RunFlag.DISPOSABLE));
-    }
-
-    private TestSpec spec(String bin, long seed) throws IOException {
-        TestSpec spec = challenge.spec(bin);
-        return spec.withOptions(spec.options().withSeed(seed)).with(Rule.NO_UPSTREAM)
-                .withArgs(challenge.optionsFor(context.home(), context.resolve(bin)).args());
+        return challenge.spec(fileName).withOptions(challenge.test().withSeed(seed)).with(Rule.NO_UPSTREAM)
+                .withArgs(challenge.optionsFor(context.home(), file()).args()).withFlags(flags);
     }
 
     /** The command that explains a run of the test, without the seed. */
     Words whyCommand() throws IOException {
         return challenge.optionsFor(context.home(), file()).with(challenge.requireOption())
                 .startingWith("maelstrom", "why", "--bin", fileName);
-    }
-
-    /** Makes the official run of our solution, which leaves no trace in the participant's folder. */
-    TestResult testSolution(long seed) throws IOException, InterruptedException {
-        try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
-            return new TestService(context.in(scratch.path()).printingTo(OutputStream.nullOutputStream()))
-                    .run(spec(solution().toString(), seed).with(Rule.ONCE, Rule.NO_MEMORY), TestListener.NONE);
-        }
     }
 }

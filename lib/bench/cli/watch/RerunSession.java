@@ -68,6 +68,11 @@ public final class RerunSession implements WatchLoop.Session {
     }
 
     @Override
+    public void onCancelled() {
+        context.out().println(context.out().dim("stopped"));
+    }
+
+    @Override
     public void onIdle() {
         context.out().println("Watching %s. Keys: r rerun, n next seed (%d), o open the report, q quit".formatted(
                 Nouns.list(files().stream().map(file -> context.shown(file).toString()).toList()), seed + 1));

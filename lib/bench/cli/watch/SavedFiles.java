@@ -1,18 +1,18 @@
 package bench.cli.watch;
 
 import module java.base;
+import bench.base.io.FolderEvents;
 
 /**
  * Notices files that were saved with a new content.
  *
- * <p>It looks at the files' times and sizes, twenty times a second, which costs next to nothing for the few files of
- * a script. Java's WatchService would need no looking on Linux, but on macOS it looks only every two seconds, and it
- * hears nothing of files that a virtual machine shares with its host. Editors save in several steps: they empty a file
- * and write it, or put another one in its place. So a save counts when nothing has changed for a moment.
+ * <p>It looks at the files' times and sizes whenever their folders change. Editors save in several steps: they empty a
+ * file and write it, or put another one in its place. So a save counts when nothing has changed for a moment.
  */
-final class SavedFiles {
+final class SavedFiles implements AutoCloseable {
 
-    private static final int IDLE_MILLIS = 50;
+    /** For file systems that report no changes. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
     /** The interval while a save is under way. */
     private static final int LOOK_MILLIS = 10;
@@ -26,6 +26,7 @@ final class SavedFiles {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     private final Supplier<List<Path>> files;
+    private final FolderEvents events = new FolderEvents();
     private Map<Path, List<Object>> stamps;
     private Map<Path, ByteBuffer> contents;
 
@@ -38,7 +39,7 @@ final class SavedFiles {
     /** Waits until the content of files has changed since the last call, and returns these files. */
     List<Path> await() throws InterruptedException {
         while (true) {
-            Thread.sleep(IDLE_MILLIS);
+            events.await(POLL_INTERVAL);
             if (!stampsOf(stamps.keySet()).equals(stamps)) {
                 awaitQuiet();
                 Map<Path, ByteBuffer> before = contents;
@@ -53,8 +54,14 @@ final class SavedFiles {
         }
     }
 
+    @Override
+    public void close() {
+        events.close();
+    }
+
     private void takeNote() {
         List<Path> watched = files.get();
+        watched.forEach(file -> events.add(file.toAbsolutePath().getParent()));
         stamps = stampsOf(watched); // before the contents: what is written in between is noticed later
         contents = new LinkedHashMap<>();
         watched.forEach(file -> contents.put(file, content(file)));

@@ -7,8 +7,10 @@ import bench.cli.options.Completions;
 import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
 import bench.course.Progress;
+import bench.engine.RunFlag;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code maelstrom watch}: the one command that a participant of a workshop needs. */
@@ -20,12 +22,16 @@ public final class WatchCommand extends Subcommand {
             description = "The level to begin with. Default: the one at which you stopped.")
     private String level;
 
+    @Option(names = "--log-stderr", description = "Shows all that the nodes print, as they print it.")
+    private boolean logsStderr;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         Challenge first = level == null ? resumed() : Catalogue.require(level);
         UsageException.require(Exercise.isWorkshop(context()),
                 "This is not a workshop folder. Make one: maelstrom init my-glomers; then run maelstrom watch in it");
-        new CourseSession(context(), first, spec.root().commandLine()::execute).run();
+        Set<RunFlag> flags = logsStderr ? Set.of(RunFlag.DISPOSABLE, RunFlag.LOG_STDERR) : Set.of(RunFlag.DISPOSABLE);
+        new CourseSession(context(), first, flags, spec.root().commandLine()::execute).run();
         return ExitCode.OK;
     }
 

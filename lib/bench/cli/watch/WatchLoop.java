@@ -44,6 +44,10 @@ final class WatchLoop {
         default void onError(Status status) {
         }
 
+        /** A task was cancelled before it had a result. */
+        default void onCancelled() {
+        }
+
         /** A task has ended in any way, and the next one has not begun. */
         default void onTaskEnded() {
         }
@@ -112,7 +116,7 @@ final class WatchLoop {
             ShutdownHook.haltIfEnding(); // after Ctrl-C, errors come from the shutdown itself
             boolean isCancelled = e instanceof CancellationException || e instanceof InterruptedException
                     || Thread.currentThread().isInterrupted(); // that also fails what was being read, written or built
-            events.add(isCancelled ? () -> out.println(out.dim("stopped")) : () -> reportError(e));
+            events.add(isCancelled ? session::onCancelled : () -> reportError(e));
         } finally {
             events.add(session::onTaskEnded);
             events.add(this::startNextTask);
@@ -127,7 +131,7 @@ final class WatchLoop {
     }
 
     private void reportSaves(SavedFiles files) {
-        try {
+        try (files) {
             while (true) {
                 List<Path> changed = files.await();
                 String names = changed.stream().map(file -> file.getFileName().toString())

@@ -31,10 +31,15 @@ class WatchCommandTest {
 
             Files.writeString(file, correct.replace("new EchoOk(request.echo())", "{ while (true) { } }"));
             terminal.await("Engine: sim");
-            Files.writeString(file, correct);
+            Files.writeString(file, correct.replace("new EchoOk(request.echo())",
+                    "{ IO.println(\"got \" + request.echo()); return new EchoOk(request.echo()); }"));
             terminal.await("Press n for level 2");
+            terminal.press("p");
+            terminal.await("got Please echo");
             Files.writeString(file, correct.substring(0, correct.indexOf("node.on")));
             terminal.await("reached end of file");
+            terminal.press("h");
+            terminal.await("Fix the first error above");
             Files.delete(file);
             terminal.await("echo.java is missing");
             terminal.press("s");

@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.check.Status;
 import bench.cli.release.Prefetch;
 import bench.engine.jepsen.RealMaelstrom;
 import bench.program.Builder;
@@ -124,6 +125,16 @@ class InstallTest {
 
         Builder offline = new Builder(Contexts.in(home), cache, Path.of("/nowhere/jbang"));
         assertEquals("hello\n", Shell.in(folder).run("", offline.launcher(offline.build(script))).out());
+    }
+
+    @Test
+    void prefetchChecksTheMachineWithARealTest() throws Exception {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Builder builder = new Builder(Contexts.in(folder).printingTo(out), cache,
+                Shell.home().resolve("lib/bin/jbang"));
+        assertEquals(Status.VALID, new Prefetch(builder, maelstrom("/nothing")).check());
+        assertTrue(out.toString().contains("This machine is ready"), out.toString());
+        assertTrue(Files.notExists(folder.resolve("store")));
     }
 
     @Test

@@ -1,0 +1,36 @@
+package bench.cli.course;
+
+import module java.base;
+import bench.base.Context;
+import bench.course.Lesson;
+import bench.course.Progress;
+import bench.report.explain.Story;
+
+/** Prints the advice for a failure, and the hints of a level one at a time. */
+public record HintPrinter(Context context) {
+
+    public void advice(Story failure) {
+        print("The last run: " + failure.title(), failure.hint().isEmpty() ? failure.lines() : failure.hint());
+    }
+
+    /** Prints the next hint, and records that in the folder's progress. After the last one, prints all. */
+    public void next(String level, Progress progress) {
+        Lesson lesson = Lesson.of(level);
+        int shown = progress.hints().getOrDefault(level, 0);
+        List<String> hints = lesson.hints();
+        if (shown < hints.size()) {
+            print("Hint %d of %d for %s, %s:".formatted(shown + 1, hints.size(), level, lesson.title()),
+                    hints.subList(shown, shown + 1));
+            progress.withHint(level, shown + 1).keepIn(context);
+        } else {
+            print("All hints for %s, %s:".formatted(level, lesson.title()),
+                    hints.stream().map(hint -> "- " + hint.indent(2).strip()).toList());
+        }
+    }
+
+    private void print(String title, List<String> texts) {
+        context.out().println(context.out().fitted(title, 2));
+        texts.forEach(text -> context.out().println(context.out().paragraph(text.indent(2).stripTrailing(), 2)));
+        context.out().println();
+    }
+}

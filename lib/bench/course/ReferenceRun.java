@@ -1,0 +1,28 @@
+package bench.course;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.io.TemporaryFolder;
+import bench.verify.TestListener;
+import bench.verify.TestResult;
+import bench.verify.TestService;
+import bench.verify.TestSpec.Rule;
+import bench.verify.TestSpec;
+
+/** The official run of a level with this project's own solution. It prints nothing, and leaves no files. */
+public final class ReferenceRun {
+
+    private ReferenceRun() {
+    }
+
+    public static TestResult of(Context context, Catalogue.Challenge level, long seed)
+            throws IOException, InterruptedException {
+        TestSpec spec = level.spec(context.home().resolve(level.script()).toAbsolutePath().toString())
+                .withOptions(level.test().withSeed(seed)).withArgs(level.words().args())
+                .with(Rule.NO_UPSTREAM, Rule.ONCE, Rule.NO_MEMORY);
+        try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
+            return new TestService(context.in(scratch.path()).printingTo(OutputStream.nullOutputStream()))
+                    .run(spec, TestListener.NONE);
+        }
+    }
+}
