@@ -7,7 +7,7 @@
 //DEPS org.fressian:fressian:0.6.6
 //DEPS org.webjars:d3js:6.6.0
 //DEPS org.webjars.npm:uplot:1.6.30
-//COMPILE_OPTIONS -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC
+//COMPILE_OPTIONS -J-XX:TieredStopAtLevel=1
 //SOURCES ../Maelstrom.java
 //SOURCES *.java
 //SOURCES **/*.java

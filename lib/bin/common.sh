@@ -1,4 +1,4 @@
-# Functions that the commands in this folder share: a cache folder, a JDK, a lock. To be sourced; POSIX sh.
+# Functions that the commands in this folder share: a cache folder, downloads, a JDK, a lock. To be sourced; POSIX sh.
 # shellcheck shell=sh
 
 # Java does not start in a folder that somebody has deleted.
@@ -47,7 +47,7 @@ has_room() {
   return 1
 }
 
-# Sets `proxy`, the options with which Java and Maven ask the proxy that curl asks. Java does not read https_proxy.
+# Sets `proxy`, the options with which Java asks the proxy that curl asks. Java does not read https_proxy.
 find_proxy() {
   proxy=
   address=${https_proxy:-${HTTPS_PROXY:-${all_proxy:-${ALL_PROXY:-}}}}
@@ -65,42 +65,58 @@ find_proxy() {
     done
   )
   proxy="-Dhttps.proxyHost=${address%:*} -Dhttps.proxyPort=${address##*:} -Dhttp.nonProxyHosts=localhost|127.*$direct"
-  proxy="$proxy -Daether.connector.http.useSystemProperties=true" # for the library with which Maven and JBang download
+  proxy="$proxy -Daether.connector.http.useSystemProperties=true" # for the library with which JBang downloads
 }
 
-# Says what may help after a download has failed.
-network_advice() {
-  if [ ! -w "$HOME" ]; then
-    echo "Maven keeps libraries in the home folder, and $HOME cannot be written to: set HOME to one that can"
-  elif [ -z "$address" ]; then
-    echo "Is there a network? If it has a proxy, set https_proxy"
-  elif [ -z "$proxy" ]; then
-    echo "Java cannot ask the proxy ${address##*@}: set https_proxy to one that begins with http://"
-  else
-    echo "The proxy $address was asked, as https_proxy says. Does it run, and does it want a password?"
-  fi
+# Downloads the jars that stdin lists into the folder $2, and prints their class path (see download/Download.java).
+# $1 is the java command of a JDK, and $3 a folder for the downloader's classes. The properties that the user gives to
+# Maven or JBang count here too, because they may name a proxy or a trust store.
+download() (
+  use_own_memory_options
+  properties=$proxy
+  for option in ${MAVEN_OPTS:-} ${JBANG_JAVA_OPTIONS:-}; do
+    case $option in -D*) properties="$properties $option" ;; esac
+  done
+  # shellcheck disable=SC2086 # these are several options, or none
+  "$1" -XX:TieredStopAtLevel=1 $collector -m jdk.compiler/com.sun.tools.javac.Main -cp "$3" -d "$3" \
+    "${lib:?}"/bin/download/*.java >&2 &&
+    "$1" -XX:TieredStopAtLevel=1 $collector -XX:+DisplayVMOutputToStderr -Xlog:disable $properties -cp "$3" \
+      Download "$2"
+)
+
+# Sets `user_options`, the JVM options in the environment, and `collector`, the option for the garbage collector that
+# starts fastest. A JVM refuses two collectors, so it is empty if the user may have chosen one, perhaps in a file of
+# options. $1 has further options of the user. Nodes follow the same rule: see GarbageCollector.java.
+choose_collector() {
+  user_options="${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-} $1"
+  case $user_options in
+    *GC* | *AggressiveHeap* | *@* | *Flags=* | *VMOptionsFile=*) collector= ;;
+    *) collector=-XX:+UseSerialGC ;;
+  esac
 }
 
-# Downloads libraries (group:artifact:version) with all that they need into the folder $1, if the machine has Maven.
-fetch_from_maven() {
-  command -v mvn >/dev/null || return
-  pom=$1/pom.xml
-  shift
-  {
-    echo '<project><modelVersion>4.0.0</modelVersion>'
-    echo '<groupId>gossip-glomers</groupId><artifactId>libraries</artifactId><version>1</version><dependencies>'
-    for library in "$@"; do
-      name=${library%:*}
-      echo "<dependency><groupId>${name%:*}</groupId><artifactId>${name#*:}</artifactId>"
-      echo "<version>${library##*:}</version></dependency>"
-    done
-    echo '</dependencies></project>'
-  } >"$pom"
-  # shellcheck disable=SC2086 # these are several options
-  MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" \
-    mvn --batch-mode --quiet --strict-checksums $proxy --file "$pom" \
-    org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies -DoutputDirectory="${pom%/*}" \
-    >/dev/null 2>&1
+# Removes the JVM options that match the regular expression $1 from the environment. To be called in a subshell.
+drop_java_options() {
+  for variable in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS MAELSTROM_JAVA_OPTIONS; do
+    eval "value=\${$variable:-}"
+    [ -n "$value" ] || continue
+    value=$(printf ' %s\n' "$value" | sed -E "s/[[:space:]]($1)[^[:space:]]*//g")
+    case $value in *[![:space:]]*) export "$variable=${value# }" ;; *) unset "$variable" ;; esac
+  done
+}
+
+# For a subshell that fills the cache. What it makes must suit later commands with other options, and the compiler
+# needs more heap than a user may give to a node.
+use_own_memory_options() {
+  drop_java_options '-Xm[nsx]|-XX:[+-]Use[A-Za-z0-9]*GC|-XX:[A-Za-z]*(HeapSize|NewSize|RAM)'
+  choose_collector ''
+}
+
+# Is there a Java on the PATH? A Mac always has /usr/bin/java, which only starts the JDK that java_home finds.
+has_java() {
+  java_on_path=$(command -v java) || return
+  [ "$java_on_path" != /usr/bin/java ] || [ ! -x /usr/libexec/java_home ] ||
+    (unset JAVA_HOME && /usr/libexec/java_home >/dev/null 2>&1)
 }
 
 # Is $1 the home of a JDK 25 or newer? If it has only no compiler, sets `jre` to it.

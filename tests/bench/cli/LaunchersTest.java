@@ -1,15 +1,12 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands in lib/bin fetch and build what is missing; tests/expected/launchers.txt has what else they do. */
 @Order(1)
@@ -27,6 +24,9 @@ class LaunchersTest {
         folder = folder.toRealPath();
         machine = new Machine(folder);
         shell = machine.shell();
+        for (String tool : List.of("mvn", "curl", "wget", "unzip", "bash", "sha256sum")) { // a JDK is enough
+            program("bin/" + tool, "exit 127");
+        }
     }
 
     private Path program(String name, String script) throws IOException {
@@ -35,7 +35,6 @@ class LaunchersTest {
 
     @Test
     void twoFirstRunsAtOnceFetchJBangWithoutDamage() throws IOException {
-        assumeTrue(shell.run("", "sh", "-c", "command -v mvn").status() == 0, "no Maven here");
         Path cache = folder.resolve("cache");
         for (Shell.Result run : Background.atOnce(2, _ ->
                 shell.with("XDG_CACHE_HOME", cache).run("", BIN.resolve("jbang"), "version"))) {
@@ -43,25 +42,23 @@ class LaunchersTest {
             assertEquals("0.132.1\n", run.out());
         }
         try (Stream<Path> left = Files.list(cache.resolve("gossip-glomers"))) {
-            assertEquals(List.of("jbang-0.132.1-gson-2.13.1"), left.map(file -> file.getFileName().toString())
-                    .toList());
+            assertEquals(List.of("jbang-0.132.1-all"), left.map(file -> file.getFileName().toString()).toList());
         }
     }
 
-    @Test
-    void withoutNetworkOneLineTellsWhatIsMissing() throws IOException {
-        for (String command : List.of("mvn", "curl", "wget")) {
-            program("bin/" + command, "exit 1");
-        }
-        assertFetchFails("cannot download JBang");
-        shell = shell.with("HOME", "/nowhere"); // as in a container that runs as any user
-        assertFetchFails("set HOME to one that can");
+    /** Maven Central is replaced by a folder, which has only a forged JBang. */
+    private void useForgedMirror() throws IOException {
+        Path jars = Files.createDirectories(folder.resolve("mirror/dev/jbang/jbang-cli/0.132.1"));
+        Files.writeString(jars.resolve("jbang-cli-0.132.1-all.jar"), "forged");
+        Files.writeString(Files.createDirectory(folder.resolve(".m2")).resolve("settings.xml"), """
+                <settings><mirrors><mirror><mirrorOf>*</mirrorOf><url>%s</url></mirror></mirrors></settings>
+                """.formatted(folder.resolve("mirror").toUri()));
+        shell = shell.with("MAVEN_OPTS", "-Duser.home=.").with("JBANG_REPO", folder.resolve("none"));
     }
 
     @Test
-    void aReleaseWithTheWrongChecksumIsNotUsed() throws IOException {
-        program("bin/mvn", "exit 1");
-        program("bin/curl", "while [ \"$1\" != --output ]; do shift; done; echo forged >\"$2\"");
+    void aJarWithTheWrongChecksumIsNotUsed() throws IOException {
+        useForgedMirror();
         assertFetchFails("checksum");
     }
 
@@ -74,8 +71,7 @@ class LaunchersTest {
     @Test
     void aContainerThatKnowsNoFreeSpaceIsNoFullDisk() throws IOException {
         program("bin/df", "exit 1");
-        program("bin/mvn", "exit 1");
-        program("bin/curl", "while [ \"$1\" != --output ]; do shift; done; echo forged >\"$2\"");
+        useForgedMirror();
         assertFetchFails("checksum");
     }
 
@@ -98,16 +94,13 @@ class LaunchersTest {
     /** The command of a clone whose bench is one small file, because building the whole one takes most of a minute. */
     private Path smallBench() throws IOException {
         Path lib = folder.resolve("clone/lib");
-        Files.createDirectories(lib.resolve("bin"));
-        for (String name : List.of("maelstrom", "jbang", "common.sh")) {
-            Files.copy(BIN.resolve(name), lib.resolve("bin").resolve(name));
-        }
+        assertEquals(0, shell.run("", "cp", "-R", BIN, Files.createDirectories(lib)).status());
         Files.createFile(lib.resolve("Maelstrom.java"));
         Path bench = Files.createDirectory(lib.resolve("bench"));
         Files.copy(BIN.resolveSibling("bench/BenchJar.java"), bench.resolve("BenchJar.java"));
+        Files.write(bench.resolve("libraries.sha256"), Files.readAllLines(BIN.resolveSibling("bench/libraries.sha256"))
+                .stream().filter(line -> line.contains("picocli")).toList());
         Files.writeString(bench.resolve("Bench.java"), """
-                //JAVA 25+
-                //DEPS info.picocli:picocli:4.7.7
                 void main(String... args) {
                     IO.println("a small bench " + List.of(args));
                 }
@@ -115,23 +108,33 @@ class LaunchersTest {
         return lib.resolve("bin/maelstrom");
     }
 
-    @ParameterizedTest
-    @CsvSource(textBlock = """
-            '',                          'Is there a network? If it has a proxy, set https_proxy'
-            http://me:secret@proxy:3128, 'The proxy proxy:3128 was asked, as https_proxy says.'
-            socks5://me:secret@proxy:80, 'Java cannot ask the proxy proxy:80: set https_proxy to one that begins with'
-            """)
-    void afterAFailedDownloadTheProxyIsNamed(String proxy, String advice) throws IOException {
-        for (String command : List.of("mvn", "jbang")) {
-            program("bin/" + command, "exit 1");
-        }
-        Shell network = shell.with("XDG_CACHE_HOME", folder.resolve("cache")).with("HTTPS_PROXY", "")
-                .with("all_proxy", "").with("ALL_PROXY", "").with("https_proxy", proxy);
-        Shell.Result result = network.run("", smallBench(), "version");
+    @Test
+    void aFailedDownloadIsNoInvalidNode() throws IOException {
+        useForgedMirror();
+        Shell.Result result = shell.with("XDG_CACHE_HOME", folder.resolve("cache")).run("", smallBench(), "version");
         assertEquals(255, result.status());
-        String last = result.err().lines().toList().getLast();
-        assertTrue(last.startsWith("maelstrom: cannot fetch") && last.contains(advice), last);
-        assertFalse(last.contains("secret"), last);
+        assertTrue(result.err().contains("cannot download file:") && result.err().contains("picocli"), result.err());
+    }
+
+    /** Nix's JDK for macOS has such a link. The heap is too small for the compiler, and the collector is not ours. */
+    @Test
+    void aNewJdkBehindALinkGetsANewBuildWhateverTheUsersMemoryOptions() throws IOException {
+        Path jdk = machine.jdk("jdk", 25);
+        program("jdk/bin/java", "exec '" + System.getProperty("java.home") + "/bin/java' \"$@\"");
+        Path release = Files.move(jdk.resolve("release"), folder.resolve("release"));
+        Files.createSymbolicLink(jdk.resolve("release"), release);
+        program("bin/nice", "exit 1"); // no start-up archive
+        Path maelstrom = smallBench();
+        Shell user = shell.with("XDG_CACHE_HOME", folder.resolve("cache")).with("JAVA_HOME", jdk)
+                .with("_JAVA_OPTIONS", "-XX:+UseG1GC -Xmx8m");
+        for (String version : List.of("25.0.1", "25.0.2")) {
+            Files.writeString(release, "JAVA_VERSION=\"" + version + "\"\n");
+            Shell.Result result = user.run("", maelstrom);
+            assertEquals("a small bench []\n", result.out(), result.err());
+            assertTrue(result.err().contains("building the bench"), result.err());
+        }
+        shell.run("", "sh", "-c", "for build in cache/*/bench-*; do "
+                + "until [ -e $build/untrained ] && [ ! -e $build/training.d ]; do sleep 1; done; done");
     }
 
     /** A cache folder with the JBang of the user's own. Its files are new, as on a USB stick or in an image. */
@@ -156,7 +159,6 @@ class LaunchersTest {
         Shell fresh = shell.with("XDG_CACHE_HOME", folder.resolve("cache"));
         Shell.Result first = fresh.run("", maelstrom, "--help");
         assertEquals("a small bench [--help]\n", first.out(), first.err());
-        program("bin/mvn", "exit 1"); // the second build gets its libraries from JBang
         try (Stream<Path> builds = Files.list(ours).filter(file -> Files.exists(file.resolve("bench.jar")))) {
             Path jar = builds.findFirst().orElseThrow().resolve("bench.jar");
             byte[] damaged = Files.readAllBytes(jar);
