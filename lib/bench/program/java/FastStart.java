@@ -5,7 +5,6 @@ import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.base.os.Children;
 import bench.program.Cache;
-import bench.program.ShellWords;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.channels.FileChannel.MapMode;
 
@@ -32,7 +31,7 @@ public final class FastStart {
      * assertions count, because a test that ignores a failed one is none.
      */
     public static final List<String> OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=3",
-            "-XX:+UseSerialGC", "-Xms16m", "-Xmn8m", FEW_LOCALES,
+            GarbageCollector.SERIAL, "-Xms16m", "-Xmn8m", FEW_LOCALES,
             "-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Xlog:all=error:stderr", "-ea:...");
 
     /** The time that a node has in a test, too. */
@@ -106,7 +105,7 @@ public final class FastStart {
 
     /** What starts a node at once. If nothing has been prepared for it, the node starts slowly. */
     public List<String> command() throws IOException {
-        return node(archiveOption(false));
+        return GarbageCollector.command(node(archiveOption(false)), context.environment());
     }
 
     /** The command that starts a node fast. Makes the start-up archive if it is missing. */
@@ -140,7 +139,7 @@ public final class FastStart {
 
     private void write(Path launcher, List<String> command) throws IOException {
         Path work = Files.writeString(cache.workFolder().resolve("launcher"),
-                "#!/bin/sh\nexec " + ShellWords.join(command) + " \"$@\"\n");
+                "#!/bin/sh\n" + GarbageCollector.script(command));
         Files.setPosixFilePermissions(work, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.move(work, launcher, StandardCopyOption.ATOMIC_MOVE);
         Files.delete(work.getParent());
@@ -152,6 +151,8 @@ public final class FastStart {
             return List.of(); // the JDK's own archive is enough
         }
         List<Object> parts = new ArrayList<>(List.of(build.jdk(), common));
+        // Another collector or heap size can need another archive.
+        GarbageCollector.userOptions(context.environment()).filter(each -> each.startsWith("-X")).forEach(parts::add);
         for (Path jar : archived) {
             parts.addAll(List.of(jar, Files.size(jar), Files.getLastModifiedTime(jar)));
         }
@@ -230,8 +231,8 @@ public final class FastStart {
     }
 
     private Process start(List<String> command, Path folder, Redirect output) throws IOException {
-        return Children.start(context.process(command).directory(folder.toFile())
-                .redirectOutput(output).redirectError(Redirect.DISCARD));
+        return Children.start(context.process(GarbageCollector.command(command, context.environment()))
+                .directory(folder.toFile()).redirectOutput(output).redirectError(Redirect.DISCARD));
     }
 
     private static String checksum(Path file) throws IOException {

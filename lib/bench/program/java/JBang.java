@@ -23,7 +23,7 @@ public record JBang(Context context, Path command) {
     /** What it says of a library that it has not yet and cannot download. */
     private static final String NOT_FETCHED = "Could not read artifact descriptor";
 
-    /** A JVM starts its output with this if the environment has options for it. */
+    /** The first lines of a JVM have this if the environment has options for it. */
     private static final String JVM_NOTE = "Picked up ";
 
     /** The output of {@code jbang info tools} for a script. JBang leaves out what it does not know. */
@@ -136,7 +136,7 @@ public record JBang(Context context, Path command) {
 
     /** The compiler's messages if there are any; otherwise JBang's errors, without its progress and advice. */
     private static String reason(int status, String errors) {
-        String compiler = errors.lines().filter(line -> !line.startsWith("[jbang]") && !line.startsWith(JVM_NOTE))
+        String compiler = errors.lines().filter(line -> !line.startsWith("[jbang]") && !line.contains(JVM_NOTE))
                 .collect(Collectors.joining("\n"));
         String own = errors.lines().filter(line -> line.startsWith(ERROR))
                 .map(line -> "JBang: " + line.substring(ERROR.length()) + (line.contains(NOT_FETCHED)

@@ -24,7 +24,6 @@ public final class Snapshot {
                 exit 1
               fi
             done
-            exec %s "$@"
             """;
 
     private final Context context;
@@ -56,7 +55,7 @@ public final class Snapshot {
         command.addAll(arguments);
         List<String> required = Stream.concat(Stream.of(copy.jdk().java()), copy.classpath().stream())
                 .map(Path::toString).toList();
-        return LAUNCHER.formatted(ShellWords.join(required), ShellWords.join(command));
+        return LAUNCHER.formatted(ShellWords.join(required)) + GarbageCollector.script(command);
     }
 
     /** Leaves an intact copy alone, because the JVM refuses a start-up archive whose jars have a new timestamp. */
