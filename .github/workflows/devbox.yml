@@ -1,0 +1,29 @@
+# The README's Devbox commands, with the real Devbox and Nix. devbox.json pins a revision of Nixpkgs 26.05, the last
+# release that supports Intel Macs.
+name: devbox
+on: [push, pull_request]
+permissions:
+  contents: read
+jobs:
+  scripts:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, macos-15-intel]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - uses: cachix/install-nix-action@v31 # the Nix installer in Devbox's action has dropped Intel Macs
+      - uses: jetify-com/devbox-install-action@v0.15.0
+        with:
+          skip-nix-installation: true
+      - run: devbox run help
+      - run: devbox run maelstrom version
+      - run: devbox run echo
+      - run: devbox run test
+        if: runner.os == 'Linux'
+      - run: devbox run install
+      - run: devbox run echo --engine jepsen
+      - name: Check that the clone is unchanged
+        run: git status --porcelain | diff /dev/null -
