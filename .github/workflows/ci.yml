@@ -6,7 +6,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest]
+        os: [ubuntu-24.04, macos-latest] # this Ubuntu image has Chromium, which apt-get offers only as a snap
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:

@@ -8,7 +8,7 @@ permissions:
   contents: write
 jobs:
   package:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04 # a newer system may link the preloaded library to a newer glibc
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v7
@@ -16,12 +16,18 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      # The preloaded library that is built here needs glibc 2.34 or newer, as lib/docs/install.md says.
       - run: sudo apt-get update && sudo apt-get install -y gcc-aarch64-linux-gnu
       - run: lib/bin/maelstrom package --to package
       - run: |
           tar -xzf package/*.tar.gz -C "$RUNNER_TEMP"
           lib/bin/jbang export portable -O package/maelstrom.jar "$RUNNER_TEMP"/gossip-glomers-*/lib/bin/app.java
+      - name: Check that the preloaded libraries load with glibc 2.34, as lib/docs/install.md says
+        shell: bash
+        run: |
+          newest=$(readelf --version-info "$RUNNER_TEMP"/gossip-glomers-*/lib/bench/virtual_time-*.so |
+            grep -oP 'GLIBC_2\.\K\d+' | sort -n | tail -n 1)
+          echo "They need glibc 2.$newest."
+          [ "$newest" -le 34 ]
       - run: gh release create "$GITHUB_REF_NAME" package/* --draft --verify-tag --generate-notes
         env:
           GH_TOKEN: ${{ github.token }}
@@ -30,7 +36,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix: # each makes the package for its own system and processor
-        runner: [ubuntu-latest, ubuntu-24.04-arm, macos-15-intel, macos-latest]
+        runner: [ubuntu-24.04, ubuntu-24.04-arm, macos-15-intel, macos-latest]
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 20
     steps:

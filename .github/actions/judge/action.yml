@@ -29,6 +29,9 @@ runs:
       with:
         distribution: temurin
         java-version: 25
+        # The caller keeps its own Java and Maven settings. The bench finds this JDK through JAVA_HOME_25_*.
+        set-default: false
+        overwrite-settings: false
     - run: $GITHUB_ACTION_PATH/judge.sh
       shell: bash
       working-directory: ${{ inputs.working-directory }}
