@@ -41,6 +41,9 @@ public record ShimBuild(Context context, Cache cache) {
             + "forbids it by default), so a seed may not repeat the run of a program that depends on "
             + "addresses. lib/docs/install.md says more.";
 
+    private static final String NO_SECCOMP = "cannot run in virtual time, because seccomp filters do not work on this "
+            + "system (emulators lack them, as in an amd64 container on Apple silicon)";
+
     private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
     /** @param origin where it comes from, in words that follow "the library" */
@@ -133,13 +136,15 @@ public record ShimBuild(Context context, Cache cache) {
      * Runs the library's self-test in a program of the system, and warns if addresses stay random.
      *
      * @param origin where the library comes from, in words that follow "the library"
-     * @throws NotSimulatableException with the loader's message if the test fails
+     * @throws NotSimulatableException with the reason if the test fails
      */
     private Library tested(Path library, String origin) throws IOException {
         for (Path program : SYSTEM_PROGRAMS) {
             if (Files.exists(program) && !ElfFile.isStatic(program)) {
                 String said = selfTest(library, program);
-                if (!said.matches("(?s).*(fixed|random) addresses")) {
+                if (said.endsWith("no seccomp")) {
+                    throw new NotSimulatableException(NO_SECCOMP);
+                } else if (!said.matches("(?s).*(fixed|random) addresses")) {
                     throw new NotSimulatableException(
                             "cannot run in virtual time, because %s does not start with the library %s: %s"
                             .formatted(program, origin, said.lines().findFirst().orElse("it crashes")));

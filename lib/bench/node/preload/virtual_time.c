@@ -308,6 +308,7 @@ static void selfTest(void) {
     const char *report = personality(ADDR_NO_RANDOMIZE) == -1 ? "random addresses\n" : "fixed addresses\n";
     filterCalls();
     LIBC(getppid)();
+    if (!hasCaughtCall) report = "no seccomp\n";
     raw(SYS_write, STDOUT_FILENO, (long) report, strlen(report), 0, 0, 0);
     raw(SYS_exit_group, 0, 0, 0, 0, 0, 0);
 }

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The preloaded library works with any compiler, and where it cannot do all of its job, the bench says why. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "programs are simulated on Linux only")
@@ -111,6 +112,17 @@ class ShimCompilersTest {
         assertTrue(refused.err().contains("libforeign.so"), refused::err);
         replaceCompiler("clang", "exec cc \"$@\" -O0");
         assertValid(simulate());
+    }
+
+    /** An emulator may refuse the filter, or accept it and never apply it. */
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 0})
+    void aSystemWithoutSeccompIsNamedAsTheReason(int prctlResult) throws IOException {
+        cc("int __wrap_prctl(void) { return " + prctlResult + "; }", "-c", "-fPIC", "-o", "prctl.o");
+        replaceCompilers("exec cc \"$@\" -O0 -Wl,--wrap=prctl '" + folder.resolve("prctl.o") + "'");
+        Shell.Result refused = simulate();
+        assertEquals(254, refused.status(), refused::out);
+        assertTrue(refused.err().contains("seccomp filters do not work on this system"), refused::err);
     }
 
     @Test

@@ -129,8 +129,12 @@ long syscall(long number, ...) {
     return result(isSimulated() ? doCall(number, a, b, c, d, e, f) : raw(number, a, b, c, d, e, f));
 }
 
+/* Tells the self-test that the filter works. */
+static volatile sig_atomic_t hasCaughtCall;
+
 static void catchCall(int signal, siginfo_t *info, void *given) {
     (void) signal;
+    hasCaughtCall = 1;
     int error = errno;
     ucontext_t *context = given;
 #ifdef __x86_64__
@@ -171,6 +175,16 @@ typedef struct {
     int count;
 } Code;
 
+/* The filter compares 32 bits at a time, so a range that crosses a multiple of 4 GB is split there. */
+static void addCode(Code *code, uint64_t from, uint64_t to) {
+    while (from <= to && code->count < 4) {
+        uint64_t border = from | UINT32_MAX;
+        code->from[code->count] = from;
+        code->to[code->count++] = to < border ? to : border;
+        from = border + 1;
+    }
+}
+
 static int findCode(struct dl_phdr_info *object, size_t size, void *given) {
     (void) size;
     Code *code = given;
@@ -181,10 +195,7 @@ static int findCode(struct dl_phdr_info *object, size_t size, void *given) {
             uint64_t from = object->dlpi_addr + part->p_vaddr, to = from + part->p_memsz;
             if (part->p_type != PT_LOAD || !(part->p_flags & PF_X)) continue;
             if (pass == 0) isWanted |= code->libc >= from && code->libc < to;
-            else if (isWanted && code->count < 4) {
-                code->from[code->count] = from;
-                code->to[code->count++] = to;
-            }
+            else if (isWanted) addCode(code, from, to);
         }
     }
     return 0;
@@ -204,7 +215,7 @@ static void filterCalls(void) {
     STEP(BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS));
     for (int i = 0; i < CALLS; i++) STEP(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, caught[i], CALLS - i, 0));
     STEP(BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW));
-    for (int i = 0; i < code.count; i++) { /* no such piece of code crosses a border of 4 GB */
+    for (int i = 0; i < code.count; i++) {
         STEP(BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, instruction_pointer) + 4));
         STEP(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, code.from[i] >> 32, 0, 4));
         STEP(BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, instruction_pointer)));
