@@ -35,8 +35,9 @@ public enum BuildTool {
             Pattern.compile(".*(undefined reference to|multiple definition of|cannot find -l).*"),
             Pattern.compile("\\* What went wrong: .*|CMake Error.*"),
             Pattern.compile("(?i).*\\b(error|err!|not found)\\W.*[a-z]{3}.*[^:]"));
-    /** Gradle and CMake print the reason on the line below this one. */
-    private static final Pattern HEADING = Pattern.compile("(What went wrong:|CMake Error.*:|requested file:)\n\\s*");
+    /** An error of several lines. Gradle prints a paragraph below its heading, and CMake one line. */
+    private static final Pattern MULTILINE_ERROR = Pattern.compile(
+            "What went wrong:(\n.+){1,5}|(CMake Error.*:|requested file:)\n\\s*");
     private static final Pattern OLD_JDK = Pattern.compile("invalid (source|target) release|release version \\d+ not");
 
     /** Only the first one makes a jar that includes its dependencies. */
@@ -179,7 +180,8 @@ public enum BuildTool {
             process.getOutputStream().close();
             OptionalInt status = Children.await(process, TIMEOUT);
             String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8).replace("\\\n", " ");
-            text = HEADING.matcher(text).replaceAll("$1 ");
+            text = MULTILINE_ERROR.matcher(text)
+                    .replaceAll(error -> Matcher.quoteReplacement(error.group().replaceAll("\n\\s*", " ")));
             return new Output(status, COLOUR.matcher(text).replaceAll("").lines().map(String::strip)
                     .filter(line -> !line.isEmpty()).toList());
         }
