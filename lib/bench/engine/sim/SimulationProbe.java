@@ -55,6 +55,9 @@ public final class SimulationProbe {
 
     private static final String FIRST_ANSWER = "waiting for a first answer of the node";
 
+    private static final String POLLING_ADVICE = " In virtual time, a thread that polls keeps the others from running. "
+            + "Let it block or sleep: in Rust, for example, use recv_timeout instead of try_recv.";
+
     private static final Plan NOTHING = new Plan(List.of(), List.of(), List.of(), null);
 
     private static final Pattern SHELL = Pattern.compile("(.*/)?(ba|da|k|z|fi)?sh");
@@ -187,7 +190,8 @@ public final class SimulationProbe {
                 return new Preloaded(launch, library, launch, whyUnpatched,
                         broken.filter(trial::persistsWithNeighbours));
             } else if (broken.get().reader().isEmpty()) {
-                return unsupported(subject, whyUnpatched, broken.get().reason());
+                String advice = broken.get().kind() == NodeFailure.Kind.LOOP ? POLLING_ADVICE : "";
+                return unsupported(subject, whyUnpatched, broken.get().reason() + advice);
             }
             launch = broken.get().reader().get();
             subject = "starts " + launch.program().getFileName() + ", which ";
