@@ -153,7 +153,8 @@ final class StartChecker {
         } else if (Files.exists(Path.of(file + ".dll"))) {
             return Optional.of(List.of("dotnet", file + ".dll"));
         }
-        Optional<List<String>> module = file.endsWith(".py") ? PythonPath.asModule(program.file()) : Optional.empty();
+        Optional<List<String>> module = file.endsWith(".py") ? PythonPath.asModule(program.file(), builder.context())
+                : Optional.empty();
         if (module.isPresent()) {
             return module;
         }

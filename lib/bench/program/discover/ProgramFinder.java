@@ -112,8 +112,9 @@ public final class ProgramFinder {
                     program));
             named.addAll(ManifestEntryPoints.of(file));
         }
-        return Stream.concat(found.values().stream().map(program -> PythonPath.addIfNeeded(program, top, context)),
-                named.stream()).toList();
+        return Stream.concat(found.values().stream(), named.stream())
+                .map(program -> PythonEnvironment.applyTo(program, top, context))
+                .map(program -> PythonPath.addIfNeeded(program, top, context)).toList();
     }
 
     /** The programs in and below one folder of a repository, even if that folder is usually left out. */

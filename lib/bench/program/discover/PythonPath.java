@@ -32,7 +32,7 @@ public final class PythonPath {
     }
 
     /** The command that runs a script as a module of its package, if it has relative imports, which need that. */
-    public static Optional<List<String>> asModule(Path script) throws IOException {
+    public static Optional<List<String>> asModule(Path script, Context repository) throws IOException {
         int levels = RELATIVE_IMPORT.matcher(LenientText.head(script, HEAD_BYTES)).results()
                 .mapToInt(dots -> dots.group(1).length()).max().orElse(0);
         if (levels == 0) {
@@ -43,7 +43,10 @@ public final class PythonPath {
             root = root.getParent();
         }
         String module = root.relativize(script).toString().replaceFirst("\\.py$", "").replace('/', '.');
-        return Optional.of(List.of("PYTHONPATH=" + root, "python3", "-m", module));
+        List<String> python = PythonEnvironment.interpreter(script, repository.absoluteFolder(), repository)
+                .orElse(List.of("python3"));
+        return Optional.of(Stream.of(List.of("PYTHONPATH=" + root), python, List.of("-m", module))
+                .flatMap(List::stream).toList());
     }
 
     private static boolean hasModule(Path folder, String name) {
