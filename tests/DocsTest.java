@@ -8,7 +8,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** What the manual says is there, and what it tells a newcomer to type works. */
 class DocsTest {
 
-    private static final Pattern LINK = Pattern.compile("]\\((?!https?:|#)([^)#]+)");
+    private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)]+)");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
+    /** How output, comments and scripts name a page of the manual. */
+    private static final Pattern MENTION = Pattern.compile("(?:lib|\\.\\.)/docs/(\\w+\\.md(?:#[\\w-]+)?)");
 
     /** In a block of code, or in a line of text. */
     private static final Pattern COMMAND = Pattern.compile("(?<=^ {4}.{0,20}|`)maelstrom ([a-z][^`\n]*)",
@@ -17,6 +20,7 @@ class DocsTest {
     private static final Pattern JAVA = Pattern.compile("(?s)```java\n(.*?)```");
     private static final Pattern OPTION = Pattern.compile("(?<= )--?[a-z][a-z-]*");
 
+    private static final Path MANUAL = Shell.home().resolve("lib/docs");
     private static final Path README = Shell.home().resolve("README.md");
 
     @RegisterExtension
@@ -31,14 +35,78 @@ class DocsTest {
     }
 
     @Test
-    void everyLinkLeadsToAFile() throws IOException {
+    void everyLinkLeadsToAFileAndItsHeading() throws IOException {
         List<String> dead = new ArrayList<>();
         for (Path page : pages()) {
             LINK.matcher(Files.readString(page)).results().map(link -> link.group(1))
-                    .filter(link -> !Files.exists(page.resolveSibling(link)))
+                    .filter(link -> !resolves(page, link))
                     .forEach(link -> dead.add(Shell.home().relativize(page) + ": " + link));
         }
         assertEquals(List.of(), dead);
+    }
+
+    @Test
+    void everyPageThatTheProgramNamesExists() throws IOException {
+        Set<String> named = new TreeSet<>();
+        try (Stream<Path> lib = Files.walk(Shell.home().resolve("lib"))) {
+            for (Path file : lib.filter(Files::isRegularFile).toList()) {
+                MENTION.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).results()
+                        .forEach(found -> named.add(found.group(1)));
+            }
+        }
+        assertTrue(named.contains("install.md"), named::toString);
+        assertEquals(List.of(), named.stream().filter(link -> !resolves(README, "lib/docs/" + link)).toList());
+    }
+
+    /** Anchors are made of headings as on GitHub. */
+    private static boolean resolves(Path page, String link) {
+        String[] parts = link.split("#", 2);
+        Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
+        try {
+            return Files.exists(target) && (parts.length == 1 || HEADING.matcher(Files.readString(target)).results()
+                    .map(heading -> heading.group(1).toLowerCase().replaceAll("[^\\w -]", "").replace(' ', '-'))
+                    .anyMatch(parts[1]::equals));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void theReadmeListsEveryPageOfTheManual() throws IOException {
+        String readme = Files.readString(README);
+        assertEquals(List.of(), pages().stream().filter(page -> page.startsWith(MANUAL))
+                .filter(page -> !readme.contains("(lib/docs/" + page.getFileName() + ") |")).toList());
+    }
+
+    @Test
+    void theHelpListsEveryCommandUnderAHeadingOfTheManual() throws IOException {
+        String help = MaelstromCommand.run(WORKPLACE.folder(), "--help").out();
+        String completion = MaelstromCommand.run(WORKPLACE.folder(), "completion", "fish").out();
+        assertEquals(matches("_subcommand -a (\\w+)", completion), matches("(?m)^  (\\w+)  ", help));
+        Set<String> headings = matches(HEADING.pattern(), Files.readString(MANUAL.resolve("commands.md")));
+        assertTrue(headings.containsAll(matches("(?m)^(\\w.*):$", help)), help);
+    }
+
+    /** The first group of each match; there must be one. */
+    private static Set<String> matches(String pattern, String text) {
+        Set<String> found = Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
+        assertTrue(!found.isEmpty(), () -> pattern + " is not in " + text);
+        return found;
+    }
+
+    @Test
+    void everyWrongTurnOfTheWorkshopFailsWithAnExplanation() throws IOException {
+        Set<String> commands =
+                matches("`maelstrom (challenge [^`]+)` \\|", Files.readString(MANUAL.resolve("workshop.md")));
+        assertEquals(6, commands.size());
+        for (String command : commands) {
+            String[] arguments = command.split(" ");
+            arguments[2] = Shell.home().resolve(arguments[2]).toString();
+            Shell.Result result = MaelstromCommand.run(WORKPLACE.folder(), arguments);
+            assertEquals(1, result.status(), command);
+            assertTrue(result.out().matches("(?s).*✗ Invalid: .*\\.java:\\d+.*report\\.html.*"), result.out());
+        }
     }
 
     @Test
@@ -51,7 +119,8 @@ class DocsTest {
                 String command = CHALLENGE.matcher(found.group(1)).replaceFirst("test "); // a test gets its options
                 String text = help.computeIfAbsent(command.replaceFirst("\\W.*", ""), DocsTest::help);
                 OPTION.matcher(command.replaceFirst(" -- .*", "")).results().map(MatchResult::group)
-                        .filter(option -> !Pattern.compile(option + "\\b").matcher(text).find())
+                        .filter(option -> !Pattern.compile("(?<![\\w-])" + option + "(?![\\w-])")
+                                .matcher(text).find())
                         .forEach(option -> unknown.add(Shell.home().relativize(page) + ": " + command));
                 commands++;
             }
@@ -70,7 +139,7 @@ class DocsTest {
     @Test
     void theFirstNodeDoesWhatTheManualShows() throws IOException {
         Path folder = WORKPLACE.folder();
-        String page = Files.readString(Shell.home().resolve("lib/docs/first.md"));
+        String page = Files.readString(Shell.home().resolve("lib/docs/tutorial.md"));
         MaelstromCommand.run(folder, "new", "my_broadcast.java");
         Path script = folder.resolve("my_broadcast.java");
         String records = Files.readString(script).replaceFirst("(?s)(record ReadOk[^\n]*\n).*", "$1");
@@ -91,7 +160,8 @@ class DocsTest {
 
     private static List<Path> pages() throws IOException {
         try (Stream<Path> lib = Files.walk(Shell.home().resolve("lib"))) {
-            return Stream.concat(Stream.of(README), lib.filter(file -> file.toString().endsWith(".md"))).toList();
+            return Stream.concat(Stream.of(README, Shell.home().resolve("tests/agreement.md")),
+                    lib.filter(file -> file.toString().endsWith(".md"))).toList();
         }
     }
 }

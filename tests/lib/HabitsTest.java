@@ -5,7 +5,7 @@ import module java.base;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What lib/docs/java.md promises: a habit that does not fit the helper is logged once, with its line. */
+/** What lib/docs/helper.md promises: a habit that does not fit the helper is logged once, with its line. */
 @Tag("quick")
 class HabitsTest {
 

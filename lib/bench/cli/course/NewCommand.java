@@ -166,7 +166,7 @@ public final class NewCommand extends Subcommand {
             if (!isName || isTaken) {
                 String legal = isTaken ? "my_" + name.toLowerCase()
                         : name.replaceAll("[^\\p{L}\\p{N}]+", "_").replaceFirst("^(?=\\d)|^_+$", "node_");
-                throw new IllegalArgumentException(name + ".java: a Java script is a class with the name of its file, "
+                throw new IllegalArgumentException(name + ".java: a script is a class with the name of its file, "
                         + "and " + (isTaken ? "this one uses another class " + name
                                 : name + " cannot be the name of a class")
                         + "; " + (SourceVersion.isName(legal) ? legal : "my_" + legal) + ".java would do");

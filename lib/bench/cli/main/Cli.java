@@ -15,6 +15,7 @@ import bench.cli.course.HintCommand;
 import bench.cli.course.InitCommand;
 import bench.cli.course.NewCommand;
 import bench.cli.help.CapabilitiesPrinter;
+import bench.cli.help.CommandGroup;
 import bench.cli.help.CompletionCommand;
 import bench.cli.help.HelpCommand;
 import bench.cli.junit.JUnitCommand;
@@ -47,7 +48,7 @@ import picocli.CommandLine;
 /** The command {@code maelstrom} with its subcommands. Errors are one line; exit statuses are Maelstrom's. */
 @Command(name = "maelstrom", mixinStandardHelpOptions = true, scope = ScopeType.INHERIT,
         addMethodSubcommands = false,
-        version = {"The bench of gossip-glomers, with the options and verdicts of Maelstrom 0.2.4",
+        version = {"The bench of gossip-glomers, with the options of Maelstrom 0.2.4",
             "Version " + Version.PROJECT},
         synopsisSubcommandLabel = "COMMAND",
         description = "Tests distributed systems. Takes the same options as upstream Maelstrom, Jepsen's test tool.")
@@ -129,6 +130,7 @@ public final class Cli extends RootCommand {
                         new RunsCommand(), new ServeCommand(), new CleanCommand(), new BuildCommand(),
                         new PackageCommand()).forEach(line::addSubcommand);
                 line.getCommandSpec().addMethodSubcommands(CommandLine.defaultFactory());
+                CommandGroup.install(line);
             }
         }
         return line;
