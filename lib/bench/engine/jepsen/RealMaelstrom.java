@@ -5,6 +5,7 @@ import module java.net.http;
 import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.base.os.Children;
+import bench.base.text.Nouns;
 import bench.program.Cache;
 import bench.program.InstallException;
 import java.net.http.HttpClient.Redirect;
@@ -28,8 +29,11 @@ public record RealMaelstrom(Cache cache, URI release, String sha256) {
     public static final String DOCUMENTATION =
             "https://github.com/jepsen-io/maelstrom/tree/v" + VERSION + "/doc";
 
-    /** What it calls: without gnuplot it finds no run valid, and without dot it cannot judge a write skew. */
-    private static final Map<String, String> HELPERS = Map.of("gnuplot", "gnuplot", "dot", "graphviz");
+    /**
+     * What it calls, each with its package: without gnuplot it finds no run valid, without git it starts no test, and
+     * without dot it cannot judge a write skew.
+     */
+    private static final Map<String, String> HELPERS = Map.of("gnuplot", "gnuplot", "git", "git", "dot", "graphviz");
 
     /** Set for the program that a bench starts as the real Maelstrom. */
     private static final String STARTED = "MAELSTROM_STARTED_BY_BENCH";
@@ -57,6 +61,7 @@ public record RealMaelstrom(Cache cache, URI release, String sha256) {
                 Path work = cache.workFolder();
                 try {
                     Path archive = work.resolve("maelstrom.tar.bz2");
+                    requireUnpacker(work);
                     download(archive);
                     unpack(archive, work);
                     publish(work.resolve("maelstrom"));
@@ -68,6 +73,22 @@ public record RealMaelstrom(Cache cache, URI release, String sha256) {
             }
         }
         return folder(cache);
+    }
+
+    /** Fails before the long download. It tries tar, because some have bzip2 built in, and others start a program. */
+    private static void requireUnpacker(Path work) throws IOException {
+        Files.createFile(work.resolve("probe"));
+        Optional<String> complaint;
+        try {
+            complaint = Children.complaint(
+                    new ProcessBuilder("tar", "-cjf", "probe.tar.bz2", "probe").directory(work.toFile()));
+        } catch (IOException e) {
+            complaint = Optional.of("tar does not start");
+        }
+        if (complaint.isPresent()) {
+            throw new InstallException("cannot install Maelstrom without tar and bzip2: "
+                    + complaint.get().lines().findFirst().orElse("tar fails"));
+        }
     }
 
     private void download(Path archive) throws IOException {
@@ -154,8 +175,8 @@ public record RealMaelstrom(Cache cache, URI release, String sha256) {
                 .filter(program -> context.onPath(program).isEmpty())
                 .toList();
         return missing.isEmpty() ? Optional.empty() : Optional.of(("Upstream Maelstrom cannot check every run without "
-                + "%s: install %s, with apt or brew").formatted(String.join(" and ", missing),
-                missing.stream().map(HELPERS::get).collect(Collectors.joining(" and "))));
+                + "%s: install %s, with apt or brew").formatted(Nouns.list(missing),
+                Nouns.list(missing.stream().map(HELPERS::get).toList())));
     }
 
     /**

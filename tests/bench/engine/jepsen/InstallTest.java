@@ -164,4 +164,14 @@ class InstallTest {
                 home.toString())), cache));
         Files.delete(links.resolve("maelstrom"));
     }
+
+    /** The proxy is this test's server, where a download would fail for another reason. */
+    @Test
+    void aMissingBzip2IsFoundBeforeTheDownload() throws IOException {
+        Path tar = Shell.program(folder.resolve("bin/tar"), "echo bzip2: not found >&2; exit 2");
+        Shell.Result result = MaelstromCommand.alone(Shell.in(folder).with("PATH", tar.getParent())
+                .with("XDG_CACHE_HOME", folder).with("JAVA_TOOL_OPTIONS",
+                        "-Dhttps.proxyHost=localhost -Dhttps.proxyPort=" + server.getAddress().getPort()), "install");
+        assertTrue(result.err().contains("without tar and bzip2: bzip2: not found"), result.err());
+    }
 }

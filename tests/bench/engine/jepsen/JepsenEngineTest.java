@@ -20,7 +20,7 @@ class JepsenEngineTest {
     @BeforeEach
     void aNode() throws IOException {
         node = Shell.program(folder.resolve("node"), "cat");
-        for (String program : List.of("gnuplot", "dot")) {
+        for (String program : List.of("gnuplot", "git", "dot")) {
             Shell.program(folder.resolve("calls").resolve(program), "");
         }
         shell = Shell.in(folder).with("MAELSTROM_HOME", folder.resolve("home"))
@@ -96,9 +96,12 @@ class JepsenEngineTest {
         Shell without = shell.with("PATH", bin);
         assertFalse(isDefault(without));
         Shell.Result version = MaelstromCommand.run(without, "version");
-        assertTrue(version.out().contains("without gnuplot and dot: install gnuplot and graphviz"), version.out());
+        assertTrue(version.out().contains("without gnuplot, git and dot: install gnuplot, git and graphviz"),
+                version.out());
         Shell.program(bin.resolve("gnuplot"), "");
         Shell.program(bin.resolve("dot"), "");
+        assertFalse(isDefault(without));
+        Shell.program(bin.resolve("git"), "");
         assertTrue(isDefault(without));
     }
 
