@@ -1,3 +1,4 @@
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Authenticator;
@@ -73,9 +74,11 @@ final class Repository {
         try (InputStream in = connection.getInputStream()) {
             byte[] content = in.readAllBytes();
             if (content.length < connection.getContentLengthLong()) {
-                throw new SocketException("the connection ended in the middle of the file");
+                throw new EOFException("too few bytes"); // Java 17 does not notice
             }
             return content;
+        } catch (IOException e) {
+            throw new SocketException("the connection broke in the middle of the file (" + e.getMessage() + ")");
         }
     }
 

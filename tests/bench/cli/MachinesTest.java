@@ -1,5 +1,6 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,5 +89,57 @@ class MachinesTest {
                 + (isMade ? "until [ -e untrained ]; do sleep 0.1; done; " : "") + "ls");
         assertEquals(isMade, left.out().contains("untrained"), left.out()); // this Java cannot make it
         assertEquals(isMade, Files.readString(folder.resolve("started")).contains("-XX:AOTCacheOutput="));
+        assertEquals(isMade, Files.readString(folder.resolve("started")).contains("-XX:-AOTAdapterCaching"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, []", "1, [unset]"})
+    void theJavaOfAMacCountsOnlyIfItFindsAJdk(int statusOfJavaHome, String forBuildTools) throws IOException {
+        Path launcher = launcher();
+        Path common = launcher.resolveSibling("common.sh");
+        Files.writeString(common, Files.readString(common)
+                .replace("/usr/bin/java", "'" + machine.program("bin/java", "exit 1") + "'")
+                .replace("/usr/libexec/java_home", "./java_home"));
+        machine.program("java_home", "exit " + statusOfJavaHome);
+        machine.program("bin/df", "echo Filesystem; echo /dev/full 9 9 0 100% /"); // no start-up archive
+        Path jdk = machine.jdk("jdk", 26);
+        machine.program("jdk/bin/java", "echo \"[${MAELSTROM_USER_JAVA_HOME-unset}]\"");
+        assertEquals(forBuildTools + "\n", shell.with("JAVA_HOME", "").with("JAVA_HOME_26_X64", jdk)
+                .with("XDG_CACHE_HOME", folder.resolve("cache")).run("", launcher, "version").out());
+    }
+
+    /** Runs lib/bin/jbang where there is no JDK 25 until somebody moves the folder {@code remote} to {@code jdk}. */
+    private Shell.Result jbangWithoutJdk() throws IOException {
+        Path bin = launcher().getParent();
+        Files.writeString(bin.resolve("common.sh"), "find_jdk() { jre=; JAVA_HOME=jdk; is_jdk jdk; }\n",
+                StandardOpenOption.APPEND);
+        machine.jdk("remote", 25);
+        machine.program("remote/bin/java", "echo the new JDK");
+        Files.createDirectories(folder.resolve("cache/gossip-glomers/jbang-0.132.1-all"));
+        return shell.with("XDG_CACHE_HOME", folder.resolve("cache"))
+                .run("", Files.copy(Machine.BIN.resolve("jbang"), bin.resolve("jbang")), "version");
+    }
+
+    @Test
+    void anOlderJdkLetsJBangInstallANewOne() throws IOException {
+        machine.program("bin/curl", "exit 1");
+        machine.program("bin/java",
+                "case $* in --list-modules) echo jdk.compiler@17.0.9 ;; *'jdk install 25') mv remote jdk ;; esac");
+        Shell.Result result = jbangWithoutJdk();
+        assertEquals("the new JDK\n", result.out(), result.err());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"93baab61cd5805f4fc9496527b2842af9ae45a5281e67b50d185ca76ec4fe85c, 0, the new JDK",
+            "0123, 1, its checksum is wrong"})
+    void withoutJavaAnIntactReleaseOfJBangInstallsIt(String sha256, int status, String printed) throws IOException {
+        machine.program("bin/java", "exit 1");
+        machine.program("bin/curl", "");
+        machine.program("bin/unzip", "");
+        machine.program("bin/sha256sum", "echo " + sha256);
+        machine.program("bin/bash", "mv remote jdk");
+        Shell.Result result = jbangWithoutJdk();
+        assertEquals(status, result.status(), result.err());
+        assertTrue((result.out() + result.err()).contains(printed), result.toString());
     }
 }
