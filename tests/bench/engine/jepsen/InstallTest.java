@@ -27,6 +27,8 @@ class InstallTest {
 
     @BeforeEach
     void aServerWithARelease() throws IOException {
+        Shell.assumeThereIs("tar");
+        Shell.assumeThereIs("bzip2");
         folder = folder.toRealPath();
         cache = Contexts.cache(folder.resolve("cache"));
         archive = archive("maelstrom/maelstrom");
@@ -53,7 +55,9 @@ class InstallTest {
 
     @AfterEach
     void stop() {
-        server.stop(0);
+        if (server != null) { // a skipped test has none
+            server.stop(0);
+        }
     }
 
     private byte[] archive(String program) throws IOException {
