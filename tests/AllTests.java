@@ -5,29 +5,32 @@
 //DEPS com.tngtech.archunit:archunit:1.5.1
 //DEPS org.pitest:pitest-entry:1.30.2
 //DEPS org.seleniumhq.selenium:selenium-chrome-driver:4.38.0
-//COMPILE_OPTIONS -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC
-//RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
+//COMPILE_OPTIONS -J-XX:TieredStopAtLevel=1
+//RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
+//SOURCES BenchBuild.java Coverage.java TestProject.java
 
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
-// Runs all tests, or only the named classes: lib/bin/jbang tests/AllTests.java VerdictsTest HelperTest
+// Runs all tests, or only the named classes and methods:
+//   lib/bin/jbang tests/AllTests.java VerdictsTest LinesTest#noLineOfCodeIsLongerThan120Characters
+// With --coverage, it also reports which lines of the bench they have executed.
 // The word quick stands for the tests of the helper, of the scripts, and of what people type and save:
 //   lib/bin/jbang tests/AllTests.java quick
 //
 // This compiles the classes with what they use, against the bench that lib/bin/maelstrom has built. Then
 // support/TestLauncher.java runs them.
 
-static final Pattern BUILD = Pattern.compile("    bench\\.build = (.+)");
+static final String COVERAGE = "--coverage";
 
 /** What runs the tests, and what scripts include, but not the bench. */
 static final List<String> NEEDED =
         List.of("tests/support/TestLauncher.java", "lib/Replica.java", "lib/Rhythm.java");
 
-/** A command plays so many runs after a valid one, on a quiet machine as on a busy one. A test may ask for more. */
-static final String OTHER_RUNS = "5";
+/** Tests choose the options of their JVMs, and compare stderr, where a JVM announces these variables. */
+static final List<String> JVM_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
 /** Enough to make the bench's start-up archive on an idle machine. On a busy one, the tests do without. */
 static final int ARCHIVE_SECONDS = 60;
@@ -38,57 +41,59 @@ static final List<String> THRIFTY_COMPILER = List.of("-XX:Tier4InvocationThresho
         "-XX:Tier4BackEdgeThreshold=400000", "-XX:MaxInlineLevel=5", "-XX:FreqInlineSize=100",
         "-XX:InlineSmallCode=800");
 
-void main(String... names) throws Exception {
-    Path home = home();
-    Map<String, Path> all = testsIn(home.resolve("tests"));
-    for (String name : names) {
+void main(String... arguments) throws Exception {
+    List<String> names = Stream.of(arguments).filter(argument -> !argument.equals(COVERAGE)).toList();
+    TestProject project = TestProject.find();
+    Set<Path> sources = sources(project, names);
+    Optional<Path> build = BenchBuild.of(project.home());
+    if (build.isEmpty()) {
+        System.exit(1);
+    }
+    Path bench = build.get().resolve("bench.jar");
+    Path jar = temporaryJar();
+    String libraries = bench + File.pathSeparator + System.getProperty("java.class.path");
+    if (!compile(sources, project.sourceRoots(), libraries, jar)) {
+        System.exit(1);
+    }
+    if (names.isEmpty()) {
+        awaitStartupArchive(build.get());
+    }
+    String classpath = jar + File.pathSeparator + libraries;
+    int status;
+    if (List.of(arguments).contains(COVERAGE)) {
+        Coverage coverage = new Coverage(project);
+        status = run(classpath, coverage.begin(bench), names);
+        coverage.report();
+    } else {
+        status = run(classpath, List.of(), names);
+    }
+    System.exit(status);
+}
+
+/** The files to compile for the named tests. Exits if a class does not exist. */
+Set<Path> sources(TestProject project, List<String> names) throws IOException {
+    Map<String, Path> all = project.testClasses();
+    List<String> classes = names.stream().map(name -> name.replaceFirst("(?<=.)#.*", "")).toList();
+    for (String name : classes) {
         if (!all.containsKey(name) && !name.equals("quick")) {
             System.err.println("There is no test class " + name);
             System.exit(2);
         }
     }
-    boolean onlyNamed = names.length > 0 && Stream.of(names).allMatch(all::containsKey);
-    List<Path> folders = folders(all.values(), home);
-    Set<Path> sources = new LinkedHashSet<>(NEEDED.stream().map(home::resolve).toList());
-    sources.addAll(onlyNamed ? Stream.of(names).map(all::get).toList() : filesIn(folders));
-    Optional<Path> bench = builtBench(home);
-    if (bench.isEmpty()) {
-        System.exit(1);
-    }
+    boolean onlyNamed = !classes.isEmpty() && all.keySet().containsAll(classes);
+    Set<Path> sources = new LinkedHashSet<>(NEEDED.stream().map(project.home()::resolve).toList());
+    sources.addAll(onlyNamed ? classes.stream().map(all::get).toList() : filesIn(project.sourceRoots()));
+    return sources;
+}
+
+Path temporaryJar() throws IOException {
     Path folder = Files.createTempDirectory("tests");
     Path jar = folder.resolve("tests.jar");
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {
         jar.toFile().delete();
         folder.toFile().delete();
     }));
-    String libraries = bench.get() + File.pathSeparator + System.getProperty("java.class.path");
-    boolean compiled = compile(sources, folders, libraries, jar);
-    if (compiled && names.length == 0) {
-        awaitStartupArchive(bench.get().getParent());
-    }
-    System.exit(compiled ? run(jar + File.pathSeparator + libraries, names) : 1);
-}
-
-Path home() {
-    Path home = Path.of("").toAbsolutePath();
-    while (!Files.exists(home.resolve("tests/AllTests.java"))) {
-        home = home.getParent();
-    }
-    return home;
-}
-
-/** The files of the test classes in a folder and below, by name. */
-Map<String, Path> testsIn(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-        return files.filter(file -> file.toString().endsWith("Test.java")).collect(Collectors.toMap(
-                file -> file.getFileName().toString().replace(".java", ""), file -> file));
-    }
-}
-
-/** Where a test class finds others by their names. */
-List<Path> folders(Collection<Path> tests, Path home) {
-    return Stream.concat(Stream.of(home.resolve("tests/support")), tests.stream().map(Path::getParent)).distinct()
-            .toList();
+    return jar;
 }
 
 /** All of them, so that tools without a test compile, too. */
@@ -100,21 +105,6 @@ List<Path> filesIn(List<Path> folders) throws IOException {
         }
     }
     return files;
-}
-
-/** The jar of the bench; empty if it cannot be built. The command builds it if needed, and Java tells where it is. */
-Optional<Path> builtBench(Path home) throws IOException {
-    ProcessBuilder command = new ProcessBuilder(home.resolve("lib/bin/maelstrom").toString()).redirectErrorStream(true);
-    command.environment().put("MAELSTROM_JAVA_OPTIONS", "-Duser.language=en -XshowSettings:properties --dry-run");
-    try (BufferedReader output = command.start().inputReader()) {
-        String line = output.readLine();
-        while (line != null && !line.equals("Property settings:")) {
-            System.err.println(line);
-            line = output.readLine();
-        }
-        return output.readAllLines().stream().map(BUILD::matcher).filter(Matcher::matches)
-                .map(found -> Path.of(found.group(1), "bench.jar")).findFirst();
-    }
 }
 
 /** The command makes its archive at low priority, and would not finish beside the tests, which start it very often. */
@@ -145,22 +135,23 @@ Optional<Path> pythonFolder() throws IOException {
 }
 
 /** Some classes end before Java's slower compiler (C2) has saved the time that it takes. All tests take long enough. */
-int run(String classpath, String... names) throws IOException, InterruptedException {
+int run(String classpath, List<String> moreOptions, List<String> names) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java",
-            "-XX:TieredStopAtLevel=" + (names.length == 0 ? 4 : 1), "-Xms2g", "-Xmx2g",
+            "-XX:TieredStopAtLevel=" + (names.isEmpty() ? 4 : 1), "-Xms2g", "-Xmx2g",
             "-XX:MaxTenuringThreshold=1", "-XX:MetaspaceSize=512m",
-            "-Djdk.virtualThreadScheduler.parallelism=2", "-Djdk.trackAllThreads=false",
             "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages", "-XX:+UseSerialGC",
-            "-XX:-OmitStackTraceInFastThrow", "-Dslf4j.internal.verbosity=ERROR"));
-    // On macOS the temporary folder is behind a link, and commands print the real paths of files in it.
-    command.add("-Djava.io.tmpdir=" + Path.of(System.getProperty("java.io.tmpdir")).toRealPath());
+            "-Dslf4j.internal.verbosity=ERROR"));
+    command.addAll(TestProject.jvmOptions());
+    command.addAll(moreOptions);
     command.addAll(THRIFTY_COMPILER);
     command.addAll(List.of("-cp", classpath, "TestLauncher"));
-    command.addAll(List.of(names));
+    command.addAll(names);
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-    builder.environment().put("MAELSTROM_OTHER_RUNS", OTHER_RUNS);
-    builder.environment().put("MAELSTROM_RACES", "off"); // only RaceSearchTest pays for a race build
-    builder.environment().put("CI", "true"); // searches have a fixed seed
+    for (String variable : JVM_VARIABLES) {
+        if (builder.environment().remove(variable) != null) {
+            System.err.println("The tests run without " + variable);
+        }
+    }
     pythonFolder().ifPresent(folder -> builder.environment().put("PATH", folder + ":" + System.getenv("PATH")));
     Process tests = builder.start();
     Runtime.getRuntime().addShutdownHook(new Thread(tests::destroy));

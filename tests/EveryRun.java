@@ -8,6 +8,7 @@
 //SOURCES support/KeptScenario.java
 //SOURCES support/Scripts.java
 //SOURCES support/Shell.java
+//SOURCES support/MissingTool.java
 //SOURCES ../lib/Maelstrom.java
 //SOURCES ../lib/bench/*.java
 //SOURCES ../lib/bench/**/*.java

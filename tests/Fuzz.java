@@ -9,6 +9,7 @@
 //SOURCES support/HandHeldNode.java
 //SOURCES support/Scripts.java
 //SOURCES support/Shell.java
+//SOURCES support/MissingTool.java
 //SOURCES ../lib/Maelstrom.java
 //SOURCES ../lib/bench/*.java
 //SOURCES ../lib/bench/**/*.java

@@ -31,8 +31,10 @@
 //SOURCES support/ScriptPromise.java
 //SOURCES support/Scripts.java
 //SOURCES support/Shell.java
+//SOURCES support/MissingTool.java
 //SOURCES support/Specimen.java
 //SOURCES support/Talker.java
+//SOURCES support/TestSwitch.java
 //SOURCES ../lib/Maelstrom.java
 //SOURCES ../lib/Replica.java
 //SOURCES ../lib/Rhythm.java

@@ -3,6 +3,7 @@
 //DEPS org.junit.jupiter:junit-jupiter:6.1.3
 //DEPS org.seleniumhq.selenium:selenium-chrome-driver:4.38.0
 //SOURCES support/Chromium.java
+//SOURCES support/MissingTool.java
 
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;

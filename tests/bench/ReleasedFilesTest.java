@@ -91,7 +91,7 @@ class ReleasedFilesTest {
             Scenario scenario = Scripts.scenario(Files.readString(run.folder().resolve("shrunk.scenario")));
             List<String> options = scenario.command().subList(1, scenario.command().size());
             Scripts.Run played = scripts.run("forgetful",
-                    Scripts.parse("forgetful", options, 1).withPlan(scenario.plan()), Journal.NOBODY);
+                    Scripts.parse(options, 1).withPlan(scenario.plan()), Journal.NOBODY);
             assertEquals("invalid: lost", scenario.expected());
             assertEquals(scenario.expected(), Reason.of(played.outcome(), played.verdicts()).toString());
         }

@@ -55,7 +55,7 @@ record NodeAtLevel(Path file, Challenge challenge) {
 
     /** The official test of the level. */
     TestOptions test() {
-        return Scripts.parse("any", new Words(challenge.options()).with(challenge.requireOption()).options(), 1);
+        return Scripts.parse(new Words(challenge.options()).with(challenge.requireOption()).options(), 1);
     }
 
     CostModel costs() {

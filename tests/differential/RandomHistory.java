@@ -38,7 +38,7 @@ record RandomHistory(String workload, long seed, List<String> models, History hi
     Map<String, Verdict> verdicts() {
         List<String> options = new ArrayList<>(List.of("-w", workload, "--concurrency", "2n"));
         models.forEach(model -> options.addAll(List.of("--consistency-models", model)));
-        TestOptions parsed = Scripts.parse("a node", options, 1);
+        TestOptions parsed = Scripts.parse(options, 1);
         return Judge.judge(parsed, history);
     }
 }

@@ -126,6 +126,7 @@ class ReleasedScriptsTest {
         if (Files.exists(release.resolve("helper"))) {
             return Releases.files(release.resolve("helper"));
         }
+        Shell.assumeThereIs("git", "tar");
         Shell.Result unpacked = Shell.in(Shell.home()).run("", "sh", "-c",
                 "git archive \"$1\" 'lib/Maelstrom*.java' | tar -xf - -C \"$2\"", "sh", release.getFileName(), folder);
         assumeTrue(unpacked.status() == 0, "this clone has no commit " + release.getFileName());

@@ -371,7 +371,7 @@ class ReplicaTest {
                 change(HEALED, "partition", false, FaultTarget.ALL));
         long[] sent = {0, 0};
         List<Op> ops = Scripts.compile("hundreds", HUNDREDS, classes).run("hundreds",
-                Scripts.parse("hundreds", List.of("-w", "broadcast", "--nodes", "n0,n1", "--latency", "100"), 1)
+                Scripts.parse(List.of("-w", "broadcast", "--nodes", "n0,n1", "--latency", "100"), 1)
                         .withPlan(new Plan(calls, faults, List.of(), null)), (nanos, event) -> {
                     if (nanos > HEALED * 1_000_000 && event instanceof Event.Send send && send.src().startsWith("n")
                             && send.dest().startsWith("n")) {

@@ -28,7 +28,7 @@ record CasesFile(Path file) {
 
     /** The same for a case with its answers. */
     void check(String text, String answered) throws IOException {
-        if (System.getenv("REWRITE") == null) {
+        if (!TestSwitch.REWRITE.isOn()) {
             assertEquals(text, answered);
         } else {
             Files.writeString(file, Files.readString(file).replace(text, answered));

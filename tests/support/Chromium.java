@@ -1,5 +1,3 @@
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import module java.base;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -25,7 +23,8 @@ final class Chromium {
     static ChromeDriver start() {
         Path browser = find("chromium");
         Path driver = find("chromedriver");
-        assumeTrue(browser != null && driver != null, "needs the packages chromium and chromium-driver");
+        MissingTool.skipUnless(browser != null, "chromium");
+        MissingTool.skipUnless(driver != null, "chromedriver");
         SELENIUM.setLevel(Level.SEVERE);
         System.setProperty("webdriver.remote.enableTracing", "false");
         LoggingPreferences logs = new LoggingPreferences();

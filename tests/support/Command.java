@@ -24,7 +24,7 @@ record Command(String script, TestOptions options, List<String> args) {
     static Command of(Catalogue.Challenge challenge, String... more) {
         Words words = new Words(challenge.options()).with(List.of(more));
         String script = challenge.script().replace(".java", "");
-        return new Command(script, Scripts.parse(script, words.options(), 1), words.args());
+        return new Command(script, Scripts.parse(words.options(), 1), words.args());
     }
 
     /** A challenge as it is, and then its variants. */

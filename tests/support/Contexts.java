@@ -10,16 +10,23 @@ final class Contexts {
     private static final Path CACHE = Context.ofProcess().installation().cache();
 
     /** The folder of the bench's jar, which has its libraries. Empty if JBang has built the bench into a tool. */
-    static final Optional<Path> BUILD = Optional
-            .of(Path.of(URI.create(Context.class.getProtectionDomain().getCodeSource().getLocation().toString())))
-            .filter(jar -> jar.endsWith("bench.jar")).map(Path::getParent);
+    static final Optional<Path> BUILD = build();
 
     private Contexts() {
     }
 
+    private static Optional<Path> build() {
+        Path code = Path.of(URI.create(Context.class.getProtectionDomain().getCodeSource().getLocation().toString()));
+        if (Files.isDirectory(code)) { // an IDE has compiled the bench, but child processes need its jar
+            return Optional.of(BenchBuild.of(Shell.home())
+                    .orElseThrow(() -> new IllegalStateException("lib/bin/maelstrom cannot build the bench")));
+        }
+        return Optional.of(code).filter(jar -> jar.endsWith("bench.jar")).map(Path::getParent);
+    }
+
     /** A context in this folder that discards all output, and has no compiled bench to take libraries from. */
     static Context in(Path folder) {
-        return with(folder, System.getenv(), Shell.home());
+        return with(folder, Shell.in(folder).wholeEnvironment(), Shell.home());
     }
 
     static Context withEnvironment(Map<String, String> environment) {
@@ -28,7 +35,7 @@ final class Contexts {
 
     /** The same for a project in another folder. */
     static Context withHome(Path home) {
-        return with(home, System.getenv(), home);
+        return with(home, Shell.in(home).wholeEnvironment(), home);
     }
 
     private static Context with(Path folder, Map<String, String> environment, Path home) {
@@ -44,11 +51,9 @@ final class Contexts {
 
     static Context of(Shell shell, InputStream in, OutputStream out, OutputStream err, int processors,
                       Context.NodeLimits limits) {
-        Map<String, String> environment = new HashMap<>(System.getenv());
-        environment.putAll(shell.environment());
         Path cache = Optional.ofNullable(shell.environment().get("XDG_CACHE_HOME"))
                 .map(caches -> Path.of(caches, "gossip-glomers")).orElse(CACHE);
-        return new Context(shell.folder(), environment, in, pipe(out), pipe(err),
+        return new Context(shell.folder(), shell.wholeEnvironment(), in, pipe(out), pipe(err),
                 new Context.Installation(Shell.home(), BUILD, cache, List.of(), List.of()), processors, limits);
     }
 

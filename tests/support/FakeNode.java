@@ -45,7 +45,7 @@ final class FakeNode implements Node {
     }
 
     static Scripts.Run run(String options, Journal journal, Supplier<Behaviour> behaviours) {
-        TestOptions parsed = Scripts.parse("fake", List.of(options.split(" ")), 1);
+        TestOptions parsed = Scripts.parse(List.of(options.split(" ")), 1);
         EventLoop loop = new EventLoop(new Clock.Virtual());
         Node.Launcher launcher = (id, output) -> new FakeNode(id, output, behaviours.get());
         TestRun.Outcome outcome = new TestRun(parsed, loop, launcher, true, journal, TestRun.Observer.NOBODY).run();

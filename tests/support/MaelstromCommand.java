@@ -100,6 +100,7 @@ final class MaelstromCommand {
         Path build = Contexts.BUILD.orElseThrow();
         Path archive = build.resolve("bench.aot");
         List<String> words = new ArrayList<>(Shell.SHORT_LIVED_JAVA);
+        Optional.ofNullable(System.getProperty(Coverage.AGENT_PROPERTY)).ifPresent(words::add);
         words.addAll(List.of(Files.exists(archive) ? "-XX:AOTCache=" + archive : "-Xshare:auto", "-Xlog:disable",
                 "-Djdk.virtualThreadScheduler.parallelism=1", "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8",
                 "-Dbench.patience=" + SHORT_PATIENCE.toSeconds(), "-Dbench.home=" + Shell.home(),

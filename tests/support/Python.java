@@ -36,6 +36,13 @@ final class Python {
     }
 
     static void assumeInstalled() {
-        assumeTrue(INSTALLED, "there is no python3 that is 3.10 or newer");
+        MissingTool.skipUnless(INSTALLED, "python3 (3.10 or newer)");
+    }
+
+    /** Skips a test unless Python can run in virtual time, for which the bench compiles a library. */
+    static void assumeSimulated() {
+        assumeTrue(System.getProperty("os.name").equals("Linux"), "programs are simulated on Linux only");
+        assumeInstalled();
+        Shell.assumeThereIs("cc");
     }
 }

@@ -58,7 +58,7 @@ abstract class ScriptPromise {
     /** The bytes between servers for each operation of a valid run. */
     double bytesPerOperation(String script, String options) {
         LongAdder bytes = new LongAdder();
-        Scripts.Run run = scripts.run(script, Scripts.parse(script, List.of(options.split(" ")), 1), (_, event) -> {
+        Scripts.Run run = scripts.run(script, Scripts.parse(List.of(options.split(" ")), 1), (_, event) -> {
             if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
                 bytes.add(send.body().length());
             }

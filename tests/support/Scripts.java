@@ -147,12 +147,12 @@ final class Scripts {
 
     /** The same; the journal records everything that happens. */
     Run run(String name, List<String> options, List<String> args, long seed, Journal journal) {
-        return run(name, parse(name, options, seed), args, journal);
+        return run(name, parse(options, seed), args, journal);
     }
 
     /** The same, but a node that is busy for this long counts as stuck. */
     Run runImpatiently(String name, List<String> options, Duration patience) {
-        return run(name, parse(name, options, 1), List.of(), Journal.NOBODY, patience);
+        return run(name, parse(options, 1), List.of(), Journal.NOBODY, patience);
     }
 
     /** A script, to be run in a host of the test's own. */
@@ -189,7 +189,7 @@ final class Scripts {
 
     /** The same for any program. */
     static Run runLive(List<String> command, List<String> options) {
-        TestOptions parsed = parse(command.getLast(), options, 1);
+        TestOptions parsed = parse(options, 1);
         LaunchSpec launch = new LaunchSpec(command, Path.of(System.getProperty("java.io.tmpdir")), System.getenv());
         try (NodeDisks disks = NodeDisks.temporary()) {
             TestRun.Outcome outcome = startingAlone(observer ->
@@ -227,11 +227,11 @@ final class Scripts {
 
     /** The test of a scenario, with its plan. */
     static TestOptions parse(Scenario scenario) {
-        return parse("any", scenario.command().subList(1, scenario.command().size()), 1).withPlan(scenario.plan());
+        return parse(scenario.command().subList(1, scenario.command().size()), 1).withPlan(scenario.plan());
     }
 
-    /** Maelstrom's options for a program of this name. */
-    static TestOptions parse(String name, List<String> options, long seed) {
+    /** Maelstrom's options, with this seed unless they have one. */
+    static TestOptions parse(List<String> options, long seed) {
         TestOptions parsed = PARSED.computeIfAbsent(List.copyOf(options), CommandReader::parse);
         return options.contains("--seed") ? parsed : parsed.withSeed(seed);
     }

@@ -1,5 +1,3 @@
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import module java.base;
 import bench.base.io.FileTree;
 
@@ -11,6 +9,12 @@ record Shell(Path folder, Map<String, String> environment) {
             "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+IgnoreUnrecognizedVMOptions",
             "-XX:+UseTransparentHugePages", "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0",
             "-XX:-UsePerfData");
+
+    /** The variables of every command, wherever the tests were started. A test may override them. */
+    private static final Map<String, String> DEFAULTS = Map.of(
+            "MAELSTROM_OTHER_RUNS", "5", // randomized runs after a valid one
+            "MAELSTROM_RACES", "off", // only RaceSearchTest pays for a race build
+            "CI", "true"); // searches have a fixed seed
 
     /** How a command ended. */
     record Result(int status, String out, String err) {
@@ -89,13 +93,20 @@ record Shell(Path folder, Map<String, String> environment) {
     }
 
     static Shell in(Path folder) {
-        return new Shell(folder, Map.of());
+        return new Shell(folder, DEFAULTS);
     }
 
     Shell with(String name, Object value) {
         Map<String, String> more = new HashMap<>(environment);
         more.put(name, value.toString());
         return new Shell(folder, more);
+    }
+
+    /** This shell's variables, and those that it inherits. */
+    Map<String, String> wholeEnvironment() {
+        Map<String, String> all = new HashMap<>(System.getenv());
+        all.putAll(environment);
+        return all;
     }
 
     Result run(String input, Object... command) {
@@ -121,10 +132,12 @@ record Shell(Path folder, Map<String, String> environment) {
         }
     }
 
-    /** Skips a test where there is no such program. */
-    static void assumeThereIs(String program) {
-        assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))), "there is no " + program);
+    /** Skips a test unless all these programs are on the PATH. */
+    static void assumeThereIs(String... programs) {
+        for (String program : programs) {
+            MissingTool.skipUnless(Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                    .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))), program);
+        }
     }
 
     /** Writes a fake program. */

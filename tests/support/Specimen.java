@@ -81,7 +81,7 @@ record Specimen(Path file, List<String> options, String crime) {
     /** The run of this seed, whether or not it shows the bug. */
     Conviction run(long seed) {
         List<Timed> events = new ArrayList<>();
-        TestOptions test = Scripts.parse(name(), options, seed);
+        TestOptions test = Scripts.parse(options, seed);
         return new Conviction(test, compiled().run(name(), test, (nanos, event) -> events.add(new Timed(nanos, event))),
                 events);
     }

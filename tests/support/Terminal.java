@@ -1,5 +1,3 @@
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import module java.base;
 
 /** A real terminal with a shell: tmux types the keys and holds the screen. */
@@ -16,20 +14,10 @@ final class Terminal implements AutoCloseable {
 
     /** Opens a terminal with a shell that works in this folder. */
     static Terminal open(Path folder) {
-        assumeInstalled();
+        Shell.assumeThereIs("tmux");
         Terminal terminal = new Terminal(folder);
         terminal.tmux("-f", "/dev/null", "new-session", "-d", "-x", "150", "-y", "200", "sh");
         return terminal;
-    }
-
-    private static void assumeInstalled() {
-        boolean installed;
-        try {
-            installed = new ProcessBuilder("tmux", "-V").start().waitFor() == 0;
-        } catch (IOException | InterruptedException e) {
-            installed = false;
-        }
-        assumeTrue(installed, "there is no tmux");
     }
 
     /** Presses keys, given by tmux's names: {@code q}, {@code Enter}, {@code C-c}. */

@@ -1,31 +1,25 @@
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClasspathRoots;
 
 import module java.base;
-import org.junit.platform.engine.FilterResult;
-import org.junit.platform.engine.TestDescriptor;
-import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.discovery.ClassNameFilter;
-import org.junit.platform.engine.support.descriptor.ClassSource;
-import org.junit.platform.engine.support.descriptor.MethodSource;
-import org.junit.platform.launcher.LauncherDiscoveryRequest;
-import org.junit.platform.launcher.PostDiscoveryFilter;
+import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.TestPlan;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /**
- * Runs the tests that {@code tests/AllTests.java} has compiled: all, or those of the named classes and tags.
+ * Runs the tests that {@code tests/AllTests.java} has compiled: all, or those of the named classes, methods and
+ * tags.
  *
  * <p>Four classes run at a time, because half of them mostly wait for processes; the tests of a class run one by one.
- * A class that takes more than half a minute has the annotation {@code @Order(1)}: it begins first, so that it does not
- * run alone at the end.
  */
 final class TestLauncher {
 
     /** A test that hangs must end some day, even if it reads from a pipe, which cannot be interrupted. */
     private static final Map<String, String> SETTINGS = Map.of(
-            "junit.jupiter.testclass.order.default", "org.junit.jupiter.api.ClassOrderer$OrderAnnotation",
+            "junit.jupiter.testclass.order.default", SolutionsFirst.class.getName(),
             "junit.jupiter.execution.parallel.enabled", "true",
             "junit.jupiter.execution.parallel.mode.default", "same_thread",
             "junit.jupiter.execution.parallel.mode.classes.default", "concurrent",
@@ -35,52 +29,74 @@ final class TestLauncher {
             "junit.jupiter.execution.timeout.default", "20 m",
             "junit.jupiter.execution.timeout.thread.mode.default", "SEPARATE_THREAD");
 
-    private TestLauncher() {
+    private static final int FAILED = 1;
+    private static final int BAD_ARGUMENTS = 2;
+
+    private final PrintStream out;
+    private final boolean requiresTools;
+
+    TestLauncher(PrintStream out, boolean requiresTools) {
+        this.out = out;
+        this.requiresTools = requiresTools;
     }
 
-    /** @param names of classes and tags; none for all tests */
-    static void main(String... names) {
-        Locale.setDefault(Locale.ROOT); // as in the bench, whose commands run in this JVM
-        Path jar = Path.of(TestLauncher.class.getProtectionDomain().getCodeSource().getLocation().getPath());
-        LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
+    /** @param names see {@link TestSelection} */
+    static void main(String... names) throws URISyntaxException {
+        try {
+            Stream.of(TestSwitch.values()).forEach(TestSwitch::isOn);
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
+            System.exit(BAD_ARGUMENTS);
+        }
+        Path jar = Path.of(TestLauncher.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        LauncherDiscoveryRequestBuilder tests = LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectClasspathRoots(Set.of(jar)))
-                .filters(ClassNameFilter.includeClassNamePatterns(".*Test"), chosen(List.of(names)))
-                .configurationParameters(SETTINGS)
-                .build();
+                .filters(ClassNameFilter.includeClassNamePatterns(".*Test"))
+                .configurationParameters(SETTINGS);
         Thread earlyEnd = new Thread(() -> {
-            IO.println("\n✗ A test has ended the JVM: not all of them have run.");
-            Runtime.getRuntime().halt(1);
+            IO.println("\n✗ The JVM has ended before all tests have run.");
+            Runtime.getRuntime().halt(FAILED);
         });
         Runtime.getRuntime().addShutdownHook(earlyEnd);
-        SummaryGeneratingListener listener = new SummaryGeneratingListener();
-        TestProgress progress = new TestProgress();
-        LauncherFactory.create().execute(request, listener, progress);
-        TestExecutionSummary summary = listener.getSummary();
-        summary.getFailures().forEach(failure -> {
-            IO.println("\n✗ " + TestProgress.name(failure.getTestIdentifier()));
-            IO.println(FailureText.of(failure.getException()));
-        });
-        List<String> skipped = progress.skipped();
-        if (!skipped.isEmpty()) {
-            IO.println("\nSkipped:\n" + String.join("\n", skipped));
+        int status = new TestLauncher(System.out, TestSwitch.REQUIRE_TOOLS.isOn()).run(tests, List.of(names));
+        if (TestSwitch.REWRITE.isOn()) {
+            IO.println("With REWRITE=1, expected results were written, not checked. Read the diff.");
         }
-        IO.println("\n" + summary.getTestsSucceededCount() + " passed, " + summary.getTotalFailureCount() + " failed"
-                + (skipped.isEmpty() ? "" : ", " + skipped.size() + " skipped"));
         Runtime.getRuntime().removeShutdownHook(earlyEnd);
-        System.exit(summary.getTotalFailureCount() == 0 && summary.getTestsFoundCount() > 0 ? 0 : 1);
+        System.exit(status);
     }
 
-    private static PostDiscoveryFilter chosen(List<String> names) {
-        return test -> FilterResult.includedIf(names.isEmpty() || names.contains(className(test))
-                || test.getTags().stream().map(TestTag::getName).anyMatch(names::contains));
+    /** Runs the named ones among these tests, and returns the exit status. */
+    int run(LauncherDiscoveryRequestBuilder tests, List<String> names) {
+        Launcher launcher = LauncherFactory.create();
+        TestSelection selection = new TestSelection(names);
+        TestPlan plan = launcher.discover(tests.filters(selection).build());
+        if (!selection.unmatched().isEmpty()) {
+            out.println("There is no test " + String.join(", ", selection.unmatched()));
+            return BAD_ARGUMENTS;
+        }
+        SummaryGeneratingListener results = new SummaryGeneratingListener();
+        SkippedTests skipped = new SkippedTests();
+        launcher.execute(plan, results, skipped, new TestProgress(out));
+        return summarize(results.getSummary(), skipped);
     }
 
-    /** The class of the file that a test is in. */
-    private static String className(TestDescriptor test) {
-        return switch (test.getSource().orElse(null)) {
-            case ClassSource source -> source.getClassName().replaceFirst("\\$.*", "");
-            case MethodSource source -> source.getClassName().replaceFirst("\\$.*", "");
-            case null, default -> "";
-        };
+    private int summarize(TestExecutionSummary summary, SkippedTests skipped) {
+        skipped.print(out);
+        summary.getFailures().forEach(failure ->
+                out.println("\n" + TestProgress.failure(failure.getTestIdentifier(), failure.getException())));
+        long passed = summary.getTestsSucceededCount();
+        long failed = summary.getTotalFailureCount();
+        out.println("\n" + passed + " passed, " + failed + " failed"
+                + (skipped.count() == 0 ? "" : ", " + skipped.count() + " skipped"));
+        if (requiresTools && skipped.isToolMissing()) {
+            out.println("✗ With REQUIRE_TOOLS=1, no test may be skipped for a missing tool.");
+            return FAILED;
+        }
+        if (passed + failed == 0) {
+            out.println("✗ No test has run to its end.");
+            return FAILED;
+        }
+        return failed == 0 ? 0 : FAILED;
     }
 }

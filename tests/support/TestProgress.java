@@ -7,7 +7,7 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Prints one line for each test as it ends, with the reason if it was skipped and the time if it was long, and finally
+ * Prints one line for each test as it ends, with the reason if it failed and the time if it was long, and finally
  * the slowest classes.
  */
 final class TestProgress implements TestExecutionListener {
@@ -16,21 +16,13 @@ final class TestProgress implements TestExecutionListener {
     private static final long LONG_NANOS = 5_000_000_000L;
     private static final int LONGEST_NAME = 110;
 
-    private final PrintStream out = System.out; // some tests capture System.out while other tests end
+    private final PrintStream out;
     private final long beganNanos = System.nanoTime();
     private final Map<String, Long> startedNanos = new ConcurrentHashMap<>();
     private final Map<String, Long> nanosByClass = new ConcurrentHashMap<>();
-    private final ConcurrentLinkedQueue<String> skipped = new ConcurrentLinkedQueue<>();
-    private TestPlan plan;
 
-    /** The lines of all tests that were skipped. */
-    List<String> skipped() {
-        return List.copyOf(skipped);
-    }
-
-    @Override
-    public void testPlanExecutionStarted(TestPlan started) {
-        plan = started;
+    TestProgress(PrintStream out) {
+        this.out = out;
     }
 
     @Override
@@ -38,15 +30,9 @@ final class TestProgress implements TestExecutionListener {
         startedNanos.put(test.getUniqueId(), System.nanoTime());
     }
 
-    /** If a class is skipped, JUnit says nothing of its tests. */
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
-        Stream.concat(Stream.of(test), plan.getDescendants(test).stream())
-                .filter(each -> plan.getChildren(each).isEmpty())
-                .map(each -> "– " + name(each) + " (skipped: " + reason + ")").forEach(line -> {
-                    skipped.add(line);
-                    out.println(line);
-                });
+        printSkipped(test);
     }
 
     @Override
@@ -62,13 +48,21 @@ final class TestProgress implements TestExecutionListener {
                             + (nanos < LONG_NANOS ? "" : " (%d s)".formatted(nanos / 1_000_000_000)));
                 }
             }
-            case FAILED -> out.println("✗ " + name(test)); // the reasons follow at the end
-            case ABORTED -> executionSkipped(test, result.getThrowable().map(Throwable::getMessage).orElse("?"));
+            case FAILED -> out.println(failure(test, result.getThrowable().orElseThrow()));
+            case ABORTED -> printSkipped(test);
         }
     }
 
+    private void printSkipped(TestIdentifier test) {
+        out.println("– " + name(test) + " (skipped)"); // SkippedTests has the reasons
+    }
+
+    static String failure(TestIdentifier test, Throwable cause) {
+        return "✗ " + name(test) + "\n" + FailureText.of(cause).indent(4).stripTrailing();
+    }
+
     /** Class, method and arguments, as far as they fit into a line. */
-    static String name(TestIdentifier test) {
+    private static String name(TestIdentifier test) {
         String arguments = test.getDisplayName().replaceAll("\\s+|(\\\\n)+", " ");
         String name = switch (test.getSource().orElse(null)) {
             case MethodSource method when arguments.startsWith("[") ->

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,9 +18,8 @@ class BadSurroundingsTest {
      * few messages, because they are large: with small ones, the JVM would look for garbage for minutes.
      */
     @Test
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "Python runs in virtual time on Linux only")
     void aBenchWithoutMemoryGivesNoVerdict() {
-        Python.assumeInstalled();
+        Python.assumeSimulated();
         Shell.Result result = MaelstromCommand.alone(Shell.in(folder).with("JAVA_TOOL_OPTIONS", "-Xmx48m"), "test",
                 "-w", "echo", "--bin", String.join(" ", Python.command("broken/node.py")) + " babbles", "--engine",
                 "sim", "--node-count", "1", "--time-limit", "100000");
@@ -37,6 +35,7 @@ class BadSurroundingsTest {
 
     private void onASmallDisk(Work work) throws IOException {
         assumeTrue(OS.LINUX.isCurrentOs(), "only Linux has tmpfs");
+        Shell.assumeThereIs("mount", "umount");
         Path small = Files.createDirectory(folder.resolve("small"));
         Shell.Result mount = Shell.in(folder).run("", "mount", "-t", "tmpfs", "-o", "size=1m", "none", small);
         assumeTrue(mount.status() == 0, "no small disk can be made here: " + mount.err().strip());

@@ -52,7 +52,7 @@ class CommandLineTest {
     @ValueSource(strings = {"--nodes n.1,n.2", "--nodes n1,n2,", "--rate 0.0001", "--availability 5e-1",
         "-w kafka --key-count 2000"})
     void unusualValuesAreTaken(String options) {
-        assertEquals(5, Scripts.parse("echo", List.of(("-w echo --time-limit 5 " + options).split(" ")), 1)
+        assertEquals(5, Scripts.parse(List.of(("-w echo --time-limit 5 " + options).split(" ")), 1)
                 .timeLimitSeconds());
     }
 }

@@ -14,8 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <pre>REWRITE=1 lib/bin/jbang tests/AllTests.java ExpectedOutputTest</pre>
  *
- * <p>{@code REWRITE='soak|why'} does so for the files with that in their names. {@code EXPECTED='soak|why'}
- * checks only those.
+ * <p>{@code EXPECTED='soak|why'} checks, or rewrites, only the files with that in their names.
  *
  * <p>The commands of a file run one after the other in one folder, which has the scripts of this repository. A command
  * that is not {@code maelstrom} is for the shell. Lines that begin with {@code >} belong to the command above them,
@@ -27,15 +26,15 @@ import org.junit.jupiter.params.provider.MethodSource;
  * If it ends with {@code # with processes}, those are real processes.
  *
  * <p>Commands must work with the tools of GNU, BSD and BusyBox. One that ends with {@code # Linux only} is skipped
- * elsewhere.
+ * elsewhere. The line {@code $ # needs git perl} skips the rest of a file where one of those tools is missing.
  */
 @Order(1)
 class ExpectedOutputTest {
 
     private static final Path EXPECTED = Shell.home().resolve("tests/expected");
-    private static final String REWRITE = System.getenv().getOrDefault("REWRITE", "");
     private static final Pattern CHOSEN = Pattern.compile(System.getenv().getOrDefault("EXPECTED", ""));
     private static final String COMMAND = "$ ";
+    private static final String NEEDS = "# needs ";
     private static final String LINUX_ONLY = " # Linux only";
     private static final String WITH_PROCESSES = " # with processes";
 
@@ -55,9 +54,7 @@ class ExpectedOutputTest {
 
     static List<String> files() throws IOException {
         try (Stream<Path> files = Files.list(EXPECTED)) {
-            return files.map(file -> file.getFileName().toString()).filter(CHOSEN.asPredicate())
-                    .filter(name -> REWRITE.equals("1") || Pattern.compile(REWRITE).matcher(name).find()).sorted()
-                    .toList();
+            return files.map(file -> file.getFileName().toString()).filter(CHOSEN.asPredicate()).sorted().toList();
         }
     }
 
@@ -75,14 +72,31 @@ class ExpectedOutputTest {
         Matcher commands = COMMANDS.matcher(expected);
         while (commands.find()) {
             String command = commands.group(1) + commands.group(2).replace("\n> ", "\n");
-            boolean isSkipped = command.endsWith(LINUX_ONLY) && !OS.LINUX.isCurrentOs();
-            printed.append(expected, commands.start(), commands.start(3))
-                    .append(isSkipped ? commands.group(3) : run(command.replace(LINUX_ONLY, "")));
+            printed.append(expected, commands.start(), commands.start(3));
+            if (command.startsWith(NEEDS)) {
+                check(file, expected, printed + expected.substring(commands.start(3))); // what has run so far
+                Stream.of(command.substring(NEEDS.length()).split(" ")).forEach(ExpectedOutputTest::assumeTool);
+            } else {
+                boolean isSkipped = command.endsWith(LINUX_ONLY) && !OS.LINUX.isCurrentOs();
+                printed.append(isSkipped ? commands.group(3) : run(command.replace(LINUX_ONLY, "")));
+            }
         }
-        if (!REWRITE.isEmpty()) {
+        check(file, expected, printed.toString());
+    }
+
+    private static void assumeTool(String tool) {
+        if (tool.equals("python3")) {
+            Python.assumeInstalled(); // checks the version, too
+        } else {
+            Shell.assumeThereIs(tool);
+        }
+    }
+
+    private static void check(String file, String expected, String printed) throws IOException {
+        if (TestSwitch.REWRITE.isOn()) {
             Files.writeString(EXPECTED.resolve(file), printed);
         } else {
-            assertEquals(expected, printed.toString());
+            assertEquals(expected, printed);
         }
     }
 

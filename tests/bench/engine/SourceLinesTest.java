@@ -1,7 +1,6 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import bench.report.finding.Findings;
@@ -61,7 +60,7 @@ class SourceLinesTest {
     }
 
     private String runPythonEcho(String body) throws IOException {
-        Python.assumeInstalled();
+        Python.assumeSimulated();
         Files.writeString(folder.resolve("node.py"), PYTHON_ECHO.replace("BODY", body.indent(4).strip()));
         return run(TWO_ECHOES, "python3 node.py");
     }
@@ -126,7 +125,7 @@ class SourceLinesTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aFloodShowsTheLineThatSendsMost() throws IOException {
-        Python.assumeInstalled();
+        Python.assumeSimulated();
         Path program = Files.writeString(folder.resolve("node.py"), """
                 import json, sys
                 def send(dest, **body):
@@ -143,7 +142,7 @@ class SourceLinesTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aCrashShowsTheLineAtTheEndOfItsLog() throws IOException {
-        Python.assumeInstalled();
+        Python.assumeSimulated();
         Path program = Files.writeString(folder.resolve("node.py"), Python.ECHO.replace("    print(",
                 "    if 'echo' in body: json.loads(body['echo'])\n    print("));
         assertNames(run(TWO_ECHOES, "python3 node.py"), "The log points to", program, "if 'echo' in body");
@@ -198,7 +197,7 @@ class SourceLinesTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void pythonShowsWhoQueuedAMessage() throws IOException {
-        Python.assumeInstalled();
+        Python.assumeSimulated();
         Path program = Files.writeString(folder.resolve("node.py"),
                 unnamedHandler("reply(request, type='echo_ok', echo='x')"));
         assertNames(run(TWO_ECHOES, "python3 node.py"), "at", program, "echo='x'");
@@ -222,7 +221,7 @@ class SourceLinesTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aReplayThatDiffersNamesNoLine() throws IOException {
-        Python.assumeInstalled();
+        Python.assumeSimulated();
         Files.writeString(folder.resolve("node.py"), unnamedHandler(
                 "reply(request, type='echo_ok', echo=os.environ.get('PYTHONPATH', ''))"));
         String out = run(TWO_ECHOES, "python3 node.py");
@@ -233,7 +232,7 @@ class SourceLinesTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aReplayMayShiftNodesAgainstEachOther() throws IOException {
-        Python.assumeInstalled();
+        Python.assumeSimulated();
         Path program = Files.writeString(folder.resolve("node.py"), unnamedHandler(
                 "reply(request, type='echo_ok', echo='x')").replace("def on_init(request):", """
                 def on_init(request):
@@ -245,7 +244,7 @@ class SourceLinesTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void pythonShowsWhoCreatedTheTaskThatSentAMessage() throws IOException {
-        Python.assumeInstalled();
+        Python.assumeSimulated();
         Path program = Files.writeString(folder.resolve("node.py"), """
                 import asyncio, json, sys
                 async def reply(request, **body):
@@ -265,7 +264,7 @@ class SourceLinesTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aNoteSaysWhyOneLineThatSendsEverythingIsNotNamed() throws IOException {
-        Python.assumeInstalled();
+        Python.assumeSimulated();
         Files.writeString(folder.resolve("node.py"), """
                 import json, sys
                 for request in map(json.loads, sys.stdin):
@@ -280,7 +279,7 @@ class SourceLinesTest {
     @ValueSource(strings = {"node.js", "my node.mjs"})
     @EnabledOnOs(OS.LINUX)
     void javaScriptShowsSenderAndReceiver(String name) throws IOException {
-        Shell.assumeThereIs("node");
+        Shell.assumeThereIs("node", "cc");
         Path program = Files.writeString(folder.resolve(name), """
                 let src;
                 const messages = [];
@@ -311,7 +310,7 @@ class SourceLinesTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void anExitWithoutAStackTraceShowsTheFatalMessageAndItsSender() throws IOException {
-        Python.assumeInstalled();
+        Python.assumeSimulated();
         Path program = Files.writeString(folder.resolve("node.py"), """
                 import json, sys
                 def send(dest, **body):
@@ -335,7 +334,7 @@ class SourceLinesTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aLoggedErrorShowsTheLineWithItsText() throws IOException {
-        Python.assumeInstalled();
+        Python.assumeSimulated();
         Path program = Files.writeString(folder.resolve("node.py"),
                 "def complain(): print(f'cannot find the text of {1 + 1}', file=sys.stderr)\n"
                         + PYTHON_ECHO.replace("BODY", "reply(request, type='echo_ok', echo=complain())"));
@@ -365,7 +364,7 @@ class SourceLinesTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aProgramInCShowsItsLinesIfItHasDebugInformation() throws IOException {
-        assumeTrue(Stream.of("cc", "addr2line").allMatch(tool -> Contexts.in(folder).onPath(tool).isPresent()));
+        Shell.assumeThereIs("cc", "addr2line");
         Path source = Files.writeString(folder.resolve("node.c"), """
                 #include <stdio.h>
                 #include <stdlib.h>

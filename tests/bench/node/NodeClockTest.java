@@ -68,7 +68,7 @@ class NodeClockTest {
     @Test
     void aLeapMakesTimersDueAndAFastClockMakesThemEarly() throws Exception {
         List<Long> millis = new ArrayList<>();
-        var options = Scripts.parse("script", List.of("-w", "echo", "--node-count", "1"), 1)
+        var options = Scripts.parse(List.of("-w", "echo", "--node-count", "1"), 1)
                 .withPlan(Scripts.scenario("""
                         test
                         ----

@@ -1,7 +1,6 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import bench.node.NodeDisks;
@@ -60,8 +59,7 @@ class NodeDisksTest {
     @CsvSource({"python3 starter.py, sim", "python3 starter.py, live", "node.java, sim", "node.java, live"})
     void aNodeThatStartsAgainFindsItsFiles(String bin, String engine) throws IOException {
         if (bin.startsWith("python3")) {
-            Python.assumeInstalled();
-            assumeTrue(System.getProperty("os.name").equals("Linux"), "programs are simulated on Linux only");
+            Python.assumeSimulated();
         }
         Files.writeString(folder.resolve("node.py"), NODE_IN_PYTHON);
         Files.writeString(folder.resolve("starter.py"), STARTER_IN_PYTHON);

@@ -182,6 +182,7 @@ class ProgramTest {
     /** Some universities mount homes like this. */
     @Test
     void aFileSystemThatStartsNoProgramsIsNamed() throws IOException {
+        Shell.assumeThereIs("mount", "umount");
         Path home = Files.createDirectory(folder.resolve("a home"));
         Shell.Result mount = Shell.in(folder).run("", "mount", "-t", "tmpfs", "-o", "noexec", "none", home);
         assumeTrue(mount.status() == 0, "no such file system can be made here: " + mount.err().strip());

@@ -319,7 +319,7 @@ class SimulatorTest {
                 """, folder);
         JavaOptions options = new JavaOptions(List.of("-Dcolour=red=blue", "-Xmx1g", "-Dflag", "-Duser.language=pl"));
         assertEquals(List.of("-Xmx1g", "-Duser.language=pl"), options.ignored());
-        TestRun.Outcome outcome = Simulator.run(Scripts.parse("script", ECHO, 1),
+        TestRun.Outcome outcome = Simulator.run(Scripts.parse(ECHO, 1),
                 new Script(List.of(folder), "script", List.of(), options), _ -> folder, (_, event) -> {
                     if (event instanceof Event.Log(String node, String line)) {
                         logs.computeIfAbsent(node, _ -> new ArrayList<>()).add(line);

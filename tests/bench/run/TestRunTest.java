@@ -46,7 +46,7 @@ class TestRunTest {
                 """);
         List<String> options = scenario.command().subList(1, scenario.command().size());
         Scripts.Run run = Scripts.compile(List.of(Shell.home().resolve("echo.java")), folder)
-                .run("echo", Scripts.parse("echo", options, 1).withPlan(scenario.plan()), Journal.NOBODY);
+                .run("echo", Scripts.parse(options, 1).withPlan(scenario.plan()), Journal.NOBODY);
         assertNull(run.outcome().broken());
         assertEquals(List.of(), run.complaints());
     }

@@ -48,7 +48,7 @@ class CommandWriterTest {
     }
 
     private static TestOptions parse(List<String> words) {
-        return Scripts.parse("script", Stream.concat(Stream.of("-w", "kafka"), words.stream()).toList(), 1);
+        return Scripts.parse(Stream.concat(Stream.of("-w", "kafka"), words.stream()).toList(), 1);
     }
 
     @Test

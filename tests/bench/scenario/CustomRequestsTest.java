@@ -77,7 +77,7 @@ class CustomRequestsTest {
         String steps = scenario("{\"type\":\"read\"} -> same").replace("--nodes n0", "--nodes n0,n1");
         assertEquals(steps.replaceFirst("(?m)^(1.*)n0(.*\n)", "$1n0$2$1n1$2"),
                 Scenario.read("x", steps.replace("s  n0", "s  all"),
-                        Scripts.parse("any", List.of("-w", "echo", "--nodes", "n0,n1"), 1)).write());
+                        Scripts.parse(List.of("-w", "echo", "--nodes", "n0,n1"), 1)).write());
     }
 
     /** Each answer is that of another node. */

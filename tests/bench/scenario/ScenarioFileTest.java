@@ -91,7 +91,7 @@ class ScenarioFileTest {
 
     private static Scenario readForItsTest(String text) {
         List<String> command = Scripts.scenario(text).command();
-        return Scenario.read("x", text, Scripts.parse("any", command.subList(1, command.size()), 1));
+        return Scenario.read("x", text, Scripts.parse(command.subList(1, command.size()), 1));
     }
 
     /** Each of these is the same scenario, with one thing written in another way. */

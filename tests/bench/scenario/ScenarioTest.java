@@ -44,7 +44,7 @@ class ScenarioTest {
         List<String> words = List.of(command.split(" "));
         Steps recorded = new Steps();
         Scripts.Run run = scripts.run(script, words, List.of(), seed, recorded);
-        TestOptions options = Scripts.parse(script, words, seed);
+        TestOptions options = Scripts.parse(words, seed);
         return new Recorder(run, options.withPlan(recorded.plan(options, run.outcome().history())));
     }
 

@@ -1,7 +1,6 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import org.junit.jupiter.api.Test;
@@ -80,8 +79,7 @@ class FailureMemoryTest {
     /** The node never ends its turn if it has a peer, so the simulator gives up on the remembered run alone. */
     @Test
     void aReplayWithoutAVerdictFixesNothing() throws IOException {
-        Python.assumeInstalled();
-        assumeTrue(System.getProperty("os.name").equals("Linux"), "Python lives in virtual time on Linux only");
+        Python.assumeSimulated();
         Path node = Files.writeString(folder.resolve("node.py"), "#!/usr/bin/env python3\n" + Python.ECHO
                 + "    while 'n1' in body.get('node_ids', []): pass\n");
         assertTrue(node.toFile().setExecutable(true));

@@ -62,7 +62,7 @@ class KafkaWorkloadTest {
         Path tests = Shell.home().resolve("tests");
         Scripts scripts = Scripts.compile(List.of(tests.resolve("good/" + script + ".java"),
                 tests.resolve("broken/Logs.java")), classes);
-        TestOptions test = Scripts.parse(script, List.of("-w", "kafka", "--node-count", "2", "--concurrency", "2n",
+        TestOptions test = Scripts.parse(List.of("-w", "kafka", "--node-count", "2", "--concurrency", "2n",
                 "--rate", "1000", "--time-limit", "2", "--max-writes-per-key", "1"), 1);
         ScheduleRecorder schedule = new ScheduleRecorder();
         Scripts.Run run = scripts.run(script, test, schedule);

@@ -18,7 +18,7 @@ class StrictFinalReadsTest {
     private static List<Scripts.Run> runs(String script, String... more) {
         List<String> options = Stream.concat(TEST.stream(), Stream.of(more)).toList();
         return IntStream.rangeClosed(1, SEEDS).mapToObj(seed ->
-                Specimen.compiled().run(script, Scripts.parse(script, options, seed), Journal.NOBODY)).toList();
+                Specimen.compiled().run(script, Scripts.parse(options, seed), Journal.NOBODY)).toList();
     }
 
     private static long convictions(List<Scripts.Run> runs) {

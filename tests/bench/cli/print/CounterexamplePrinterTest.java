@@ -14,7 +14,7 @@ class CounterexamplePrinterTest {
 
     @Test
     void aShortenedRunShowsAllMetricsBesideTheOfficialLimits(@TempDir Path folder) {
-        TestOptions official = Scripts.parse("broadcast_sent_once", List.of(("-w broadcast --node-count 5 --topology "
+        TestOptions official = Scripts.parse(List.of(("-w broadcast --node-count 5 --topology "
                 + "line --rate 100 --latency 100 --max-msgs-per-op 30 --max-median 50 --max-latency 200").split(" ")),
                 1);
         TestOptions shortened = official.shortened(2);

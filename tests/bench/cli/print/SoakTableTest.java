@@ -17,7 +17,7 @@ class SoakTableTest {
     @Test
     void aRunWithoutAVerdictIsNoViolationAndSaysWhy() {
         String options = "-w kafka --node-count 1 --time-limit 1 --rate 100 --without poll";
-        TestOptions test = Scripts.parse("fake", List.of(options.split(" ")), 1);
+        TestOptions test = Scripts.parse(List.of(options.split(" ")), 1);
         Scripts.Run run = FakeNode.run(options, FakeNode.answering("{'type': 'send_ok', 'offset': 2000000000000}"));
         String line = Tally.of(1, RunResult.of(test, run.outcome()).asVariant()).toLine();
         assertTrue(line.contains("\"reason\":\"unknown: unknown\""), "earlier releases read this: " + line);

@@ -29,6 +29,7 @@ class PackageTest {
 
     @BeforeAll
     void unpack(@TempDir Path folder) throws IOException {
+        Shell.assumeThereIs("tar", "gzip");
         this.folder = folder.toRealPath();
         Shell here = Shell.in(this.folder);
         Path fastGzip = Shell.program(this.folder.resolve("fast/gzip"), "PATH=${PATH#*:} exec gzip -1 \"$@\"");
@@ -150,7 +151,7 @@ class PackageTest {
     // ---- its own Java ----
 
     private Shell withoutJava() {
-        assumeTrue(HAS_JLINK, JDK + " has no jlink");
+        MissingTool.skipUnless(HAS_JLINK, "jlink");
         return offline.with("JAVA_HOME", "");
     }
 
@@ -200,6 +201,7 @@ class PackageTest {
 
     /** The command that hides a folder and the network from another one: root may do that, and often everybody. */
     private List<String> namespaces(Shell shell) {
+        Shell.assumeThereIs("unshare", "mount");
         String hide = "mount -t tmpfs none '" + folder + "'";
         for (String rights : List.of("-mn", "-rmn")) {
             if (shell.run("", "sh", "-c", "unshare " + rights + " " + hide).status() == 0) {

@@ -50,6 +50,26 @@ class ScorecardTest {
         assertEquals("mine/echo.java", rows(folder).getFirst().path("program").asString());
     }
 
+    /** Without the option, the node would count as stuck after 10 s, which is reported differently. */
+    @Test
+    void patienceLimitsEachTestOfAStudent(@TempDir Path folder) throws IOException {
+        Path script = folder.resolve("ada/echo.java");
+        copySolution("echo.java", script);
+        Files.writeString(script, Files.readString(script).replace("new EchoOk(request.echo())", "{ for (;;) { } }"));
+        Files.createDirectory(folder.resolve("bob"));
+        Shell.Result result = MaelstromCommand.runWithProcesses(Shell.in(folder), "scorecard", "ada", "bob",
+                "--engine", "sim", "--patience", "1");
+        assertEquals(255, result.status(), result::toString);
+        assertTrue(result.out().contains("The test did not finish within 1 s."), result::toString);
+    }
+
+    @Test
+    void patienceMustBePositive(@TempDir Path folder) {
+        Shell.Result result = MaelstromCommand.run(folder, "scorecard", ".", "--patience", "0");
+        assertEquals(254, result.status());
+        assertTrue(result.err().contains("--patience 0"), result::err);
+    }
+
     @Test
     void onATerminalItFits(@TempDir Path folder) throws IOException {
         String echo = Files.readString(Shell.home().resolve("echo.java")).replace("lib/Maelstrom.java",

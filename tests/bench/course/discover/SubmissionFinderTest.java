@@ -1,7 +1,6 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import bench.base.Context;
@@ -585,7 +584,7 @@ class SubmissionFinderTest {
     @Test
     void aCargoProjectIsBuiltAsFarAsItCompiles() throws Exception {
         // That of rustup is on the PATH, but fails, where the home folder has no toolchain.
-        assumeTrue(Shell.in(folder).run("", "sh", "-c", "cargo --version").status() == 0, "there is no working cargo");
+        MissingTool.skipUnless(Shell.in(folder).run("", "sh", "-c", "cargo --version").status() == 0, "cargo");
         write("Cargo.toml", "[package]\nname = \"nodes\"\nversion = \"0.1.0\"\nedition = \"2021\"\n");
         write("src/lib.rs", "");
         write("examples/sample.rs", RUST_NODE);

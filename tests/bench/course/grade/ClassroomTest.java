@@ -99,6 +99,7 @@ class ClassroomTest {
 
     @Test
     void anUnchangedProgramIsNotEvenProbed() throws Exception {
+        Python.assumeInstalled();
         Path started = folder.resolve("started");
         handIn("main.py", """
                 import json, sys

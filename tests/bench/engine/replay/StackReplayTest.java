@@ -38,7 +38,7 @@ class StackReplayTest extends ScriptPromise {
 
     /** Runs Raft, and replays one of its nodes with this script. */
     private boolean repeats(String script, String options, int seed) {
-        TestOptions test = Scripts.parse("raft", List.of((TEST + options).split(" ")), seed);
+        TestOptions test = Scripts.parse(List.of((TEST + options).split(" ")), seed);
         Steps journal = new Steps();
         scripts.run("raft", test, journal);
         String node = "n" + seed % 3;

@@ -57,7 +57,7 @@ class SimulationProbeTest {
 
         /** What to type behind {@code --bin}. */
         private String bin() {
-            assumeTrue(works(compiler.getFirst()), "there is no " + compiler.getFirst() + " that works");
+            MissingTool.skipUnless(works(compiler.getFirst()), compiler.getFirst());
             return switch (this) {
                 case C -> built.resolve("gossip_c").toString();
                 case RUST -> built.resolve("gossip_rust").toString();
@@ -129,8 +129,9 @@ class SimulationProbeTest {
     @ParameterizedTest
     @EnumSource
     void aSeedRepeatsARunAndAnotherSeedIsAnotherRun(Language language) throws IOException {
-        assumeTrue(language != Language.GO || !Shell.in(folder).run("", "sh", "-c", "go version").out()
-                .matches("(?s).* go1\\.(1\\d|2[01])\\D.*"), "before 1.22, Go takes random numbers from the processor");
+        // Before 1.22, Go takes random numbers from the processor.
+        MissingTool.skipUnless(language != Language.GO || !Shell.in(folder).run("", "sh", "-c", "go version").out()
+                .matches("(?s).* go1\\.(1\\d|2[01])\\D.*"), "go (1.22 or newer)");
         Shell.Result first = valid(language.bin(), IN_A_CUT, "--seed", "7");
         assertTrue(first.out().startsWith("Engine: sim (virtual time; --seed 7 repeats this run)\n"), first::out);
         String journal = journal();
@@ -173,6 +174,7 @@ class SimulationProbeTest {
         "python3 builder.py",
         "LEVEL=1 python3 pkg/__main__.py"})
     void theNodeIsTheProgramThatReadsTheMessages(String bin) throws IOException {
+        Python.assumeInstalled();
         Files.createDirectory(folder.resolve("pkg"));
         Files.writeString(folder.resolve("pkg/__main__.py"), Python.ECHO);
         Files.writeString(folder.resolve("start.sh"), "state=$(mktemp -d)\nrmdir $state\nexec python3 -m pkg\n");
@@ -193,6 +195,7 @@ class SimulationProbeTest {
 
     @Test
     void aShellScriptPreparesEachNodeEvenWithoutAFirstLineThatNamesTheShell() throws IOException {
+        Python.assumeInstalled();
         Files.writeString(folder.resolve("node.py"), Python.ECHO);
         Files.writeString(folder.resolve("run.sh"), "echo prepared >&2\nexec python3 node.py\n");
         valid("sh run.sh", ECHO);
@@ -202,6 +205,7 @@ class SimulationProbeTest {
     /** Launchers such as pyenv's do this. The shell is slow here, so that sed surely has to wait for it. */
     @Test
     void aProgramThatWaitsInAPipelineOfTheStartScriptIsNotTheNode() throws IOException {
+        Python.assumeInstalled();
         Files.writeString(folder.resolve("node.py"), Python.ECHO);
         Files.writeString(folder.resolve("run.sh"), """
                 name() { i=0; while [ $i -lt 20000 ]; do i=$((i + 1)); done; echo NODE.py; }
@@ -214,6 +218,7 @@ class SimulationProbeTest {
     @ParameterizedTest
     @ValueSource(strings = {"python3 node.py | cat", "cat | python3 node.py"})
     void messagesThatPassThroughAPipelineNeedRealTime(String pipeline) throws IOException {
+        Python.assumeInstalled();
         Files.writeString(folder.resolve("node.py"), Python.ECHO);
         Files.writeString(folder.resolve("run.sh"), pipeline + "\n");
         Shell.Result refused = test("sh run.sh", ECHO, "--engine", "sim");
@@ -342,6 +347,7 @@ class SimulationProbeTest {
     /** Each second start of the node answers wrongly. So whatever a run shows, the next one does not. */
     @Test
     void aRunThatDoesNotRepeatItselfIsNotShrunk() throws IOException {
+        Python.assumeInstalled();
         Files.writeString(folder.resolve("moody.py"), """
                 import pathlib
                 echoed = pathlib.Path("%s")
@@ -354,6 +360,7 @@ class SimulationProbeTest {
 
     @Test
     void aTimersSignalInterruptsTheReading() throws IOException {
+        Python.assumeInstalled();
         Files.writeString(folder.resolve("signals.py"), """
                 import json, signal, sys
                 waiting = []
@@ -375,6 +382,7 @@ class SimulationProbeTest {
     /** As when a node retries everything after a partition. */
     @Test
     void aMissingHandlerForTopologyIsNotBlamedOnVirtualTime() throws IOException {
+        Python.assumeInstalled();
         Files.writeString(folder.resolve("bare.py"), """
                 import json, sys
                 for message in map(json.loads, sys.stdin):
@@ -389,6 +397,7 @@ class SimulationProbeTest {
 
     @Test
     void aBurstThatEarlierRequestsAccountForIsSimulated() throws IOException {
+        Python.assumeInstalled();
         Files.writeString(folder.resolve("burst.py"), """
                 import json, sys
                 def send(dest, body):
@@ -408,6 +417,7 @@ class SimulationProbeTest {
 
     @Test
     void nodesThatAnswerEachOtherWithoutEndAreLeftToRealTime() throws IOException {
+        Python.assumeInstalled();
         Files.writeString(folder.resolve("chatty.py"), """
                 import json, sys
                 def send(src, dest, body):
@@ -432,6 +442,7 @@ class SimulationProbeTest {
 
     @Test
     void aFloodThatHasUsedUpTheMessagesOfALevelFailsItWithoutRealTime() throws IOException {
+        Python.assumeInstalled();
         Files.writeString(folder.resolve("flood.py"), """
                 import json, sys
                 def line(dest, **body): return json.dumps({"src": me, "dest": dest, "body": body}) + "\\n"
@@ -469,6 +480,7 @@ class SimulationProbeTest {
     /** As Java's Random and many programs in Go and C++ do. All nodes start at once, and some of them again. */
     @Test
     void randomNumbersFromTheClockDifferOnEachNodeAndAfterEachStart() throws IOException {
+        Python.assumeInstalled();
         Files.writeString(folder.resolve("dice.py"), """
                 import json, random, sys, time
                 dice = random.Random(time.time_ns())
@@ -486,6 +498,7 @@ class SimulationProbeTest {
     /** Whether a program can be simulated is tried with one node first. */
     @Test
     void aNodeThatNeedsNeighboursIsSimulated() throws IOException {
+        Python.assumeInstalled();
         Files.writeString(folder.resolve("social.py"), Python.ECHO.replace("    body[\"in_reply_to\"]",
                 "    if body[\"type\"] == \"init\": friend = body[\"node_ids\"][1]\n    body[\"in_reply_to\"]"));
         String echo = valid("python3 social.py", List.of("-w", "echo", "--node-count", "2", "--time-limit", "1")).out();
@@ -495,6 +508,7 @@ class SimulationProbeTest {
     /** Killing the node ends its turn. The simulator must not then go on with the test, which would never end. */
     @Test
     void theSimulatorStopsWhenItHasGivenUpOnANode() throws InterruptedException {
+        Python.assumeInstalled();
         Path library = new ShimBuild(Contexts.in(folder), Contexts.cache(Contexts.installation().cache())).library()
                 .file();
         LaunchSpec launch = new LaunchSpec(List.of("python3", "-c", "while True: pass"), folder, System.getenv());
@@ -504,13 +518,14 @@ class SimulationProbeTest {
             simulator.complete(Thread.currentThread());
             return nodes.create(around);
         }), Duration.ofMillis(300));
-        assertTrue(player.play(Scripts.parse("any", ECHO, 1), Journal.NOBODY).gaveUp());
+        assertTrue(player.play(Scripts.parse(ECHO, 1), Journal.NOBODY).gaveUp());
         assertTrue(simulator.join().join(Duration.ofMinutes(1)));
     }
 
     /** Such as one that sends again whatever it could not write as JSON. */
     @Test
     void aThreadThatComputesWithoutEndIsLeftToRealTime() throws IOException {
+        Python.assumeInstalled();
         Files.writeString(folder.resolve("busy.py"), Python.ECHO.replace("import json, sys\n", """
                 import json, sys, threading, time
                 def compute():
@@ -524,6 +539,7 @@ class SimulationProbeTest {
 
     @Test
     void aNodeWhoseChildAnswersIsLeftToRealTime() throws IOException {
+        Python.assumeInstalled();
         Files.writeString(folder.resolve("child.py"), Python.ECHO);
         Files.writeString(folder.resolve("parent.py"), """
                 import subprocess, sys
@@ -539,6 +555,7 @@ class SimulationProbeTest {
     /** Scripts in Erlang and Elixir give their name to the virtual machine that runs them. */
     @Test
     void erlangIsKnownByItsFileAndLeftToRealTime() throws IOException {
+        Shell.assumeThereIs("bash");
         compile(List.of("cc", "-o", "beam.smp", "gossip.c", "-lpthread"));
         Files.writeString(folder.resolve("node.sh"), "exec -a my_node " + built.resolve("beam.smp") + "\n");
         Shell.Result result = valid("bash node.sh", brief(1));
@@ -548,6 +565,7 @@ class SimulationProbeTest {
 
     @Test
     void aNodeThatSpeaksWithAnotherProgramIsLeftToRealTime() throws IOException {
+        Python.assumeInstalled();
         Files.writeString(folder.resolve("connected.py"), """
                 import socket, sys
                 server = socket.create_server(("127.0.0.1", 0))

@@ -2,7 +2,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import module java.base;
 import bench.node.go.GoOverlay;
@@ -27,6 +26,7 @@ class PatchedGoBuildTest {
 
     /** The folders of all installations: the one on the PATH, those of Debian, and those of {@code go install}. */
     private static List<Path> installations() throws IOException {
+        Shell.assumeThereIs("go");
         Set<Path> found = new TreeSet<>();
         for (String parent : List.of("/usr/lib", "/usr/local", System.getProperty("user.home") + "/sdk")) {
             try (DirectoryStream<Path> folders = Files.newDirectoryStream(Path.of(parent), "go{,-1.,1.}*")) {
@@ -42,7 +42,7 @@ class PatchedGoBuildTest {
             found.add(Path.of(onPath.out().strip()));
         }
         found.removeIf(go -> !Files.isExecutable(go.resolve("bin/go")) || !Files.exists(go.resolve("VERSION")));
-        assumeFalse(found.isEmpty(), "there is no Go");
+        MissingTool.skipUnless(!found.isEmpty(), "go");
         Set<Path> distinct = new TreeSet<>();
         for (Path go : found) {
             distinct.add(go.toRealPath()); // Debian's /usr/lib/go is a link

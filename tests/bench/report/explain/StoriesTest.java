@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.check.Status;
 import bench.history.History;
 import bench.report.explain.Hints;
 import bench.report.explain.Stories;
@@ -18,8 +19,11 @@ class StoriesTest {
     private static final int MOST_LINES = 8;
     private static final int MOST_HINTS = 2;
 
-    /** How many more seeds each script runs with. {@code EXPLAINED_SEEDS=50} searches longer. */
+    /** How many more failures of each script are explained. {@code EXPLAINED_SEEDS=50} searches longer. */
     private static final int MORE_SEEDS = Integer.parseInt(System.getenv().getOrDefault("EXPLAINED_SEEDS", "2"));
+
+    /** Some bugs show in only a few runs. */
+    private static final int MAX_SEEDS_PER_FAILURE = 50;
 
     /** A regular expression that the story of each script must match: the node, the message, the operations. */
     private static final Map<String, Pattern> CULPRITS = """
@@ -112,10 +116,18 @@ class StoriesTest {
     @ParameterizedTest
     @MethodSource("replicated")
     void theJournalProvesTheExplanationsOfOtherSeeds(Specimen broken) {
-        for (int i = 1; i <= MORE_SEEDS; i++) {
-            Specimen.Conviction other = broken.run(broken.conviction().options().seed() + i);
-            new Stories(broken.options().get(1), other.run().outcome().history(), other::replay)
-                    .tell(other.run().verdicts()).forEach(new JournalClaims(other.events())::check);
+        int failures = 0;
+        for (int i = 1; failures < MORE_SEEDS && i <= MORE_SEEDS * MAX_SEEDS_PER_FAILURE; i++) {
+            long seed = broken.conviction().options().seed() + i;
+            Specimen.Conviction other = broken.run(seed);
+            List<Story> stories = new Stories(broken.options().get(1), other.run().outcome().history(), other::replay)
+                    .tell(other.run().verdicts());
+            stories.forEach(new JournalClaims(other.events())::check);
+            if (other.run().ending() == Status.INVALID) {
+                assertFalse(stories.isEmpty(), "the failure of seed " + seed + " has no explanation");
+                failures++;
+            }
         }
+        assertTrue(failures > 0, "no other seed fails");
     }
 }

@@ -59,7 +59,11 @@ class RunBudgetTest {
             """)
     void aProcessFailsItsLevel(String tool, String extension, String level, String mode, String hint, String comment)
             throws IOException {
-        Shell.assumeThereIs(tool);
+        if (tool.equals("python3")) {
+            Python.assumeSimulated();
+        } else {
+            Shell.assumeThereIs(tool);
+        }
         assertFails(run("challenge " + level, extension, mode), hint, comment);
     }
 

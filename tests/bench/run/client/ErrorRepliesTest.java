@@ -31,7 +31,7 @@ class ErrorRepliesTest {
             recorder.add(0, Op.Type.INVOKE, process, words[1], value, null, List.of());
             recorder.add(1, error == null ? Op.Type.OK : Op.Type.INFO, process, words[1], value, error, List.of());
         }
-        TestOptions test = Scripts.parse("any", List.of("-w", workload, "--node-count", "2", "--concurrency", "2n"), 1);
+        TestOptions test = Scripts.parse(List.of("-w", workload, "--node-count", "2", "--concurrency", "2n"), 1);
         List<Violation> warnings = new LivenessChecker(recorder.history(), op -> test.settings().nodeOf(op.process()),
                 test.newWorkload().coordination()).warnings();
         assertEquals(List.of(said), Verdict.of(Map.of(), warnings).complaints());

@@ -236,7 +236,7 @@ class RequirementCheckerTest {
 
     @Test
     void requirementsAreRepeatedButNeitherNameATestNorReachUpstream() {
-        TestOptions test = Scripts.parse("any", List.of("-w", "echo", "--require", "safety,liveness"), 1);
+        TestOptions test = Scripts.parse(List.of("-w", "echo", "--require", "safety,liveness"), 1);
         assertTrue(CommandWriter.write(test, true, List.of(), List.of()).contains("liveness,safety"));
         assertFalse(CommandWriter.withoutSeed(test, List.of()).contains("--require"));
         assertFalse(CommandWriter.forMaelstrom(test, false, false, false).contains("--require"));
@@ -251,7 +251,7 @@ class RequirementCheckerTest {
     void aRunMayLeaveItsFaultUntested(String more, String gap) {
         String options = "-w echo " + more;
         Scripts.Run run = FakeNode.run(options, () -> new LazyCluster("echo", Habit.NONE));
-        assertEquals(Optional.ofNullable(gap), Coverage.gap(Scripts.parse("any", List.of(options.split(" ")), 1),
+        assertEquals(Optional.ofNullable(gap), Coverage.gap(Scripts.parse(List.of(options.split(" ")), 1),
                 run.outcome().history(), run.verdicts()));
     }
 }

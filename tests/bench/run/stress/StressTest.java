@@ -20,7 +20,7 @@ class StressTest {
             .filter(specimen -> specimen.name().equals("gossip_everything")).findFirst().orElseThrow();
 
     private static TestOptions test(String options, long seed) {
-        return Scripts.parse("any", List.of(options.split(" ")), seed);
+        return Scripts.parse(List.of(options.split(" ")), seed);
     }
 
     private static Scripts.Run run(TestOptions test, Journal journal) {

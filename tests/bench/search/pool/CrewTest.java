@@ -28,7 +28,7 @@ class CrewTest {
         Shell shell = Shell.in(folder).with(Context.JAVA_OPTIONS, ""); // not those of the suite
         return new Crew(Contexts.of(shell, System.out, System.err, 2, Context.NodeLimits.DEFAULT),
                 CommandLauncher.PROCESSES, List.of(Shell.program(folder.resolve("worker"), worker).toString()),
-                Variants.only(Scripts.parse("echo", List.of("-w", "echo"), 1)));
+                Variants.only(Scripts.parse(List.of("-w", "echo"), 1)));
     }
 
     /** Otherwise they still count as running, and the bench looks for them again when it ends. */

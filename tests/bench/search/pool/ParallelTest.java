@@ -17,8 +17,8 @@ class ParallelTest {
 
     @Test
     void partsThatRanOverSshAddUp() throws Exception {
-        assumeTrue(Files.isExecutable(SSHD), "there is no " + SSHD);
-        assumeTrue(Shell.in(folder).run("", "sh", "-c", "command -v parallel").status() == 0, "there is no parallel");
+        Shell.assumeThereIs("parallel", "ssh", "ssh-keygen");
+        MissingTool.skipUnless(Files.isExecutable(SSHD), SSHD.toString());
         int port = freePort();
         Process server = startServer(port);
         try {

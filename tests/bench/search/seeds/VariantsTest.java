@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The variants of a challenge ask no more than a correct script can give, and all faults occur. */
 class VariantsTest {
 
-    private static final TestOptions CHALLENGE = Scripts.parse("broadcast", List.of(("-w broadcast --node-count 25 "
+    private static final TestOptions CHALLENGE = Scripts.parse(List.of(("-w broadcast --node-count 25 "
             + "--rate 1000 --time-limit 20 --latency 100 --availability total --nemesis partition "
             + "--max-msgs-per-op 30 --max-median 400 --max-latency 600").split(" ")), 1);
     private static final Variants VARIANTS = Variants.of(CHALLENGE);
@@ -43,7 +43,7 @@ class VariantsTest {
 
     @Test
     void whatSomebodyHasChosenStays() {
-        TestOptions chosen = Scripts.parse("kafka", List.of("-w", "kafka", "--concurrency", "2n", "--rate", "0.5"), 1);
+        TestOptions chosen = Scripts.parse(List.of("-w", "kafka", "--concurrency", "2n", "--rate", "0.5"), 1);
         assertTrue(Variants.of(chosen).all().stream().allMatch(test -> test.settings().concurrency() == 10
                 && test.rate() == 0.5));
     }

@@ -81,7 +81,7 @@ class CounterexampleSearchTest {
     void onlyTheBuggyNodeFails(Specimen buggy) {
         Player player = Specimen.compiled().player(buggy.name());
         List<String> options = Stream.concat(buggy.options().stream(), Stream.of("--require", "liveness")).toList();
-        TestOptions plain = Scripts.parse(buggy.name(), options, 1);
+        TestOptions plain = Scripts.parse(options, 1);
         Stream<TestOptions> stressed = LongStream.range(1, FAILING_SEEDS)
                 .mapToObj(plain.stressed(1, plain.rate(), 1)::withSeed);
         List<RecordedRun> failures = Stream
@@ -103,7 +103,7 @@ class CounterexampleSearchTest {
     @MethodSource("rarelyFailing")
     void onlyTheBuggyNodeFailsWhatASearchFound(Specimen buggy) {
         Player player = rare.player(buggy.name());
-        TestOptions official = Scripts.parse(buggy.name(), buggy.options(), 1);
+        TestOptions official = Scripts.parse(buggy.options(), 1);
         SwarmPlan plan = new SwarmSearch(official, RunsPerWorkload.of(official, player), CostModel.IN_JVM).plan();
         RecordedRun large = IntStream.range(0, MAX_RANDOMIZED_RUNS).mapToObj(plan::run)
                 .map(test -> RecordedRun.of(test, player))
@@ -143,7 +143,7 @@ class CounterexampleSearchTest {
                     }));
                 }
                 """.formatted(failure), folder).player("tiring");
-        RecordedRun large = RecordedRun.of(Scripts.parse("tiring",
+        RecordedRun large = RecordedRun.of(Scripts.parse(
                 List.of("-w", "unique-ids", "--node-count", "1", "--time-limit", "20", "--require", "liveness"), 1),
                 player);
         assertEquals(List.of(anomaly), large.result().cause().anomalies());
@@ -164,7 +164,7 @@ class CounterexampleSearchTest {
 
     private RunResult shrunkRun(String statement) throws IOException {
         Player player = Scripts.compile("forgetful", FORGETFUL.formatted(statement), folder).player("forgetful");
-        TestOptions test = Scripts.parse("forgetful",
+        TestOptions test = Scripts.parse(
                 List.of("-w", "broadcast", "--node-count", "3", "--rate", "10", "--time-limit", "3"), 1);
         String stored = shrink(RecordedRun.of(test, player), player).orElseThrow();
         return player.play(Scripts.parse(Scripts.scenario(stored)), Journal.NOBODY);

@@ -22,8 +22,7 @@ class EarlySwarmTest {
     @BeforeAll
     static void needsTwoCoresAndPython() {
         assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "there is only one core");
-        assumeTrue(System.getProperty("os.name").equals("Linux"), "Python lives in virtual time on Linux only");
-        Python.assumeInstalled();
+        Python.assumeSimulated();
     }
 
     /** The official run would take hours, and nobody gets the same id as long as clients ask one after the other. */

@@ -51,7 +51,7 @@ class IdEntropyEstimatorTest {
     void theyAreProvenOnlyIfNothingButChanceKeepsThemApart(String folder, String name, Boolean areProven,
                                                            @TempDir Path classes) throws IOException {
         Path script = Shell.home().resolve("tests").resolve(folder).resolve(name + ".java");
-        TestOptions official = Scripts.parse(name, Catalogue.named("2").orElseThrow().options(), 1);
+        TestOptions official = Scripts.parse(Catalogue.named("2").orElseThrow().options(), 1);
         assertEquals(Optional.ofNullable(areProven), RunsPerWorkload.of(official,
                 Scripts.compile(List.of(script), classes).player(name)).shortIds().map(IdEntropyEstimator::areProven));
     }

@@ -45,8 +45,8 @@ class RunsPerWorkloadTest {
     @ValueSource(ints = {1, 2})
     void theOfficialTestRunsAgainAfterTheMix(int cores) throws InterruptedException {
         String wrong = WRONG.getFirst();
-        TestOptions official = Scripts.parse(wrong, Catalogue.named("7a").orElseThrow().options(), 1);
-        TestOptions harmless = Scripts.parse(wrong, List.of("-w", "lin-kv", "--node-count", "1", "--time-limit", "3000",
+        TestOptions official = Scripts.parse(Catalogue.named("7a").orElseThrow().options(), 1);
+        TestOptions harmless = Scripts.parse(List.of("-w", "lin-kv", "--node-count", "1", "--time-limit", "3000",
                 "--rate", "0.01", "--concurrency", "2n", "--without", "cas"), 1);
         SwarmSearch search = new SwarmSearch(official, new RunsPerWorkload(List.of(harmless), 1), CostModel.IN_JVM);
         try (SimulationPool pool = pool(cores, wrong)) {
@@ -75,7 +75,7 @@ class RunsPerWorkloadTest {
                     });
                 }
                 """, folder);
-        TestOptions official = Scripts.parse("ordered", List.of("-w", "echo", "--node-count", "2", "--rate", "100"), 1);
+        TestOptions official = Scripts.parse(List.of("-w", "echo", "--node-count", "2", "--rate", "100"), 1);
         SwarmSearch search = new SwarmSearch(official, RunsPerWorkload.of(official, ordered.player("ordered")),
                 CostModel.IN_JVM);
         try (SimulationPool pool = new SimulationPool(1, () -> ordered.player("ordered"))) {
@@ -87,8 +87,8 @@ class RunsPerWorkloadTest {
     @Test
     void runsAfterAFailureAreCanceled() throws InterruptedException {
         String wrong = WRONG.getFirst();
-        TestOptions official = Scripts.parse(wrong, Catalogue.named("7a").orElseThrow().options(), 1);
-        TestOptions endless = Scripts.parse(wrong, List.of("-w", "lin-kv", "--node-count", "1", "--time-limit",
+        TestOptions official = Scripts.parse(Catalogue.named("7a").orElseThrow().options(), 1);
+        TestOptions endless = Scripts.parse(List.of("-w", "lin-kv", "--node-count", "1", "--time-limit",
                 "1000000", "--rate", "100", "--concurrency", "2n"), 1);
         SwarmSearch search = new SwarmSearch(official,
                 new RunsPerWorkload(List.of(official.stressed(100, 100, 1), endless), 1), CostModel.MANAGED);
@@ -100,7 +100,7 @@ class RunsPerWorkloadTest {
     /** Otherwise each of them would wait for a stuck node. */
     @Test
     void earlyRunsEndWhenTheSimulatorGivesUp() throws InterruptedException {
-        TestOptions official = Scripts.parse("any", Catalogue.named("6a").orElseThrow().options(), 1);
+        TestOptions official = Scripts.parse(Catalogue.named("6a").orElseThrow().options(), 1);
         Player working = scripts.player(WRONG.getFirst());
         Player givingUp = new Player(working.nodes().madeBy(around -> {
             throw new SimulationAbortedException(around.id(), "cannot be simulated", null);
@@ -116,7 +116,7 @@ class RunsPerWorkloadTest {
     @CsvSource({"0, 7a", "1, 7b", "2, 7c", "3, 7d", "4, 8", "5, 9"})
     void aWrongNodeOfEachLevelBeyondIsConvicted(int index, String level) throws InterruptedException {
         String wrong = WRONG.get(index);
-        TestOptions official = Scripts.parse(wrong, Catalogue.named(level).orElseThrow().options(), 1);
+        TestOptions official = Scripts.parse(Catalogue.named(level).orElseThrow().options(), 1);
         SwarmSearch search = new SwarmSearch(official, RunsPerWorkload.of(official, scripts.player(wrong)),
                 CostModel.IN_JVM);
         try (SimulationPool pool = pool(1, wrong)) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SwarmPlanTest {
 
     private static TestOptions official(String level) {
-        return Scripts.parse("any", Catalogue.named(level).orElseThrow().options(), 1);
+        return Scripts.parse(Catalogue.named(level).orElseThrow().options(), 1);
     }
 
     @ParameterizedTest

@@ -2,7 +2,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import bench.base.Context;
@@ -92,8 +91,7 @@ class SwarmSearchTest {
     /** The topology comes late only under stress, and no scenario says when, if it has no operation. */
     @Test
     void aRunThatBreaksBeforeItsFirstOperationIsShownAsItIs() throws IOException {
-        Python.assumeInstalled();
-        assumeTrue(System.getProperty("os.name").equals("Linux"), "Python lives in virtual time on Linux only");
+        Python.assumeSimulated();
         Files.writeString(WORKPLACE.folder().resolve("hasty.py"), HASTY);
         Shell.Result result = MaelstromCommand.run(WORKPLACE.folder(), "test", "-w", "broadcast", "--node-count", "1",
                 "--time-limit", "5", "--rate", "10", "--bin", "python3 hasty.py", "--other-runs", "50");
@@ -120,7 +118,7 @@ class SwarmSearchTest {
                 void main() {
                     Maelstrom.serve(node -> node.on(Echo.class, it -> new EchoOk(it.echo(), "x".repeat(1 << 19))));
                 }""", folder);
-        TestOptions official = Scripts.parse("any", List.of("-w", "echo", "--node-count", "1", "--time-limit", "2"), 1);
+        TestOptions official = Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--time-limit", "2"), 1);
         RunsPerWorkload mix = new RunsPerWorkload(List.of(official.stressed(1, 20, 1)), 1);
         Set<Integer> counts = new HashSet<>();
         for (int cores : List.of(1, 3)) {
@@ -140,7 +138,7 @@ class SwarmSearchTest {
                 record Echo(Object echo) {}
                 record EchoOk(Object echo) {}
                 void main() { Maelstrom.serve(node -> node.on(Echo.class, it -> new EchoOk(it.echo()))); }""", folder);
-        TestOptions official = Scripts.parse("any", List.of("-w", "echo", "--node-count", "1", "--time-limit", "2"), 1);
+        TestOptions official = Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--time-limit", "2"), 1);
         SwarmSearch search = new SwarmSearch(official, new RunsPerWorkload(List.of(official), 1), CostModel.IN_JVM);
         try (SimulationPool pool = new SimulationPool(1, () -> scripts.player("plain"))) {
             search.playUntil(2, pool, (_, _) -> { });

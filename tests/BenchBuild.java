@@ -1,0 +1,23 @@
+import module java.base;
+
+/** Finds the compiled bench. {@code lib/bin/maelstrom} builds it if its sources have changed. */
+final class BenchBuild {
+
+    private static final Pattern PROPERTY = Pattern.compile("    bench\\.build = (.+)");
+
+    private BenchBuild() {
+    }
+
+    /** The folder with {@code bench.jar}. Empty if the build fails, which is explained on stderr. */
+    static Optional<Path> of(Path home) {
+        ProcessBuilder command = new ProcessBuilder(home.resolve("lib/bin/maelstrom").toString());
+        command.environment().put("MAELSTROM_JAVA_OPTIONS", "-Duser.language=en -XshowSettings:properties --dry-run");
+        try (BufferedReader output = command.redirectErrorStream(true).start().inputReader()) {
+            output.lines().takeWhile(line -> !line.equals("Property settings:")).forEach(System.err::println);
+            return output.readAllLines().stream().map(PROPERTY::matcher).filter(Matcher::matches)
+                    .map(found -> Path.of(found.group(1))).findFirst();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

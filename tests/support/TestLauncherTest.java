@@ -1,0 +1,88 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import module java.base;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+
+/** A run of the tests succeeds only if it has checked what it was asked to. */
+class TestLauncherTest {
+
+    private static final String SAMPLE = "sample";
+
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+
+    /** The input of the launcher under test. An IDE that finds this class does not run it. */
+    @EnabledIf("isLaunchedAsSample")
+    static class Sample {
+
+        static boolean isLaunchedAsSample(ExtensionContext context) {
+            return context.getConfigurationParameter(SAMPLE).isPresent();
+        }
+
+        @Test
+        void passes() {
+            assertEquals(2, 1 + 1);
+        }
+
+        @Test
+        void fails() {
+            assertEquals(3, 1 + 1);
+        }
+
+        @Test
+        void needsTool() {
+            Shell.assumeThereIs("sh", "no-such-tool");
+        }
+
+        @Test
+        void needsRoot() {
+            abort("there is no root");
+        }
+    }
+
+    private int launch(String methods, boolean requiresTools) {
+        return new TestLauncher(new PrintStream(printed, true), requiresTools).run(
+                LauncherDiscoveryRequestBuilder.request().selectors(selectClass(Sample.class))
+                        .configurationParameter(SAMPLE, "true"),
+                Stream.of(methods.split(" ")).map("TestLauncherTest#"::concat).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            passes              | false | 0 | 1 passed, 0 failed
+            passes fails        | false | 1 | 1 passed, 1 failed
+            passes pass         | false | 2 | There is no test TestLauncherTest#pass
+            passes needsTool    | false | 0 | no-such-tool: 1 in TestLauncherTest
+            passes needsTool    | true  | 1 | no test may be skipped for a missing tool
+            passes needsRoot    | true  | 0 | 1 passed, 0 failed, 1 skipped
+            needsTool needsRoot | false | 1 | No test has run
+            """)
+    void theStatusSaysWhetherTheNamedTestsWereChecked(String methods, boolean requiresTools, int status, String text) {
+        assertEquals(status, launch(methods, requiresTools), printed::toString);
+        assertTrue(printed.toString().contains(text), printed::toString);
+    }
+
+    @Test
+    void aFailureIsExplainedAtOnce() {
+        launch("fails", false);
+        assertTrue(printed.toString().lines().toList().get(1).endsWith("<3> but was: <2>"), printed::toString);
+    }
+
+    @Test
+    void onlyTheValue1RewritesExpectedResults() {
+        assertTrue(TestSwitch.REWRITE.isOn(Map.of("REWRITE", "1")));
+        assertFalse(TestSwitch.REWRITE.isOn(Map.of("REWRITE", "0")));
+        assertFalse(TestSwitch.REWRITE.isOn(Map.of("REWRITE", "")));
+        assertFalse(TestSwitch.REWRITE.isOn(Map.of()));
+        assertThrows(IllegalArgumentException.class, () -> TestSwitch.REWRITE.isOn(Map.of("REWRITE", "soak|why")));
+    }
+}
