@@ -20,6 +20,9 @@ class CpuActivityProbeTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void onlyAProcessThatComputesLooksSo(boolean asOnThisSystem) throws Exception {
+        if (!asOnThisSystem) {
+            Shell.assumeThereIs("ps");
+        }
         CpuActivityProbe looks = asOnThisSystem ? new CpuActivityProbe() : new CpuActivityProbe(folder, "ps");
         Process loops = new ProcessBuilder("sh", "-c", "while :; do :; done").start();
         Process sleeps = new ProcessBuilder("sleep", "1000").start();

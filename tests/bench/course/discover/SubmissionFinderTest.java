@@ -99,6 +99,7 @@ class SubmissionFinderTest {
             counter/cas/main.py counter/crdt/main.py  | counter/cas/main.py: 4, counter/crdt/main.py: 4
             """)
     void aNameWithALevelGetsOnlyThatLevel(String files, String levels) throws Exception {
+        Python.assumeInstalled();
         for (String name : files.split(" ")) {
             write(name, NODE.formatted(""));
         }
@@ -107,6 +108,7 @@ class SubmissionFinderTest {
 
     @Test
     void aProgramWithoutAWorkloadInItsNameIsProbed() throws Exception {
+        Python.assumeInstalled();
         write("main.py", NODE.formatted("echo_ok add_ok send_ok"));
         write("handlers/echo.py", "");
         write("kafka_5c.py", NODE.formatted("send_ok"));
@@ -117,6 +119,7 @@ class SubmissionFinderTest {
 
     @Test
     void aProgramThatCrashesOnItsOnlyWorkloadIsTestedOnIt() throws Exception {
+        Python.assumeInstalled();
         write("main.py", NODE.formatted("add_ok").replace("== 20", "== 21"));
         assertEquals("main.py: 4", find());
         write("main.py", NODE.formatted("") + "by_argument = ['add_ok', 'send_ok']");
@@ -125,6 +128,7 @@ class SubmissionFinderTest {
 
     @Test
     void aProgramThatNeedsPeersForInitIsTestedOnItsOnlyWorkload() throws Exception {
+        Python.assumeInstalled();
         write("main.py", NODE.formatted("txn_ok").replace("    kind =",
                 "    peer = message['body']['node_ids'][1]\n    kind ="));
         write("library.py", "import sys\ndef serve(): return sys.stdin, 'in_reply_to', 'init_ok', 'echo_ok'");
@@ -133,6 +137,7 @@ class SubmissionFinderTest {
 
     @Test
     void typeScriptInADenoProjectRunsOnDeno() throws Exception {
+        Python.assumeInstalled();
         write("deno.json", "{}");
         write("src/main.ts", NODE.formatted("echo_ok"));
         Shell.program(folder.resolve(".bin/deno"), "[ $1 = run ] && exec python3 \"$3\"");
@@ -144,6 +149,7 @@ class SubmissionFinderTest {
 
     @Test
     void typeScriptInABunProjectRunsOnBun() throws Exception {
+        Python.assumeInstalled();
         write("package.json", "{}");
         write("bun.lockb", "");
         write("main.ts", NODE.formatted("echo_ok"));
@@ -162,6 +168,7 @@ class SubmissionFinderTest {
 
     @Test
     void aProgramIsTestedWithEachArgumentThatChoosesAWorkload() throws Exception {
+        Python.assumeInstalled();
         write("main.py", """
                 import sys
                 reply = {"unique": "generate_ok", "kafka": "send_ok", "5c": "send_ok", "txn": "todo"}[sys.argv[1]]
@@ -172,6 +179,7 @@ class SubmissionFinderTest {
 
     @Test
     void theUsageMessageTellsTheOptionAndItsValuesAndNoOtherOptionIsTried() throws Exception {
+        Python.assumeInstalled();
         write("lib/options.py", """
                 import argparse
                 parser = argparse.ArgumentParser()
@@ -186,6 +194,7 @@ class SubmissionFinderTest {
 
     @Test
     void theExamplesOfALibraryAreItsSolutions() throws Exception {
+        Python.assumeInstalled();
         write("loop.py", "def run():\n" + NODE.formatted("add_ok").indent(4));
         write("examples/counter/main.py", "import loop\nloop.run()");
         assertEquals("examples/counter/main.py: 4", find());
@@ -195,6 +204,7 @@ class SubmissionFinderTest {
 
     @Test
     void eachLanguageHasItsOwnSolutionsAndOtherNodesAreNamed() throws Exception {
+        Python.assumeInstalled();
         Shell.program(folder.resolve(".bin/ruby"), "exec python3 \"$1\"");
         for (String name : List.of("kafka.py", "kafka_5c.py", "old/kafka.py", "ruby/src/kafka.rb", "g_set.py")) {
             write(name, NODE.formatted("send_ok"));
@@ -206,6 +216,7 @@ class SubmissionFinderTest {
 
     @Test
     void anEntryPointInBinMayLeaveTheProtocolToLib() throws Exception {
+        Python.assumeInstalled();
         write("lib/loop.py", NODE.formatted("add_ok"));
         write("bin/server", "#!/usr/bin/env python3\nexec(open('lib/loop.py').read())");
         assertEquals("bin/server: 4", find());
@@ -213,6 +224,7 @@ class SubmissionFinderTest {
 
     @Test
     void goFilesThatThePackageDoesNotUseGetNoLevel() throws Exception {
+        Python.assumeInstalled();
         Shell.assumeThereIs("go");
         write("main.go", """
                 package main
@@ -234,6 +246,7 @@ class SubmissionFinderTest {
 
     @Test
     void aGradleLauncherIsFoundBesideAModuleNamedMaelstromAndGetsANewerJava() throws Exception {
+        Python.assumeInstalled();
         write(".bin/node", NODE.formatted("add_ok"));
         write("build/install/app/lib/maelstrom.jar", "");
         Shell.program(folder.resolve("build/install/app/bin/app"),
@@ -252,6 +265,7 @@ class SubmissionFinderTest {
 
     @Test
     void transactionsOnListsAreNoSolutionForRegisters() throws Exception {
+        Python.assumeInstalled();
         String node = NODE.formatted("txn_ok").replace("in_reply_to=", "txn=[[], ['r', 1, [7]]], in_reply_to=");
         write("datomic.py", node);
         write("store.py", node.replace("[7]", "[7] if 'append' in line else 7"));
@@ -261,6 +275,7 @@ class SubmissionFinderTest {
 
     @Test
     void upstreamsDemosMakeWayForTheAuthorsNodes() throws Exception {
+        Python.assumeInstalled();
         Shell.program(folder.resolve(".bin/ruby"), "exec python3 \"$1\"");
         write("demo/ruby/echo.rb", NODE.formatted("echo_ok"));
         assertEquals("demo/ruby/echo.rb: 1", find());
@@ -271,6 +286,7 @@ class SubmissionFinderTest {
 
     @Test
     void upstreamsDemosDoNotStandInForANodeThatCannotStart() throws Exception {
+        Python.assumeInstalled();
         write("demo/ruby/echo.rb", NODE.formatted("echo_ok"));
         write("mine/main.py", "#!/usr/bin/env mojo0\n" + NODE.formatted("add_ok")).toFile().setExecutable(true);
         assertEquals("", find());
@@ -278,6 +294,7 @@ class SubmissionFinderTest {
 
     @Test
     void upstreamsDemosDoNotStandInForAProjectThatFailsToLink() throws Exception {
+        Python.assumeInstalled();
         write("demo/ruby/echo.rb", NODE.formatted("echo_ok"));
         write("src/maelstrom/workload/echo.clj", "; echo_ok");
         write("node.c", "int main(void) { return serve(); }");
@@ -290,6 +307,7 @@ class SubmissionFinderTest {
 
     @Test
     void aScriptForAMissingVersionOfPythonRunsOnTheUsualOne() throws Exception {
+        Python.assumeInstalled();
         write("echo.py", "#!/usr/bin/env python3.0\n" + NODE.formatted("echo_ok")).toFile().setExecutable(true);
         for (String name : List.of("first.py", "second.py")) {
             write(name, "#!/usr/bin/env mojo0\n" + NODE.formatted("add_ok")).toFile().setExecutable(true);
@@ -302,6 +320,7 @@ class SubmissionFinderTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aBinaryFromAnotherLinuxMakesWayForAProgramThatRuns() throws Exception {
+        Python.assumeInstalled();
         Shell.assumeThereIs("cc");
         assertEquals(0, Shell.in(folder).run("int main(void) { return 0; }", "cc", "-x", "c", "-", "-o", "echo",
                 "-Wl,--dynamic-linker=/nix/none/ld.so").status());
@@ -323,12 +342,14 @@ class SubmissionFinderTest {
 
     @Test
     void aReplyWithAWrongIdStillShowsItsWorkload() throws Exception {
+        Python.assumeInstalled();
         write("main.py", NODE.formatted("echo_ok send_ok").replace("message[\"body\"][\"msg_id\"]", "1"));
         assertEquals("main.py: 1 5a 5b 5c", find());
     }
 
     @Test
     void anErrorInColourIsPreferredToItsBacktrace() throws Exception {
+        Python.assumeInstalled();
         write("main.py", "import sys # init_ok\nsys.exit('\\033[31merror\\033[0m: no module\\n  0: <unknown>')");
         find();
         assertEquals(List.of("main.py was not tested: it exits with status 1 as it starts: error: no module"), notes);
@@ -336,6 +357,7 @@ class SubmissionFinderTest {
 
     @Test
     void libIsSearchedOnlyIfThereIsNoOtherProgram() throws Exception {
+        Python.assumeInstalled();
         write("lib/counter.py", NODE.formatted("add_ok"));
         assertEquals("lib/counter.py: 4", find());
         write("echo.py", NODE.formatted("echo_ok"));
@@ -344,6 +366,7 @@ class SubmissionFinderTest {
 
     @Test
     void aPanicAtTheStartIsShownWithItsReason() throws Exception {
+        Python.assumeInstalled();
         Shell.program(folder.resolve("echo-node"), """
                 printf "thread 'main' panicked at src/main.rs:3:5:\\nno argument\\nnote: run with a backtrace\\n" >&2
                 exit 101""");
@@ -355,6 +378,7 @@ class SubmissionFinderTest {
 
     @Test
     void aCopyThatKeptItsOldNameGetsTheLevelOfItsFolder() throws Exception {
+        Python.assumeInstalled();
         write("kafka-a/echo.py", NODE.formatted("echo_ok send_ok"));
         write("counter/echo.py", NODE.formatted("echo_ok"));
         write("echo/unique_ids.py", NODE.formatted("echo_ok generate_ok"));
@@ -363,6 +387,7 @@ class SubmissionFinderTest {
 
     @Test
     void aStartScriptForAnotherMachineMakesWayForTheSource() throws Exception {
+        Python.assumeInstalled();
         Shell.program(folder.resolve("bin/echo-node"), "echo 'cannot open /Users/me/echo.py' >&2; exit 2");
         assertEquals("bin/echo-node: 1 refused", find());
         write("src/echo.py", NODE.formatted("echo_ok"));
@@ -373,6 +398,7 @@ class SubmissionFinderTest {
 
     @Test
     void aProgramIsNotBlamedForMissingArgumentsOrForAnotherOnesLock() throws Exception {
+        Python.assumeInstalled();
         String locking = "import fcntl, time\nlock = open('%s', 'w')\n".formatted(folder.resolve("lock"))
                 + "fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)\ntime.sleep(1)\n" + NODE.formatted("");
         write("echo.py", locking);
@@ -383,6 +409,7 @@ class SubmissionFinderTest {
 
     @Test
     void aProgramThatCrashesIsNotReplacedByAnOldAttempt() throws Exception {
+        Python.assumeInstalled();
         write("echo.py", "def main(:");
         write("old/echo.py", NODE.formatted("echo_ok"));
         assertEquals("echo.py: 1 refused", find());
@@ -390,6 +417,7 @@ class SubmissionFinderTest {
 
     @Test
     void aLibraryNamedAfterAWorkloadGetsNoLevel() throws Exception {
+        Python.assumeInstalled();
         write("kafka.py", "LOGS = {}");
         assertEquals("kafka.py: 5a 5b 5c refused", find());
         write("kafka_single_node.py", NODE.formatted("send_ok"));
@@ -398,6 +426,7 @@ class SubmissionFinderTest {
 
     @Test
     void aScriptRunsWithoutTheInterpreterOfItsAuthor() throws Exception {
+        Python.assumeInstalled();
         Shell.program(folder.resolve(".bin/venv-python"), "echo 'no such environment' >&2; exit 1");
         write("echo.py", "#!/usr/bin/env venv-python\n" + NODE.formatted("echo_ok")).toFile().setExecutable(true);
         assertEquals("echo.py: 1", find());
@@ -407,6 +436,7 @@ class SubmissionFinderTest {
 
     @Test
     void aScriptWithRelativeImportsRunsAsAModule() throws Exception {
+        Python.assumeInstalled();
         write("src/nodes/loop.py", "def run():\n" + NODE.formatted("echo_ok").indent(4));
         write("src/nodes/echo.py", "from .loop import run\nrun()");
         assertEquals("src/nodes/echo.py: 1", find());
@@ -414,6 +444,7 @@ class SubmissionFinderTest {
 
     @Test
     void aDotnetProjectIsBuiltAndItsAssemblyIsProbed() throws Exception {
+        Python.assumeInstalled();
         write(".bin/node", NODE.formatted("add_ok"));
         Shell.program(folder.resolve(".bin/dotnet"), """
                 [ "$1" = build ] || exec python3 .bin/node
@@ -439,6 +470,7 @@ class SubmissionFinderTest {
 
     @Test
     void typeScriptIsCompiledIfThereIsNoTsx() throws Exception {
+        Python.assumeInstalled();
         write(".bin/compiled", NODE.formatted("add_ok"));
         Shell.program(folder.resolve(".bin/node"), "exec python3 \"$1\"");
         Shell.program(folder.resolve(".bin/npx"),
@@ -450,6 +482,7 @@ class SubmissionFinderTest {
 
     @Test
     void theModuleOfAnEntryPointIsNotCalledUntested() throws Exception {
+        Python.assumeInstalled();
         write("pyproject.toml", "[project.scripts]\nids = \"second:main\"");
         write("second.py", "def main():\n" + NODE.formatted("generate_ok").indent(4));
         assertEquals("pyproject.toml ids: 2", find());
@@ -469,6 +502,7 @@ class SubmissionFinderTest {
 
     @Test
     void librariesShareOneNote() throws Exception {
+        Python.assumeInstalled();
         write("main.py", NODE.formatted("echo_ok"));
         write("messages.py", "FIELD = 'in_reply_to'");
         write("protocol.py", "FIELD = 'in_reply_to'");
@@ -479,6 +513,7 @@ class SubmissionFinderTest {
 
     @Test
     void aScriptFindsALibraryAtTheTopOfItsRepository() throws Exception {
+        Python.assumeInstalled();
         write("maelstrom.py", "if __name__ != '__main__':\n" + NODE.formatted("generate_ok").indent(4));
         write("second/main.py", "import maelstrom # answers init_ok\n");
         assertEquals("second/main.py: 2", find());
@@ -486,6 +521,7 @@ class SubmissionFinderTest {
 
     @Test
     void aGradleProjectIsBuiltByItsWrapperAndItsClassesAreNoPrograms() throws Exception {
+        Python.assumeInstalled();
         write("build.gradle", "");
         write("src/main/java/app/Echo.java", "package app;\nrecord Echo(String echo) {}");
         write("src/main/java/app/Node.java", "package app;\nclass Node { void main() {} }");
@@ -554,6 +590,7 @@ class SubmissionFinderTest {
 
     @Test
     void aJarWithoutItsDependenciesMakesWayForOneWithThem() throws Exception {
+        Python.assumeInstalled();
         write(".bin/node", NODE.formatted("echo_ok"));
         Shell.program(folder.resolve(".bin/java"), """
                 case $2 in *-all.jar) exec python3 .bin/node; esac
@@ -568,6 +605,7 @@ class SubmissionFinderTest {
 
     @Test
     void aTestLineCountsBeforeTheFolderOfAPart() throws Exception {
+        Python.assumeInstalled();
         write("broadcast/part2.py", "# test: -w g-counter\n" + NODE.formatted("add_ok"));
         assertEquals("broadcast/part2.py: 4", find());
     }

@@ -110,6 +110,7 @@ class ProcessNodeTest {
 
     @Test
     void aPauseStopsAWrapperAndTheProgramBelowIt() throws Exception {
+        Shell.assumeThereIs("ps");
         start("echo $$ >&2; sh -c 'echo $$ >&2; read line; exit'; exit $?");
         await(() -> logged.size() == 2);
         node.pause();
