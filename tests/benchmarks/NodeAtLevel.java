@@ -28,7 +28,8 @@ record NodeAtLevel(Path file, Challenge challenge) {
         try {
             Path cache = Files.createTempDirectory("nodes");
             Runtime.getRuntime().addShutdownHook(new Thread(() -> FileTree.delete(cache)));
-            return new Engines(Contexts.builder(cache, Shell.home().resolve("lib/bin/jbang")), Optional.empty());
+            return new Engines(Contexts.builder(cache, Shell.home().resolve("lib/bin/jbang")), Optional.empty(),
+                    () -> { });
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,7 +3,6 @@ package bench.course;
 import module java.base;
 import bench.base.io.LenientText;
 import bench.base.shell.Words;
-import bench.course.Catalogue;
 import bench.program.ShellWords;
 import bench.workload.Workloads;
 

@@ -28,10 +28,6 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
 
     public static final List<String> NAMES = Stream.of(EngineKind.values()).map(EngineKind::toString).toList();
 
-    public Engines(Builder builder, Optional<Path> maelstrom) {
-        this(builder, maelstrom, () -> { });
-    }
-
     public Engines(Builder builder, Optional<Path> maelstrom, Runnable beforeRealTime) {
         this(builder, new SimEngine(new SimulationProbe(builder), new ScriptCache(), new FallbackPrinter()),
                 new LiveEngine(builder, _ -> { }, false),

@@ -2,7 +2,6 @@ package bench.engine;
 
 import module java.base;
 import bench.base.Context;
-import bench.engine.Engine.Request;
 import bench.engine.sim.NodeRuntime.PatchedGo;
 import bench.engine.sim.NodeRuntime.Preloaded;
 import bench.engine.sim.NodeRuntime.SharedJvm;

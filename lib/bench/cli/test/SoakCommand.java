@@ -21,6 +21,7 @@ import bench.engine.Engine.Request;
 import bench.net.nemesis.Faults;
 import bench.program.ShellWords;
 import bench.run.TestOptions;
+import bench.scenario.CommandReader;
 import bench.run.result.Reason;
 import bench.search.pool.Crew;
 import bench.search.seeds.Seeds;
@@ -179,7 +180,7 @@ public final class SoakCommand extends Subcommand {
             Optional<String> own = words.value("--bin");
             Optional<SequencedSet<String>> more = words.value(NEMESIS).map(SoakCommand::faults);
             Words test = new Words(challenge.options());
-            TestOptions level = TestCommand.parse(test.all());
+            TestOptions level = CommandReader.parse(test.all());
             more.ifPresent(faults -> faults.removeAll(level.nemesis()));
             String title = challenge.level() + " " + challenge.name() + own.map(bin -> ", " + bin).orElse("")
                     + more.map(faults -> faults.isEmpty() ? "" : ", with " + String.join(", ", faults))

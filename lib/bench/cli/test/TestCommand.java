@@ -29,7 +29,7 @@ public final class TestCommand extends Subcommand {
         return invocation.reportingErrors(invocation::name, () -> invocation.test(UnaryOperator.identity()));
     }
 
-    /** What the words after {@code test} say of a test. */
+    /** Unlike {@code CommandReader}, this takes all that a test line may have, such as {@code --engine}. */
     public static TestOptions parse(List<String> words) {
         TestFlags flags = new TestFlags();
         flags.parser().parseArgs(words.toArray(String[]::new));

@@ -27,10 +27,6 @@ public record Grader(Context context, CommandLauncher launcher, UnaryOperator<Te
     /** What a run of 200,000 operations needs, ten times those of an official one. */
     private static final long HEAP_BYTES_PER_TEST = 900_000_000;
 
-    public Grader(Context context) {
-        this(context, CommandLauncher.PROCESSES, UnaryOperator.identity());
-    }
-
     /** Finds and grades the programs in a folder. Runs and progress are stored there. */
     public Scorecard gradeRepository(Path top, GradeListener listener) throws IOException, InterruptedException {
         SubmissionFinder finder = finder(top);

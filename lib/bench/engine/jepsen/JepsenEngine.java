@@ -10,7 +10,6 @@ import bench.base.term.StatusLine;
 import bench.check.SafetyChecker;
 import bench.check.Status;
 import bench.check.Verdict;
-import bench.engine.Engine.Request;
 import bench.engine.Engine;
 import bench.engine.RunFlag;
 import bench.history.Event;
