@@ -6,7 +6,7 @@
 //
 //     lib/bin/jbang tests/benchmarks/SaveToResult.java [pairs, 15 by default]
 //
-// With --saves, it shows what a long session costs: live heap, threads, the size of store/, and CPU time while idle.
+// With --saves, it shows what a long session costs: heap, threads, the size of store/, and CPU time while idle.
 //
 //     lib/bin/jbang tests/benchmarks/SaveToResult.java --saves 200 3c broadcast.java
 
@@ -66,7 +66,7 @@ double median(List<Times> times, ToDoubleFunction<Times> part) {
 void longSession(Path file, String level, int saves) throws Exception {
     Process watch = start(file, "watch", level);
     await(watch, "Keys:");
-    IO.println("| saves | live heap (MB) | threads | store/ (MB) |");
+    IO.println("| saves | heap after a full GC (MB) | threads | store/ (MB) |");
     IO.println("| ---: | ---: | ---: | ---: |");
     for (int i = 1; i <= saves; i++) {
         save(watch, file);

@@ -87,7 +87,7 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
         } else if (needs.isPresent()) {
             limited(name, maelstrom.get() + "\n" + needs.get(), loss);
         } else {
-            works(name, maelstrom.get() + ", with gnuplot and dot");
+            works(name, maelstrom.get() + ", with gnuplot, git and dot");
         }
     }
 
