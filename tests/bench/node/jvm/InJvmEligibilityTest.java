@@ -19,6 +19,7 @@ class InJvmEligibilityTest {
 
     @Test
     void whatOnlyAProcessCanDoWorksOnSim() throws IOException {
+        Shell.assumeThereIs("cc");
         Files.writeString(folder.resolve("own.java"), """
                 //JAVA 25+
                 //PREVIEW

@@ -94,7 +94,7 @@ class ProcessNodeTest {
     /** Nobody takes what it has read, because the loop does not run. */
     @Test
     void noThreadWaitsForALoopThatHasStopped() throws Exception {
-        start("yes");
+        start("while echo y; do :; done");
         await(() -> threads().anyMatch(thread -> thread.getState() == Thread.State.WAITING
                 && thread.getName().endsWith("stdout")));
         List<Thread> threads = threads().toList();
@@ -110,7 +110,6 @@ class ProcessNodeTest {
 
     @Test
     void aPauseStopsAWrapperAndTheProgramBelowIt() throws Exception {
-        Shell.assumeThereIs("ps");
         start("echo $$ >&2; sh -c 'echo $$ >&2; read line; exit'; exit $?");
         await(() -> logged.size() == 2);
         node.pause();
@@ -121,6 +120,7 @@ class ProcessNodeTest {
 
     /** The states of these processes: T for stopped, S for waiting. */
     private static Set<String> states(List<String> pids) throws IOException {
+        Shell.assumeThereIs("ps");
         String states = new String(new ProcessBuilder("ps", "-o", "state=", "-p", String.join(",", pids)).start()
                 .getInputStream().readAllBytes());
         return Arrays.stream(states.split("\\s+")).collect(Collectors.toSet());
@@ -132,8 +132,8 @@ class ProcessNodeTest {
      */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            trap '' TERM; for i in $(seq 200); do (sleep 3600 & echo $! >&2); done; sleep 3600 | 200
-            sleep 3600 & echo $! >&2                                                           | 1
+            trap '' TERM; i=0; while [ $((i += 1)) -le 200 ]; do (sleep 3600 & echo $! >&2); done; sleep 3600 | 200
+            sleep 3600 & echo $! >&2                                                                          | 1
             """)
     void whatANodeHasStartedDoesNotOutliveIt(String command, int children) throws Exception {
         assumeTrue(Files.exists(Path.of("/proc/self/environ")), "only Linux tells what has left a process's tree");
