@@ -5,10 +5,12 @@ import bench.base.text.Nouns;
 import bench.check.Checker;
 import bench.check.DurabilityChecker;
 import bench.check.SafetyChecker;
+import bench.check.Violation;
 import bench.check.linear.FailedCasChecker;
 import bench.check.linear.Linearizable;
 import bench.check.linear.RegisterCall;
 import bench.check.liveness.Coordination;
+import bench.history.History;
 import bench.history.Op;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -142,8 +144,18 @@ public record LinKv(Settings settings) implements Workload {
 
     @Override
     public SafetyChecker safetyChecker() {
-        return SafetyChecker.of(history -> DurabilityChecker.unwritten(history)
-                .or(() -> DurabilityChecker.forgotten(history)).or(() -> FailedCasChecker.in(history)));
+        return SafetyChecker.of(history -> DurabilityChecker.unwritten(history).or(() -> wrongNegativeAnswer(history)));
+    }
+
+    /** A missing key and a failed comparison are answers, unless the history proves one of them wrong. */
+    @Override
+    public Set<String> mayAlwaysFailInScenario(History history) {
+        return wrongNegativeAnswer(history).isPresent() ? Set.of()
+                : history.clientOps().filter(RegisterCall::isNegativeAnswer).map(Op::f).collect(Collectors.toSet());
+    }
+
+    private static Optional<Violation> wrongNegativeAnswer(History history) {
+        return DurabilityChecker.forgotten(history).or(() -> FailedCasChecker.in(history));
     }
 
     @Override

@@ -112,6 +112,11 @@ public interface Workload {
         return Set.of();
     }
 
+    /** The kinds that need not succeed in a scenario, which may be too short to give each one a chance. */
+    default Set<String> mayAlwaysFailInScenario(History history) {
+        return mayAlwaysFail();
+    }
+
     /**
      * The kinds of randomized runs that show a buggy node soonest. Each gets the same share of a search, and a slow
      * node gets only the first few, so these should differ most. Most are short, because a run costs what it takes to

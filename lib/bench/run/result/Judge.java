@@ -9,9 +9,7 @@ import bench.check.Stats;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
-import bench.check.linear.RegisterCall;
 import bench.history.History;
-import bench.history.Op;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
 import bench.run.TestOptions;
@@ -66,19 +64,11 @@ public final class Judge {
     public static Map<String, Verdict> judge(TestOptions options, History history) {
         Workload workload = options.newWorkload();
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        verdicts.put(STATS, check(new Stats(mayAlwaysFail(options, history)), history));
+        Set<String> exempt = options.hasPlan() ? workload.mayAlwaysFailInScenario(history) : workload.mayAlwaysFail();
+        verdicts.put(STATS, check(new Stats(exempt), history));
         verdicts.put("availability", check(Stats.availability(options.availability()), history));
         verdicts.put("workload", check(workload.checker(), history));
         return verdicts;
-    }
-
-    /** A scenario may be so short that every cas in it fails, or every read finds no key, even on a correct node. */
-    private static Set<String> mayAlwaysFail(TestOptions options, History history) {
-        Set<String> kinds = new HashSet<>(options.newWorkload().mayAlwaysFail());
-        if (options.hasPlan()) {
-            history.clientOps().filter(RegisterCall::isNegativeAnswer).map(Op::f).forEach(kinds::add);
-        }
-        return kinds;
     }
 
     /** What somebody must know who sees only that a run is valid, in a few words; empty if there is nothing. */

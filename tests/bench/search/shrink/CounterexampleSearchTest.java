@@ -151,6 +151,27 @@ class CounterexampleSearchTest {
     }
 
     @Test
+    void aCasThatNeverSucceedsKeepsTheWriteThatProvesItWrong() throws IOException {
+        Player player = Scripts.compile("refusing", """
+                record Write() {}
+                record WriteOk() {}
+                record Cas() {}
+                void main() {
+                    Maelstrom.serve(node -> {
+                        node.on(Write.class, _ -> new WriteOk());
+                        node.on(Cas.class, _ -> {
+                            throw new Maelstrom.RpcError(Maelstrom.Code.PRECONDITION_FAILED, "no");
+                        });
+                    });
+                }
+                """, folder).player("refusing");
+        RecordedRun large = RecordedRun.of(Scripts.parse(List.of("-w", "lin-kv", "--node-count", "1",
+                "--concurrency", "2n", "--time-limit", "5", "--rate", "50", "--without", "read"), 1), player);
+        assertEquals(List.of("never-succeeded"), large.result().cause().anomalies());
+        assertOnlyFailedBy(player, large, shrink(large, player).orElseThrow());
+    }
+
+    @Test
     void theExceptionStays() throws IOException {
         RunResult small = shrunkRun("if (request.message() == 3) throw new IllegalStateException()");
         assertTrue(small.history().clientOps().anyMatch(op -> op.error() instanceof OpError.Reply));
