@@ -15,8 +15,6 @@ import bench.history.format.Json;
  */
 public final class DurabilityChecker {
 
-    private static final int NO_SUCH_KEY = 20;
-
     /** A right node in a short run may miss a value a few times, such as while it waits for another node. */
     private static final int FEWEST_MISSES = 5;
 
@@ -53,7 +51,7 @@ public final class DurabilityChecker {
     }
 
     private static boolean foundNothing(History history, Op end) {
-        return end.error() instanceof OpError.Reply(int code, _) && code == NO_SUCH_KEY
+        return end.error() instanceof OpError.Reply(int code, _) && code == RegisterCall.NO_SUCH_KEY
                 || end.isOk() && end.f().equals("read") && RegisterCall.of(end).found() == null;
     }
 

@@ -1,6 +1,7 @@
 package bench.course;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.io.LenientText;
 import bench.base.io.Resource;
@@ -93,6 +94,13 @@ public final class Catalogue {
         /** The test that this node must pass. */
         public TestSpec spec(String bin) {
             return TestSpec.of(bin, test()).withLevel(level);
+        }
+
+        /** The test of a file on the bench's own engines, with the arguments that it gets at this level. */
+        public TestSpec benchSpec(Context context, String file, long seed) throws IOException {
+            TestSpec spec = spec(file);
+            return spec.withOptions(spec.options().withSeed(seed)).with(TestSpec.Rule.NO_UPSTREAM)
+                    .withArgs(optionsFor(context.home(), context.resolve(file)).args());
         }
 
         /** The official options, and after {@code --} the arguments that this program gets at this level. */

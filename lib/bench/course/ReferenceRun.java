@@ -17,9 +17,8 @@ public final class ReferenceRun {
 
     public static TestResult of(Context context, Catalogue.Challenge level, long seed)
             throws IOException, InterruptedException {
-        TestSpec spec = level.spec(context.home().resolve(level.script()).toAbsolutePath().toString())
-                .withOptions(level.test().withSeed(seed)).withArgs(level.words().args())
-                .with(Rule.NO_UPSTREAM, Rule.ONCE, Rule.NO_MEMORY);
+        String solution = context.home().resolve(level.script()).toAbsolutePath().toString();
+        TestSpec spec = level.benchSpec(context, solution, seed).with(Rule.ONCE, Rule.NO_MEMORY);
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
             return new TestService(context.in(scratch.path()).printingTo(OutputStream.nullOutputStream()))
                     .run(spec, TestListener.NONE);

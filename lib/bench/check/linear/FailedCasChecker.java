@@ -15,8 +15,6 @@ public final class FailedCasChecker {
 
     public static final String WRONG_CAS_FAILURE = "wrong-cas-failure";
 
-    private static final int PRECONDITION_FAILED = 22;
-
     private FailedCasChecker() {
     }
 
@@ -45,7 +43,8 @@ public final class FailedCasChecker {
     }
 
     private static boolean isMismatch(Op op) {
-        return op.f().equals("cas") && op.error() instanceof OpError.Reply(int code, _) && code == PRECONDITION_FAILED;
+        return op.f().equals("cas") && op.error() instanceof OpError.Reply(int code, _)
+                && code == RegisterCall.PRECONDITION_FAILED;
     }
 
     private static Object valueAfter(Op op) {

@@ -11,7 +11,6 @@ import bench.engine.RunFlag;
 import bench.program.BuildException;
 import bench.program.Program;
 import bench.program.discover.WatchedFiles;
-import bench.verify.TestSpec.Rule;
 import bench.verify.TestSpec;
 
 /** A level, and the name of the participant's file for it. The file may be missing. */
@@ -73,8 +72,7 @@ record Exercise(Context context, Challenge challenge, String fileName) {
     TestSpec spec(long seed, Set<RunFlag> flags) throws IOException {
         UsageException.require(Files.exists(file()),
                 fileName + " is missing. Restore it in your editor, or press c to create a starter.");
-        return challenge.spec(fileName).withOptions(challenge.test().withSeed(seed)).with(Rule.NO_UPSTREAM)
-                .withArgs(challenge.optionsFor(context.home(), file()).args()).withFlags(flags);
+        return challenge.benchSpec(context, fileName, seed).withFlags(flags);
     }
 
     /** The command that explains a run of the test, without the seed. */
