@@ -116,6 +116,22 @@ class LaunchersTest {
         assertTrue(result.err().contains("cannot download file:") && result.err().contains("picocli"), result.err());
     }
 
+    /** The socket only reserves a port, and refuses connections. */
+    @Test
+    void afterAFailedDownloadTheProxyIsNamedWithoutItsPassword() throws IOException {
+        try (Socket closed = new Socket()) {
+            closed.bind(new InetSocketAddress("127.0.0.1", 0));
+            String proxy = "127.0.0.1:" + closed.getLocalPort();
+            Shell.Result result = shell.with("XDG_CACHE_HOME", folder.resolve("cache"))
+                    .with("MAVEN_OPTS", "-Duser.home=.").with("JBANG_REPO", folder.resolve("none"))
+                    .with("no_proxy", "").with("NO_PROXY", "").with("https_proxy", "http://me:secret@" + proxy)
+                    .run("", smallBench(), "version");
+            assertEquals(255, result.status());
+            assertTrue(result.err().contains("through the proxy " + proxy), result.err());
+            assertFalse(result.err().contains("secret"), result.err());
+        }
+    }
+
     /** Nix's JDK for macOS has such a link. The heap is too small for the compiler, and the collector is not ours. */
     @Test
     void aNewJdkBehindALinkGetsANewBuildWhateverTheUsersMemoryOptions() throws IOException {
