@@ -2,7 +2,10 @@ import module java.base;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.core.util.JsonGeneratorDelegate;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
@@ -12,6 +15,7 @@ import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.TreeBuildingGenerator;
 
 /**
  * Everything a Maelstrom node needs besides its algorithm. A script says what it does with each type of message:
@@ -581,7 +585,7 @@ public final class Maelstrom {
         default <T> T update(Object key, T initial, UnaryOperator<T> change) {
             while (true) {
                 JsonNode answer = ask(new Read(key), Code.KEY_DOES_NOT_EXIST);
-                JsonNode from = answer == null ? JSON.valueToTree(initial) : answer.path("value");
+                JsonNode from = answer == null ? tree(initial) : answer.path("value");
                 // A copy: decode() returns a JsonNode as it is, a change may alter it, and cas needs the old value.
                 T to = change.apply(answer == null ? initial : decodeLike(initial, from.deepCopy()));
                 if (ask(new Cas(key, from, to, true), Code.PRECONDITION_FAILED) != null) {
@@ -642,7 +646,8 @@ public final class Maelstrom {
     private record Init(String nodeId, List<String> nodeIds) {}
     private record InitOk() {}
 
-    static final JsonMapper JSON = JsonMapper.builder() // ignores fields that the record lacks
+    /** Not final: a simulator gives each script a new one, so that no script inherits the caches of another. */
+    static volatile JsonMapper JSON = JsonMapper.builder() // ignores fields that the record lacks
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES) // that is, components of the record
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
@@ -663,7 +668,7 @@ public final class Maelstrom {
     /** Leaves out the fields that only the helper sets, and reports each value that is lost in this way. */
     private static ObjectNode body(Object message, BiConsumer<String, JsonNode> onLost) {
         ObjectNode body = JSON.createObjectNode().put("type", typeOf(message.getClass()));
-        ObjectNode fields = JSON.valueToTree(message);
+        ObjectNode fields = (ObjectNode) tree(message);
         for (String field : List.of("type", "msg_id", "in_reply_to")) {
             JsonNode value = fields.remove(field);
             if (value != null && !value.isNull() && !value.equals(body.get(field))) {
@@ -671,6 +676,33 @@ public final class Maelstrom {
             }
         }
         return body.setAll(fields);
+    }
+
+    /** Like {@code valueToTree}, which overflows the stack if a value contains itself. */
+    private static JsonNode tree(Object value) {
+        var tree = TreeBuildingGenerator.forSerialization(JSON._serializationContext(), JSON.getNodeFactory());
+        try {
+            JSON.writeValue(new DepthLimit(tree), value);
+            return tree.treeBuilt();
+        } catch (StreamConstraintsException e) {
+            throw new IllegalArgumentException(value.getClass().getSimpleName()
+                    + " has a value that contains itself, or is nested too deeply for JSON");
+        }
+    }
+
+    private static final class DepthLimit extends JsonGeneratorDelegate {
+        private DepthLimit(JsonGenerator tree) { super(tree, false); }
+        @Override public JsonGenerator writeStartArray(Object list, int size) { return deeper().writeStartArray(list); }
+        @Override public JsonGenerator writeStartObject(Object value) { return deeper().writeStartObject(value); }
+
+        private JsonGenerator deeper() {
+            int depth = 0;
+            for (var outer = streamWriteContext(); outer != null; outer = outer.getParent()) {
+                depth++;
+            }
+            streamWriteConstraints().validateNestingDepth(depth);
+            return delegate;
+        }
     }
 
     /** {@code read_ok} is {@code ReadOk}. */

@@ -51,12 +51,15 @@ public final class Script implements NodeFactory {
         this.shared = hasStaticState(classpath, loader) ? null : loader;
     }
 
-    /** The helper remembers the classes of all messages, and so would keep those of earlier versions of a script. */
+    /**
+     * Gives the helper a new mapper. The old one holds the classes of earlier scripts. It is not cleared, because that
+     * takes locks, which a script that overflowed its stack may have left held.
+     */
     private static void forgetEarlierScripts() {
         try {
             Field json = Class.forName("Maelstrom").getDeclaredField("JSON");
             json.setAccessible(true);
-            ((ObjectMapper) json.get(null)).clearCaches();
+            json.set(null, ((ObjectMapper) json.get(null)).rebuild().build());
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }

@@ -37,6 +37,20 @@ class ReloadTest {
         assertTrue(kept < VERSIONS, kept + " classes more after " + VERSIONS + " versions of a script that has 3");
     }
 
+    /** A stack overflow inside Jackson can leave this lock held by a thread that has ended. */
+    @Test
+    void aLockThatAnEarlierScriptLeftHeldBlocksNoLaterOne() throws Exception {
+        Object part = Maelstrom.JSON.getTypeFactory();
+        for (String name : List.of("_typeCache", "_map", "evictionLock")) {
+            Field field = part.getClass().getDeclaredField(name);
+            field.setAccessible(true);
+            part = field.get(part);
+        }
+        Thread.ofPlatform().start(((Lock) part)::lock).join();
+        Scripts.compile("echoing", TEXT.formatted(0), folder)
+                .assertValid("echoing", List.of("-w", "echo", "--node-count", "2", "--time-limit", "2"), 1);
+    }
+
     private void runVersions(int count) throws IOException {
         for (int version = 0; version < count; version++) {
             Scripts.compile("echoing", TEXT.formatted(version), folder)
