@@ -29,6 +29,9 @@ final class TestLauncher {
             "junit.jupiter.execution.timeout.default", "20 m",
             "junit.jupiter.execution.timeout.thread.mode.default", "SEPARATE_THREAD");
 
+    /** Longer than the slowest test takes on two slow cores. */
+    private static final Duration MAX_SILENCE = Duration.ofMinutes(3);
+
     private static final int FAILED = 1;
     private static final int BAD_ARGUMENTS = 2;
 
@@ -77,7 +80,7 @@ final class TestLauncher {
         }
         SummaryGeneratingListener results = new SummaryGeneratingListener();
         SkippedTests skipped = new SkippedTests();
-        launcher.execute(plan, results, skipped, new TestProgress(out));
+        launcher.execute(plan, results, skipped, new TestProgress(out), new SilenceWatchdog(out, MAX_SILENCE));
         return summarize(results.getSummary(), skipped);
     }
 

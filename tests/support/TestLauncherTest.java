@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import module java.base;
 import org.junit.jupiter.api.Test;
@@ -12,11 +13,13 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
 
 /** A run of the tests succeeds only if it has checked what it was asked to. */
 class TestLauncherTest {
 
     private static final String SAMPLE = "sample";
+    private static final CountDownLatch REPORTED = new CountDownLatch(1);
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
@@ -41,6 +44,11 @@ class TestLauncherTest {
         @Test
         void needsTool() {
             Shell.assumeThereIs("sh", "no-such-tool");
+        }
+
+        @Test
+        void hangs() throws InterruptedException {
+            assertTrue(REPORTED.await(10, TimeUnit.MINUTES));
         }
 
         @Test
@@ -75,6 +83,23 @@ class TestLauncherTest {
     void aFailureIsExplainedAtOnce() {
         launch("fails", false);
         assertTrue(printed.toString().lines().toList().get(1).endsWith("<3> but was: <2>"), printed::toString);
+    }
+
+    @Test
+    void aSilentRunSaysWhichTestWaitsWhere() {
+        PrintStream out = new PrintStream(printed, true) {
+            @Override
+            public void println(String report) {
+                super.println(report);
+                if (report.contains("Sample: hangs()") && report.contains("Sample.hangs(TestLauncherTest.java:")) {
+                    REPORTED.countDown();
+                }
+            }
+        };
+        LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
+                .selectors(selectMethod(Sample.class, "hangs")).configurationParameter(SAMPLE, "true").build(),
+                new SilenceWatchdog(out, Duration.ofMillis(200)));
+        assertEquals(0, REPORTED.getCount(), printed::toString);
     }
 
     @Test

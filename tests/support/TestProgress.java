@@ -62,7 +62,7 @@ final class TestProgress implements TestExecutionListener {
     }
 
     /** Class, method and arguments, as far as they fit into a line. */
-    private static String name(TestIdentifier test) {
+    static String name(TestIdentifier test) {
         String arguments = test.getDisplayName().replaceAll("\\s+|(\\\\n)+", " ");
         String name = switch (test.getSource().orElse(null)) {
             case MethodSource method when arguments.startsWith("[") ->
