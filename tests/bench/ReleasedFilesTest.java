@@ -7,7 +7,7 @@ import bench.base.Version;
 import bench.check.Status;
 import bench.cli.compare.Comparison;
 import bench.cli.compare.ComparisonTable;
-import bench.course.Progress;
+import bench.course.ProgressFiles;
 import bench.history.Journal;
 import bench.report.StoredRun;
 import bench.run.result.Reason;
@@ -123,8 +123,8 @@ class ReleasedFilesTest {
     @Test
     void passedLevelsStayPassed() throws IOException {
         runs(SECOND);
-        Progress.in(Contexts.in(folder)).withHint("3c", 2).keepIn(Contexts.in(folder));
-        assertEquals(Set.of("1", "2"), Progress.in(Contexts.in(folder)).passed().keySet());
+        new ProgressFiles(folder, _ -> { }).update(progress -> progress.withHint("3c", 2));
+        assertEquals(Set.of("1", "2"), new ProgressFiles(folder, _ -> { }).read().passed().keySet());
         assertTrue(Files.readString(folder.resolve("store/progress.json")).contains("\"version\" : 1"));
     }
 
@@ -132,7 +132,7 @@ class ReleasedFilesTest {
     @ValueSource(strings = {"", "\n", "null"})
     void anEmptyFileIsNoProgress(String text) throws IOException {
         Path file = Files.writeString(Files.createDirectory(folder.resolve("store")).resolve("progress.json"), text);
-        Progress.in(Contexts.in(folder)).withHint("3c", 2).keepIn(Contexts.in(folder));
+        new ProgressFiles(folder, _ -> { }).update(progress -> progress.withHint("3c", 2));
         assertTrue(Files.readString(file).contains("\"3c\" : 2"), "it is noted again");
     }
 
@@ -144,7 +144,7 @@ class ReleasedFilesTest {
             Files.copy(SECOND.resolve("stored/progress.json"), file, StandardCopyOption.REPLACE_EXISTING);
             replace(file, "\"last\" : \"2\"", damage);
             String before = Files.readString(file);
-            Progress.in(Contexts.in(folder)).withLast("1").keepIn(Contexts.in(folder));
+            new ProgressFiles(folder, _ -> { }).update(progress -> progress.withLast("1"));
             assertEquals(before, Files.readString(file));
         }
     }

@@ -5,6 +5,7 @@ import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.report.StoredRun;
 import bench.run.result.Figures;
+import bench.run.storage.OwnedRun;
 import bench.run.storage.Store;
 
 /**
@@ -33,7 +34,7 @@ public record RunRetention(Path store) {
     public void markPassed(Path run, String level) throws IOException {
         String mark = BEST + level;
         Files.writeString(run.resolve(mark), "");
-        List<Path> ranked = ownRuns().stream().filter(each -> Files.exists(each.resolve(mark)))
+        List<Path> ranked = ownRuns().stream().map(OwnedRun::folder).filter(each -> Files.exists(each.resolve(mark)))
                 .sorted(Comparator.comparing(RunRetention::metrics, BEST_FIRST)).toList();
         ranked.stream().skip(1).forEach(beaten -> FileTree.delete(beaten.resolve(mark)));
     }
@@ -42,25 +43,31 @@ public record RunRetention(Path store) {
     public void prune(Optional<Path> shown) {
         int count = 0;
         long totalBytes = 0;
-        for (Path run : ownRuns()) {
-            long bytes = size(run);
+        for (OwnedRun run : ownRuns()) {
+            long bytes = FileTree.size(run.folder());
             count++;
             totalBytes += bytes;
             boolean isRecent = count == 1 || count <= MAX_RECENT_RUNS && totalBytes <= MAX_RECENT_BYTES;
-            if (isRecent || shown.equals(Optional.of(run))) {
+            if (isRecent || shown.equals(Optional.of(run.folder()))) {
                 continue;
             }
-            if (children(run).noneMatch(file -> file.getFileName().toString().startsWith(BEST))) {
-                Store.delete(run);
+            if (!isBest(run.folder())) {
+                run.delete();
             } else if (bytes > MAX_BEST_BYTES) {
-                Store.deleteJournalAndLogs(run);
+                run.deleteJournalAndLogs();
             }
         }
     }
 
+    /** Whether {@code watch} keeps this run as the best of a level. */
+    public static boolean isBest(Path run) {
+        return FileTree.children(run).anyMatch(file -> file.getFileName().toString().startsWith(BEST));
+    }
+
     /** Newest first. */
-    private List<Path> ownRuns() {
-        return StoredRun.allIn(store).stream().map(StoredRun::folder).filter(Store::isDisposable).toList();
+    private List<OwnedRun> ownRuns() {
+        return StoredRun.allIn(store).stream().map(StoredRun::folder).filter(Store::isDisposable)
+                .flatMap(run -> OwnedRun.at(run).stream()).toList();
     }
 
     private static Figures metrics(Path run) {
@@ -69,14 +76,5 @@ public record RunRetention(Path store) {
         } catch (IOException | LenientText.Unreadable e) {
             return Figures.NONE; // a damaged run ranks last
         }
-    }
-
-    private static long size(Path path) {
-        return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) ? children(path).mapToLong(RunRetention::size).sum()
-                : path.toFile().length();
-    }
-
-    private static Stream<Path> children(Path folder) {
-        return Stream.ofNullable(folder.toFile().listFiles()).flatMap(Stream::of).map(File::toPath);
     }
 }

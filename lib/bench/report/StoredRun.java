@@ -2,6 +2,7 @@ package bench.report;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.io.FileTree;
 import bench.check.Status;
 import bench.history.Recording;
 import bench.history.format.EdnMap;
@@ -10,8 +11,8 @@ import bench.report.explain.Story;
 import bench.report.finding.Finding;
 import bench.report.finding.Findings;
 import bench.report.html.Report;
-import bench.run.storage.Store.StoredCommand;
 import bench.run.storage.Store;
+import bench.run.storage.Store.StoredCommand;
 
 /** The folder of a run that ended some time ago, on whichever engine: what it says of itself. */
 public record StoredRun(Path folder) {
@@ -45,8 +46,7 @@ public record StoredRun(Path folder) {
 
     /** Neither links nor hidden folders, in which the real Maelstrom works. None if nobody may look into this one. */
     private static Stream<Path> folders(Path folder) {
-        return Stream.ofNullable(folder.toFile().listFiles()).flatMap(Stream::of).map(File::toPath)
-                .filter(file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS))
+        return FileTree.children(folder).filter(file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS))
                 .filter(file -> !file.getFileName().toString().startsWith("."));
     }
 
@@ -87,6 +87,7 @@ public record StoredRun(Path folder) {
         all.write(folder);
         Report.write(bench.build(), folder, new FinishedRun(run.workload(), run.command(), run.results(), all),
                 stories.run, recording);
+        Store.stamp(folder);
     }
 
     /** A note if not all events of a run could be kept. */

@@ -2,8 +2,8 @@ package bench.verify;
 
 import module java.base;
 import bench.base.Context;
-import bench.engine.Engine.Request;
 import bench.engine.Engine;
+import bench.engine.Engine.Request;
 import bench.engine.RunFlag;
 import bench.engine.SimEngine;
 import bench.engine.sim.NodeRuntime;
@@ -12,6 +12,7 @@ import bench.history.Journal;
 import bench.report.StoredRun;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
+import bench.run.storage.Store;
 import bench.scenario.Scenario;
 import bench.scenario.Steps;
 import bench.search.RecordedRun;
@@ -110,6 +111,8 @@ public final class Investigation {
     }
 
     private void keep(Scenario scenario, Path file) throws IOException {
-        listener.on(new TestEvent.ScenarioStored(Files.writeString(file, scenario.write())));
+        Files.writeString(file, scenario.write());
+        Store.stamp(file.getParent());
+        listener.on(new TestEvent.ScenarioStored(file));
     }
 }

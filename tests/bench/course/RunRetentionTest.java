@@ -32,6 +32,29 @@ class RunRetentionTest {
     }
 
     @Test
+    void aRunThatWasMovedOrHasFilesOfTheUserStaysWhole() throws IOException {
+        Path moved = ownRun(0);
+        Path keep = Files.createDirectory(folder.resolve("store/keep"));
+        Set<Path> kept = new HashSet<>(Set.of(Files.move(moved, keep.resolve(moved.getFileName()))));
+        for (String name : List.of("notes.txt", "node-logs/notes.txt")) {
+            Path run = ownRun(0);
+            Files.writeString(run.resolve(name), "mine");
+            kept.add(run);
+        }
+        Path edited = ownRun(0);
+        Store.stamp(edited);
+        Files.setLastModifiedTime(Files.writeString(edited.resolve("shrunk.scenario"), "mine"),
+                FileTime.from(Instant.now().plusSeconds(60)));
+        kept.add(edited);
+        Store.stamp(ownRun(0));
+        for (int i = 0; i < 5; i++) {
+            kept.add(ownRun(0));
+        }
+        assertEquals(kept, prune(Optional.empty()));
+        assertEquals(kept.size(), kept.stream().filter(run -> Files.exists(run.resolve("journal.jsonl"))).count());
+    }
+
+    @Test
     void fewerLargeRunsStay() throws IOException {
         Path best = pass(ownRun(40), "3b", 2);
         ownRun(40);

@@ -16,4 +16,15 @@ public final class FileTree {
             // Clean-up must not replace the result of the work before it.
         }
     }
+
+    /** The bytes in a file, or in all readable files below a folder. */
+    public static long size(Path path) {
+        return !Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) ? path.toFile().length()
+                : children(path).mapToLong(FileTree::size).sum();
+    }
+
+    /** What is directly in a folder; nothing if the folder is missing or cannot be read. */
+    public static Stream<Path> children(Path folder) {
+        return Stream.ofNullable(folder.toFile().listFiles()).flatMap(Stream::of).map(File::toPath);
+    }
 }

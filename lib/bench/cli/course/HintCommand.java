@@ -6,6 +6,7 @@ import bench.cli.Subcommand;
 import bench.cli.options.Completions;
 import bench.course.Catalogue;
 import bench.course.Progress;
+import bench.course.ProgressFiles;
 import bench.report.FinishedRun;
 import bench.report.StoredRun;
 import picocli.CommandLine.Command;
@@ -22,10 +23,10 @@ public final class HintCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
-        Progress progress = Progress.in(context());
+        ProgressFiles progress = Levels.progress(context());
         Optional<StoredRun> latest = StoredRun.latest(context().absoluteFolder().resolve("store"));
         Optional<FinishedRun> failure = latest.isEmpty() ? Optional.empty() : failureOf(latest.get());
-        Optional<Catalogue.Challenge> challenge = level == null ? suggested(latest, failure, progress)
+        Optional<Catalogue.Challenge> challenge = level == null ? suggested(latest, failure, progress.read())
                 : Optional.of(Catalogue.require(level));
         HintPrinter printer = new HintPrinter(context());
         failure.filter(run -> challenge.isEmpty() || challenge.get().workload().equals(run.workload()))

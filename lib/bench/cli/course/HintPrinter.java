@@ -3,7 +3,7 @@ package bench.cli.course;
 import module java.base;
 import bench.base.Context;
 import bench.course.Lesson;
-import bench.course.Progress;
+import bench.course.ProgressFiles;
 import bench.report.explain.Story;
 
 /** Prints the advice for a failure, and the hints of a level one at a time. */
@@ -14,14 +14,14 @@ public record HintPrinter(Context context) {
     }
 
     /** Prints the next hint, and records that in the folder's progress. After the last one, prints all. */
-    public void next(String level, Progress progress) {
+    public void next(String level, ProgressFiles progress) {
         Lesson lesson = Lesson.of(level);
-        int shown = progress.hints().getOrDefault(level, 0);
+        int shown = progress.read().hints().getOrDefault(level, 0);
         List<String> hints = lesson.hints();
         if (shown < hints.size()) {
             print("Hint %d of %d for %s, %s:".formatted(shown + 1, hints.size(), level, lesson.title()),
                     hints.subList(shown, shown + 1));
-            progress.withHint(level, shown + 1).keepIn(context);
+            progress.update(before -> before.withHint(level, shown + 1));
         } else {
             print("All hints for %s, %s:".formatted(level, lesson.title()),
                     hints.stream().map(hint -> "- " + hint.indent(2).strip()).toList());

@@ -8,6 +8,7 @@ import bench.base.term.TerminalStream;
 import bench.course.Catalogue;
 import bench.course.Lesson;
 import bench.course.Progress;
+import bench.course.ProgressFiles;
 import bench.run.result.Figures;
 import bench.verify.TestResult;
 
@@ -24,7 +25,12 @@ public final class Levels {
     public Levels(Context context) {
         this.out = context.out();
         this.here = context.absoluteFolder();
-        this.progress = Progress.in(context);
+        this.progress = progress(context).read();
+    }
+
+    /** The progress of the working directory, whose problems are printed as notes. */
+    public static ProgressFiles progress(Context context) {
+        return new ProgressFiles(context.folder(), note -> context.out().println("Note        " + note));
     }
 
     /** All of them, in at most 100 columns. Those who have finished fly.io's are done, whatever comes after. */
@@ -81,7 +87,7 @@ public final class Levels {
 
     /** Saves how a script did at a level, and says what to do next. */
     public static void conclude(Context context, String level, Path script, TestResult result) {
-        Progress.save(context, level, script, result);
+        progress(context).update(progress -> progress.withResult(level, context.shown(script), result));
         if (!result.isValid()) {
             context.out().println("A hint: maelstrom hint " + level);
             return;

@@ -6,7 +6,9 @@ import module java.base;
 import bench.base.io.FileTree;
 import bench.base.text.Nouns;
 import bench.cli.Subcommand;
+import bench.course.RunRetention;
 import bench.report.StoredRun;
+import bench.run.storage.OwnedRun;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -14,9 +16,6 @@ import picocli.CommandLine.Option;
 /** {@code maelstrom clean}: deletes old runs, which can take hundreds of MB. */
 @Command(name = "clean", description = "Deletes all but the newest runs in store/, and prints their size on disk.")
 public final class CleanCommand extends Subcommand {
-
-    /** What a run's folder is called. Somebody may keep other things in {@code store/}. */
-    private static final Pattern TIME = Pattern.compile("\\d{8}T\\d{6}\\b.*");
 
     /** A run without an end that wrote something so recently may still go on. */
     private static final Duration LONGEST_SILENCE = Duration.ofMinutes(10);
@@ -26,18 +25,22 @@ public final class CleanCommand extends Subcommand {
     private int kept;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         requireRange("--keep", kept, 0, Integer.MAX_VALUE);
-        Path store = context().resolve("store");
-        List<StoredRun> runs = StoredRun.allIn(store).stream().filter(run -> TIME.matcher(run.name()).matches())
-                .toList();
-        List<StoredRun> old = runs.stream().skip(kept).filter(CleanCommand::isOver).toList();
-        String oldOnes = describe(old);
-        old.forEach(run -> FileTree.delete(run.folder()));
-        deleteDeadLinks(store);
+        List<StoredRun> runs = StoredRun.allIn(context().resolve("store")).stream()
+                .filter(run -> OwnedRun.isInPlace(run.folder())).toList();
+        List<Path> old = runs.stream().skip(kept).filter(CleanCommand::isOver).map(StoredRun::folder).toList();
+        List<OwnedRun> deleted = old.stream().filter(run -> !RunRetention.isBest(run))
+                .flatMap(run -> OwnedRun.at(run).stream()).toList();
+        String oldOnes = describe(deleted.stream().map(OwnedRun::folder).toList());
+        deleted.forEach(OwnedRun::delete);
         context().out().println("Deleted     " + oldOnes);
-        context().out().println("Kept        " + describe(runs.stream().filter(run -> Files.exists(run.folder()))
+        context().out().println("Kept        " + describe(runs.stream().map(StoredRun::folder).filter(Files::exists)
                 .toList()));
+        if (deleted.size() < old.size()) {
+            context().out().println("Note        that includes %s with files of yours, or with a level's best pass"
+                    .formatted(Nouns.count(old.size() - deleted.size(), "old run")));
+        }
         return ExitCode.OK;
     }
 
@@ -47,8 +50,8 @@ public final class CleanCommand extends Subcommand {
                 .allMatch(silent::isAfter);
     }
 
-    private static String describe(List<StoredRun> runs) {
-        long bytes = runs.stream().flatMap(CleanCommand::files).mapToLong(File::length).sum();
+    private static String describe(List<Path> runs) {
+        long bytes = runs.stream().mapToLong(FileTree::size).sum();
         return "%s, %.1f MB".formatted(Nouns.count(runs.size(), "run"), bytes / 1e6);
     }
 
@@ -57,17 +60,6 @@ public final class CleanCommand extends Subcommand {
             return files.map(Path::toFile).filter(File::isFile).toList().stream();
         } catch (IOException | UncheckedIOException e) {
             return Stream.of(); // somebody else deletes it, or owns it
-        }
-    }
-
-    /** {@code store/latest} and the like, which lead to a run. */
-    private static void deleteDeadLinks(Path store) throws IOException {
-        try (Stream<Path> links = Files.isDirectory(store) ? Files.walk(store, 2) : Stream.of()) {
-            for (Path link : links.filter(Files::isSymbolicLink).filter(Files::notExists).toList()) {
-                Files.delete(link);
-            }
-        } catch (UncheckedIOException e) {
-            // Nobody may look into a folder, such as one that root has made.
         }
     }
 }

@@ -6,9 +6,10 @@ import bench.base.io.LenientText;
 import bench.check.Status;
 import bench.cli.course.HintPrinter;
 import bench.cli.print.TestPrinter;
-import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
+import bench.course.Catalogue.Challenge;
 import bench.course.Progress;
+import bench.course.ProgressFiles;
 import bench.course.ReferenceRun;
 import bench.course.RunRetention;
 import bench.engine.RunFlag;
@@ -26,6 +27,7 @@ final class CourseSession implements WatchLoop.Session {
     private final WatchLoop loop;
     private final CoursePrinter printer;
     private final RunRetention retention;
+    private final ProgressFiles progress;
     /** All tests use one seed, so that two results differ only because of the edit between them. */
     private final long seed;
     private Exercise exercise;
@@ -40,8 +42,10 @@ final class CourseSession implements WatchLoop.Session {
         void run(String... arguments);
     }
 
-    CourseSession(Context context, Challenge first, Set<RunFlag> flags, Subcommands subcommands) {
+    CourseSession(Context context, ProgressFiles progress, Challenge first, Set<RunFlag> flags,
+                  Subcommands subcommands) {
         this.context = context;
+        this.progress = progress;
         this.flags = flags;
         this.subcommands = subcommands;
         this.loop = new WatchLoop(context, this);
@@ -68,7 +72,7 @@ final class CourseSession implements WatchLoop.Session {
         hasError = false;
         loop.cancelTasks();
         loop.watch(entered::watchedFiles);
-        Progress.in(context).withLast(entered.level()).keepIn(context);
+        progress.update(before -> before.withLast(entered.level()));
         printer.statement(entered);
         printer.testing(entered.fileName());
         TestService quiet = new TestService(context.printingTo(OutputStream.nullOutputStream()));
@@ -88,13 +92,12 @@ final class CourseSession implements WatchLoop.Session {
     }
 
     private void conclude(Exercise tested, TestResult result) {
-        Progress.save(context, tested.level(), tested.file(), result);
+        progress.update(before -> before.withResult(tested.level(), context.shown(tested.file()), result)
+                .withLast(exercise.level())); // the test may have ended just as another level was chosen
         if (tested.equals(exercise)) {
             last.ifPresent(before -> ChangePrinter.printMetrics(context.out(), before, result));
             last = Optional.of(result);
             hasError = false;
-        } else { // the test ended just as another level was chosen
-            Progress.in(context).withLast(exercise.level()).keepIn(context);
         }
         if (result.isValid() && result.store().isPresent()) {
             try {
@@ -119,7 +122,7 @@ final class CourseSession implements WatchLoop.Session {
                 printKeys();
             }
             case 'l' -> {
-                printer.levels(exercise, Progress.in(context));
+                printer.levels(exercise, progress.read());
                 choice = Optional.of("");
             }
             case 'c' -> subcommands.run("new", exercise.fileName(), "-w", exercise.challenge().workload());
@@ -139,7 +142,7 @@ final class CourseSession implements WatchLoop.Session {
             HintPrinter hints = new HintPrinter(context);
             last.filter(result -> !result.isValid())
                     .flatMap(result -> result.findings().explanations().stream().findFirst()).ifPresent(hints::advice);
-            hints.next(exercise.level(), Progress.in(context));
+            hints.next(exercise.level(), progress);
         }
         printKeys();
     }
@@ -167,7 +170,7 @@ final class CourseSession implements WatchLoop.Session {
     }
 
     private Optional<Progress.Pass> pass() {
-        return Optional.ofNullable(Progress.in(context).passed().get(exercise.level()));
+        return Optional.ofNullable(progress.read().passed().get(exercise.level()));
     }
 
     private void ifPassed(Consumer<Progress.Pass> action) {

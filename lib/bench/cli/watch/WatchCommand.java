@@ -3,10 +3,12 @@ package bench.cli.watch;
 import module java.base;
 import bench.base.UsageException;
 import bench.cli.Subcommand;
+import bench.cli.course.Levels;
 import bench.cli.options.Completions;
-import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
+import bench.course.Catalogue.Challenge;
 import bench.course.Progress;
+import bench.course.ProgressFiles;
 import bench.engine.RunFlag;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -27,16 +29,16 @@ public final class WatchCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Challenge first = level == null ? resumed() : Catalogue.require(level);
+        ProgressFiles progress = Levels.progress(context());
+        Challenge first = level == null ? resumed(progress.read()) : Catalogue.require(level);
         UsageException.require(Exercise.isWorkshop(context()),
                 "This is not a workshop folder. Make one: maelstrom init my-glomers; then run maelstrom watch in it");
         Set<RunFlag> flags = logsStderr ? Set.of(RunFlag.DISPOSABLE, RunFlag.LOG_STDERR) : Set.of(RunFlag.DISPOSABLE);
-        new CourseSession(context(), first, flags, spec.root().commandLine()::execute).run();
+        new CourseSession(context(), progress, first, flags, spec.root().commandLine()::execute).run();
         return ExitCode.OK;
     }
 
-    private Challenge resumed() {
-        return Optional.ofNullable(Progress.in(context()).last()).flatMap(Catalogue::named)
-                .orElse(Catalogue.levels().getFirst());
+    private static Challenge resumed(Progress progress) {
+        return Optional.ofNullable(progress.last()).flatMap(Catalogue::named).orElse(Catalogue.levels().getFirst());
     }
 }

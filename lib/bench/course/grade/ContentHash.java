@@ -8,7 +8,7 @@ import bench.program.discover.WatchedFiles;
 final class ContentHash {
 
     /** These change without an edit. */
-    private static final Set<String> LEFT_OUT = Set.of(".git", "__pycache__");
+    private static final Set<String> LEFT_OUT = Set.of(".git", ".maelstrom-progress", "__pycache__");
 
     /** More than a project with its dependencies has. A link may lead to a whole disk. */
     private static final int MAX_FILES = 50_000;

@@ -5,9 +5,9 @@ import static bench.base.UsageException.require;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.CommandLauncher;
-import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
-import bench.course.Progress;
+import bench.course.Catalogue.Challenge;
+import bench.course.ProgressFiles;
 import bench.course.discover.Submission;
 import bench.course.discover.SubmissionFinder;
 import bench.engine.EngineKind;
@@ -53,6 +53,7 @@ public record Grader(Context context, CommandLauncher launcher, UnaryOperator<Te
         listener.found(programs);
         List<SubmissionRunner> runners = programs.stream().map(program -> new SubmissionRunner(this, author, program))
                 .toList();
+        ProgressFiles progress = new ProgressFiles(context.folder(), _ -> { }); // a table has no notes
         List<Grade> grades = new ArrayList<>();
         try (LevelScheduler scheduler = new LevelScheduler(author instanceof Author.User ? testsAtOnce() : 1)) {
             List<SubmissionRunner.Pending> tests = Catalogue.challenges().stream().flatMap(level -> runners.stream()
@@ -60,8 +61,8 @@ public record Grader(Context context, CommandLauncher launcher, UnaryOperator<Te
             for (SubmissionRunner.Pending test : tests) {
                 Grade grade = test.await(context);
                 if (author instanceof Author.User && grade.result().hasBegun()) {
-                    Progress.save(context.printingTo(OutputStream.nullOutputStream()), grade.level().level(),
-                            grade.submission().file(), grade.result());
+                    progress.update(before -> before.withResult(grade.level().level(),
+                            context.shown(grade.submission().file()), grade.result()));
                 }
                 grades.add(grade);
                 listener.graded(grade);

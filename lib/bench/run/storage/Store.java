@@ -3,7 +3,6 @@ package bench.run.storage;
 import module java.base;
 import bench.base.Version;
 import bench.base.io.AtomicFile;
-import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.history.History;
 import bench.history.Op;
@@ -66,7 +65,12 @@ public final class Store {
 
     /** Makes {@code store/} in a folder, in which Git then sees nothing: a run can take hundreds of MB. */
     public static Path root(Path parent) throws IOException {
-        Path root = Files.createDirectories(parent.resolve("store"));
+        return ignoredFolder(parent.resolve("store"));
+    }
+
+    /** Makes a folder whose content Git ignores. */
+    public static Path ignoredFolder(Path folder) throws IOException {
+        Path root = Files.createDirectories(folder);
         String[] content = root.toFile().list();
         if (content != null && content.length == 0) { // somebody who deletes the file wants to keep runs in Git
             AtomicFile.write(root.resolve(".gitignore"), "*\n");
@@ -115,17 +119,9 @@ public final class Store {
         return Files.exists(run.resolve(DISPOSABLE + run.getFileName()));
     }
 
-    /** Deletes the folder of a run, and the links that then lead nowhere. */
-    public static void delete(Path run) {
-        FileTree.delete(run);
-        Stream.of("latest", "../latest", "../current").map(run::resolveSibling)
-                .filter(link -> Files.isSymbolicLink(link) && Files.notExists(link)).forEach(FileTree::delete);
-    }
-
-    /** Makes a run smaller. Its history, results and report stay. */
-    public static void deleteJournalAndLogs(Path run) {
-        FileTree.delete(new Store(run).journal());
-        FileTree.delete(run.resolve("node-logs"));
+    /** Records that the bench has finished writing into a run's folder. Later changes are the user's. */
+    public static void stamp(Path run) throws IOException {
+        Files.writeString(run.resolve(OwnedRun.STAMP), OwnedRun.placeOf(run));
     }
 
     public Path folder() {

@@ -4,9 +4,9 @@ import module java.base;
 import bench.base.Context;
 import bench.base.os.CommandLauncher;
 import bench.check.Status;
-import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
-import bench.course.Progress;
+import bench.course.Catalogue.Challenge;
+import bench.course.ProgressFiles;
 import bench.course.grade.Classroom;
 import bench.course.grade.Grade;
 import bench.course.grade.GradeListener;
@@ -53,7 +53,7 @@ class GraderTest {
         Scorecard card = new Grader(context(), CommandThread::start, QUICK).gradeRepository(folder, GradeListener.NONE);
         assertEquals(List.of(Grade.Mark.PASSED, Grade.Mark.NOT_RUN), card.grades().stream().map(Grade::mark).toList());
         assertEquals(List.of("1"), card.passed().stream().map(Challenge::level).toList());
-        assertEquals("echo.java", Progress.in(context()).passed().get("1").file());
+        assertEquals("echo.java", new ProgressFiles(context().folder(), _ -> { }).read().passed().get("1").file());
     }
 
     @Test
