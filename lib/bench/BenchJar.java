@@ -7,14 +7,25 @@ import javax.tools.ToolProvider;
 
 // Makes the bench's jar in a folder, with the libraries beside it:
 //
-//     java lib/bench/BenchJar.java lib FOLDER LIBRARIES
+//     java lib/bench/BenchJar.java lib FOLDER LOCAL_MAVEN_REPOSITORY
 //
 // JBang can do it, too, as the head of Bench.java says, but needs three times as long.
 
-void main(String[] args) throws IOException {
+/** A line of libraries.sha256: the checksum of a jar, and its path in a Maven repository. */
+record Library(String sha256, Path path) {
+
+    String coordinates() {
+        Path version = path.getParent();
+        Path artifact = version.getParent();
+        String group = artifact.getParent().toString().replace('/', '.');
+        return group + ":" + artifact.getFileName() + ":" + version.getFileName();
+    }
+}
+
+void main(String[] args) throws IOException, InterruptedException, NoSuchAlgorithmException {
     Path lib = Path.of(args[0]);
     Path folder = Path.of(args[1]);
-    List<Path> libraries = Stream.of(args[2].split(File.pathSeparator)).map(Path::of).toList();
+    List<Path> libraries = libraries(lib, Path.of(args[2]));
     Path classes = Files.createDirectories(folder.resolve("classes"));
     if (!compile(sources(lib), libraries, classes)) {
         System.exit(1);
@@ -26,6 +37,44 @@ void main(String[] args) throws IOException {
     }
     pack(classes, libraries, folder.resolve("bench.jar"));
     packHelper(lib.resolve("Maelstrom.java"), classes, folder.resolve("lib/helper.jar"));
+}
+
+/** The pinned jars, with verified checksums. JBang runs only if the local repository lacks one. */
+List<Path> libraries(Path lib, Path repository) throws IOException, InterruptedException, NoSuchAlgorithmException {
+    List<Library> pinned = Files.readAllLines(lib.resolve("bench/libraries.sha256")).stream()
+            .map(line -> line.split(" +")).map(fields -> new Library(fields[0], Path.of(fields[1]))).toList();
+    List<Path> local = pinned.stream().map(library -> repository.resolve(library.path)).toList();
+    List<Path> available = local.stream().allMatch(Files::exists) ? local : resolveWithJBang(lib, pinned);
+    List<Path> jars = new ArrayList<>();
+    for (Library library : pinned) {
+        Path jar = available.stream().filter(file -> file.endsWith(library.path)).findFirst()
+                .orElseThrow(() -> new IOException("JBang's class path lacks " + library.path + ": " + available));
+        byte[] digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar));
+        if (!HexFormat.of().formatHex(digest).equals(library.sha256)) {
+            fail("will not use " + jar + ": its checksum is wrong. Delete it, and try again");
+        }
+        jars.add(jar);
+    }
+    return jars;
+}
+
+/** JBang takes dependencies only along with a script; this one adds none. With --fresh, it retries earlier failures. */
+List<Path> resolveWithJBang(Path lib, List<Library> libraries) throws IOException, InterruptedException {
+    System.err.println("maelstrom: downloading the bench's libraries with JBang");
+    String coordinates = libraries.stream().map(Library::coordinates).collect(Collectors.joining(","));
+    Process jbang = new ProcessBuilder("sh", lib + "/bin/jbang", "--quiet", "--fresh", "info", "classpath",
+            "--deps-only", "--deps", coordinates, lib + "/bench/BenchJar.java")
+            .redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    String classpath = jbang.inputReader().readAllAsString().strip();
+    if (jbang.waitFor() != 0 || classpath.isEmpty()) {
+        fail("cannot download the libraries. For proxies, mirrors and offline use, see lib/docs/install.md");
+    }
+    return Stream.of(classpath.split(File.pathSeparator)).map(Path::of).toList();
+}
+
+void fail(String message) {
+    System.err.println("maelstrom: " + message);
+    System.exit(1);
 }
 
 /** The bench and the helper. */

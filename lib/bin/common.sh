@@ -68,25 +68,24 @@ find_proxy() {
   proxy="$proxy -Daether.connector.http.useSystemProperties=true" # for the library with which JBang downloads
 }
 
-# Downloads the jars that stdin lists into the folder $2, and prints their class path (see download/Download.java).
-# $1 is the java command of a JDK, and $3 a folder for the downloader's classes. The properties that the user gives to
-# Maven or JBang count here too, because they may name a proxy or a trust store.
-download() (
+# For a subshell that runs Maven or JBang. Sets `repository`, the local Maven repository. Each tool gets the properties
+# that the user gives to either, because they may name a proxy or a trust store.
+prepare_downloads() {
   use_own_memory_options
-  properties=$proxy
+  options="-XX:TieredStopAtLevel=1 $proxy"
   for option in ${MAVEN_OPTS:-} ${JBANG_JAVA_OPTIONS:-}; do
-    case $option in -D*) properties="$properties $option" ;; esac
+    case $option in -D*) options="$options $option" ;; esac
   done
-  # shellcheck disable=SC2086 # these are several options, or none
-  "$1" -XX:TieredStopAtLevel=1 $collector -m jdk.compiler/com.sun.tools.javac.Main -cp "$3" -d "$3" \
-    "${lib:?}"/bin/download/*.java >&2 &&
-    "$1" -XX:TieredStopAtLevel=1 $collector -XX:+DisplayVMOutputToStderr -Xlog:disable $properties -cp "$3" \
-      Download "$2"
-)
+  export MAVEN_OPTS="$options" JBANG_JAVA_OPTIONS="$options"
+  [ -w "$HOME" ] || export JBANG_DIR="${JBANG_DIR:-$cache/jbang}" JBANG_REPO="${JBANG_REPO:-$cache/repository}"
+  # shellcheck disable=SC2034 # the commands use it
+  repository=${JBANG_REPO:-$HOME/.m2/repository}
+}
 
 # Sets `user_options`, the JVM options in the environment, and `collector`, the option for the garbage collector that
 # starts fastest. A JVM refuses two collectors, so it is empty if the user may have chosen one, perhaps in a file of
 # options. $1 has further options of the user. Nodes follow the same rule: see GarbageCollector.java.
+# shellcheck disable=SC2034 # the commands use it
 choose_collector() {
   user_options="${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-} $1"
   case $user_options in

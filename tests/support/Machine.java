@@ -1,3 +1,5 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import module java.base;
 
 /** A machine without JBang: programs in the folder {@code bin} hide those of the real one. */
@@ -29,6 +31,23 @@ record Machine(Path folder) {
         Files.createFile(Files.createDirectories(home.resolve("lib")).resolve("modules"));
         Files.writeString(home.resolve("release"), "IMPLEMENTOR=\"x\"\nJAVA_VERSION=\"" + feature + ".0.1\"\n");
         return home;
+    }
+
+    /** The command of a clone whose bench is one small file, because building the whole one takes most of a minute. */
+    Path smallBench() throws IOException {
+        Path lib = folder.resolve("clone/lib");
+        assertEquals(0, shell().run("", "cp", "-R", BIN, Files.createDirectories(lib)).status());
+        Files.createFile(lib.resolve("Maelstrom.java"));
+        Path bench = Files.createDirectory(lib.resolve("bench"));
+        Files.copy(BIN.resolveSibling("bench/BenchJar.java"), bench.resolve("BenchJar.java"));
+        Files.write(bench.resolve("libraries.sha256"), Files.readAllLines(BIN.resolveSibling("bench/libraries.sha256"))
+                .stream().filter(line -> line.contains("picocli")).toList());
+        Files.writeString(bench.resolve("Bench.java"), """
+                void main(String... args) {
+                    IO.println("a small bench " + List.of(args));
+                }
+                """);
+        return lib.resolve("bin/maelstrom");
     }
 
     /** Runs commands of a shell that know the functions of {@code common.sh}. */

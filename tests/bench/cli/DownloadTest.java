@@ -3,45 +3,69 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import com.sun.net.httpserver.HttpHandler;
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The downloader in lib/bin/download, with local servers as mirrors and proxies. */
+/** How a clone gets JBang and its libraries. Each test has an empty home, few tools, and servers on loopback. */
 class DownloadTest {
 
-    private static final byte[] JAR = "a jar".getBytes();
-    private static final String LOGIN = "Basic " + Base64.getEncoder().encodeToString("me:secret".getBytes());
-    private static final InetSocketAddress ANY_PORT = new InetSocketAddress("127.0.0.1", 0);
-    private static final HttpHandler SERVES = exchange -> {
-        exchange.sendResponseHeaders(200, JAR.length);
-        exchange.getResponseBody().write(JAR);
-    };
+    private static final String VERSION = "0.132.1";
+    private static final String JBANG = "dev/jbang/jbang-cli/%1$s/jbang-cli-%1$s-all.jar".formatted(VERSION);
+    private static final String PICOCLI = "info/picocli/picocli/4.7.7/picocli-4.7.7.jar";
+    private static final String WAYS_OUT = "Install JBang or Maven, or take a release";
 
-    @TempDir
-    static Path classes;
+    /** The local repository of whoever runs the tests, which the mirror serves. */
+    private static Path upstream;
+    private static Path jbangJar;
+
     @TempDir
     Path home;
-    final List<HttpServer> servers = new ArrayList<>();
-    /** The path and the Authorization header of each. */
-    final List<String> requests = new CopyOnWriteArrayList<>();
+    Path repository;
+    Path maelstrom;
+    Machine machine;
+    Shell shell;
+    LoopbackMirror mirror;
 
     @BeforeAll
-    static void itCompilesForJava17() {
-        Path sources = Machine.BIN.resolve("download");
-        assertEquals(0, ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, "--release", "17",
-                "-Xlint:all", "-Werror", "-cp", sources.toString(), "-d", classes.toString(),
-                sources + "/Download.java"));
+    static void findWhatToServe(@TempDir Path folder) {
+        Shell user = new Machine(folder).shell();
+        String picocli = output(user.run("", Machine.BIN.resolve("jbang"), "--fresh", "info", "classpath",
+                "--deps-only", "info.picocli:picocli:4.7.7"));
+        upstream = Path.of(picocli.substring(0, picocli.indexOf(PICOCLI)));
+        jbangJar = Path.of(output(Machine.withCommon(user, "find_cache; ls \"$cache\"/jbang-" + VERSION + "-*/*.jar")));
+    }
+
+    @BeforeEach
+    void aFreshClone() throws Exception {
+        machine = new Machine(home);
+        maelstrom = machine.smallBench();
+        repository = Files.createDirectory(home.resolve(".m2")).resolve("repository");
+        mirror = new LoopbackMirror(upstream, home);
+        // Before the build, df fails, as in some containers. After it, there is no room for a start-up archive.
+        machine.program("bin/df", "[ -d cache/*/bench-* ] && echo && echo full 9 9 0 100% /");
+        install("awk", "cat", "cksum", "cp", "cut", "dirname", "env", "find", "grep", "ln", "ls", "mkdir", "mv", "ps",
+                "readlink", "rm", "sed", "sleep", "sort", "tail", "tr", "uname",
+                System.getProperty("os.name").startsWith("Mac") ? "shasum" : "sha256sum");
+        machine.program("bin/sh", "exec /bin/sh \"$@\"");
+        shell = Shell.in(home).with("HOME", home).with("PATH", home.resolve("bin"))
+                .with("JAVA_HOME", System.getProperty("java.home")).with("XDG_CACHE_HOME", home.resolve("cache"))
+                .with("JBANG_DIR", home.resolve(".jbang")).with("JBANG_REPO", repository)
+                .with("MAVEN_OPTS", "-Duser.home=" + home + " " + mirror.javaOptions());
+        for (String name : List.of("http_proxy", "https_proxy", "all_proxy", "no_proxy")) {
+            shell = shell.with(name, "").with(name.toUpperCase(Locale.ROOT), "");
+        }
+        settings("");
+        pin("release", mirror.releaseUrl());
     }
 
     @AfterEach
-    void stopServers() {
-        servers.forEach(server -> server.stop(0));
+    void stopServers() throws IOException {
+        mirror.close();
     }
 
     @Test
@@ -63,191 +87,161 @@ class DownloadTest {
     }
 
     @Test
-    void aJarIsDownloadedOnceAndAgainIfItIsDamaged() throws Exception {
-        settings(mirror(serve(SERVES) + "/maven"));
-        assertDownloads();
-        assertDownloads();
-        assertEquals(List.of("/maven/org/a.jar null"), requests);
-        Files.writeString(home.resolve("jars/a.jar"), "damaged");
-        assertDownloads();
+    void librariesInTheLocalRepositoryNeedNoTool() throws IOException {
+        store(PICOCLI, Files.readAllBytes(upstream.resolve(PICOCLI)));
+        assertBuilds();
+        assertEquals(List.of(), mirror.requests);
     }
 
     @Test
-    void mavensLocalCopyNeedsNoNetwork() throws Exception {
-        settings(mirror(serve(SERVES)));
-        Files.write(Files.createDirectories(home.resolve("local/org")).resolve("a.jar"), JAR);
-        assertDownloads();
-        assertEquals(List.of(), requests);
+    void aLibraryWithTheWrongChecksumIsNotUsed() throws IOException {
+        store(PICOCLI, "damaged".getBytes());
+        assertFails(PICOCLI + ": its checksum is wrong");
     }
 
     @Test
-    void theRepositoryIsTheOneThatMavenWouldChoose() throws Exception {
-        settings("""
-                <mirrors><mirror><mirrorOf>*</mirrorOf><url>%1$s/all</url></mirror>
-                <mirror><mirrorOf>central</mirrorOf><url>%1$s/central/</url></mirror></mirrors>
-                """.formatted(serve(SERVES)));
-        assertDownloads();
-        Files.delete(home.resolve("jars/a.jar"));
-        settings("""
-                <mirrors><mirror><mirrorOf>*, !central</mirrorOf><url>%1$s/others</url></mirror></mirrors>
-                <profiles><profile><id>work</id><repositories>
-                <repository><id>central</id><url>%1$s/profile</url></repository></repositories></profile></profiles>
-                <activeProfiles><activeProfile>work</activeProfile></activeProfiles>
-                """.formatted(serve(SERVES)));
-        assertDownloads();
-        assertEquals(List.of("/central/org/a.jar null", "/profile/org/a.jar null"), requests);
+    void theJBangOnThePathDownloadsLibrariesAlsoAfterAFailure() throws IOException {
+        machine.program("bin/jbang", "$JAVA_HOME/bin/java $JBANG_JAVA_OPTIONS -jar '" + jbangJar + "' \"$@\"");
+        mirror.isEmpty = true;
+        assertFails("info.picocli", "cannot download the libraries");
+        mirror.isEmpty = false;
+        assertBuilds();
     }
 
     @Test
-    void onlyTheMirrorGetsItsPassword() throws Exception {
-        String storage = serve(SERVES);
-        settings(login("${env.PASSWORD}") + mirror(serve(exchange -> {
-            exchange.getResponseHeaders().add("Location", storage + "/moved");
-            exchange.sendResponseHeaders(302, -1);
-        })));
-        assertDownloads();
-        assertEquals(List.of("/org/a.jar " + LOGIN, "/moved null"), requests);
+    void twoFirstRunsAtOnceTakeJBangFromTheLocalRepository() throws Exception {
+        store(JBANG, Files.readAllBytes(jbangJar));
+        pin("jar_sha256", sha256(Files.readAllBytes(jbangJar))); // the user's may be that of the release
+        Background.atOnce(2, _ -> shell.run("", maelstrom.resolveSibling("jbang"), "version"))
+                .forEach(run -> assertEquals(VERSION, output(run)));
+        assertEquals("jbang-" + VERSION + "-all", cached());
     }
 
-    /** The passwords are the output of Maven 3.8.7. */
-    @Test
-    void anEncryptedPasswordNeedsItsMasterPassword() throws Exception {
-        settings(login("{iefX13xqwdwHcMJA1iBgzSCmZcy5f3pVzveTGXk1MpU=}") + mirror(serve(SERVES)));
-        assertFails("cannot decrypt a password");
-        Files.writeString(home.resolve(".m2/settings-security.xml"),
-                "<settingsSecurity><master>{w/obNeXyQgYHsZ/VAz8ZvMo+lFP05Kb3WgpU6D3Bvws=}</master></settingsSecurity>");
-        assertDownloads();
-        assertEquals(List.of("/org/a.jar " + LOGIN), requests);
+    @ParameterizedTest
+    @CsvSource({"'', true", "mirror.test, false"})
+    void mavenAndJBangUseTheMirrorAndTheProxyVariables(String noProxy, boolean isProxied) throws IOException {
+        installMaven();
+        shell = shell.with("https_proxy", "http://127.0.0.1:" + mirror.proxyPort()).with("no_proxy", noProxy);
+        assertBuildsFromMirror(isProxied);
     }
 
     @Test
-    void aProxyGetsItsPasswordOnceAndIsNamedIfItRefuses() throws Exception {
-        try (ServerSocket proxy = new ServerSocket(0, 0, ANY_PORT.getAddress())) {
-            Thread.ofPlatform().daemon().start(() -> refuseAll(proxy));
-            String proxies = "<proxies><proxy><host>127.0.0.1</host><port>" + proxy.getLocalPort()
-                    + "</port><username>me</username><password>secret</password>%s</proxy></proxies>";
-            settings(proxies.formatted("") + mirror(serve(SERVES).replace("http:", "https:")));
-            assertFails("through the proxy 127.0.0.1:" + proxy.getLocalPort(), "put the proxy's password into");
-            assertEquals(List.of(LOGIN), requests);
-            settings(proxies.formatted("<nonProxyHosts>a|127.*</nonProxyHosts>") + mirror(serve(SERVES)));
-            assertDownloads();
+    void mavenAndJBangUseTheProxyPasswordOfTheManual() throws IOException {
+        installMaven();
+        String manual = Files.readString(Shell.home().resolve("lib/docs/install.md"));
+        settings(manual.replaceFirst("(?s).*(<proxies>.*</proxies>).*", "$1").replace("proxy.example", "127.0.0.1")
+                .replace("3128", String.valueOf(mirror.proxyPort())));
+        mirror.proxyLogin = "me:secret";
+        assertBuildsFromMirror(true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"curl", "curl unzip"})
+    void withoutMavenJBangComesFromItsRelease(String tools) throws Exception {
+        install(tools.split(" "));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            zip.putNextEntry(new ZipEntry("jbang-" + VERSION + "/bin/jbang.jar"));
+            Files.copy(jbangJar, zip);
         }
-    }
-
-    private void refuseAll(ServerSocket proxy) {
-        while (!proxy.isClosed()) {
-            try (Socket client = proxy.accept()) {
-                new BufferedReader(new InputStreamReader(client.getInputStream())).lines()
-                        .takeWhile(line -> !line.isEmpty()).filter(line -> line.matches("(?i)proxy-authorization.*"))
-                        .forEach(line -> requests.add(line.split(": ")[1]));
-                client.getOutputStream().write(
-                        "HTTP/1.0 407 Log in\r\nProxy-Authenticate: Basic realm=\"proxy\"\r\n\r\n".getBytes());
-            } catch (IOException | UncheckedIOException e) {
-                // the client has given up, or the test has ended
-            }
-        }
+        mirror.release = bytes.toByteArray();
+        pin("release_sha256", sha256(mirror.release));
+        assertBuilds();
+        assertTrue(Files.notExists(repository.resolve(JBANG)));
     }
 
     @Test
-    void theProxyInJavasPropertiesIsAsked() throws Exception {
-        settings(mirror(serve(exchange -> exchange.sendResponseHeaders(403, -1))));
-        assertDownloads("-Dhttp.proxyHost=127.0.0.1", "-Dhttp.proxyPort=" + URI.create(serve(SERVES)).getPort(),
-                "-Dhttp.nonProxyHosts=");
+    void aJBangWithTheWrongChecksumIsNotUsed() throws IOException {
+        install("curl");
+        mirror.release = "damaged".getBytes();
+        store(JBANG, mirror.release);
+        assertFails(JBANG + ": its checksum is wrong", mirror.releaseUrl() + ": its checksum is wrong", WAYS_OUT);
     }
 
     @Test
-    void aDroppedConnectionIsTriedAgain() throws Exception {
-        settings(mirror(serve(exchange -> {
-            exchange.sendResponseHeaders(200, JAR.length);
-            exchange.getResponseBody().write(JAR, 0, requests.size() == 1 ? 2 : JAR.length);
-            exchange.getResponseBody().flush();
-        })));
-        assertDownloads();
-        assertEquals(2, requests.size());
+    void withoutAnyToolTheWaysOutAreNamed() {
+        assertFails("without curl or wget", WAYS_OUT);
     }
 
     @Test
-    void eachFailureHasItsOwnReason() throws Exception {
-        for (Map.Entry<Integer, String> answer : Map.of(200, "its checksum is", 401, "the server's password",
-                404, "status 404").entrySet()) {
-            settings(mirror(serve(exchange -> exchange.sendResponseHeaders(answer.getKey(), -1))
-                    .replace("//", "//me:secret@")));
-            assertFails(answer.getValue());
-        }
-        stopServers();
-        assertFails("Is there a network?");
-        settings("\n<mirrors>");
-        assertFails("settings.xml:2: ");
-        settings(mirror("nexus"));
-        assertFails("the url of company is no https, http or file address");
+    void eachFailedSourceGivesItsReasonButNoPassword() throws IOException {
+        install("mvn", "curl");
+        mirror.isEmpty = true;
+        shell = shell.with("https_proxy", "http://me:secret@127.0.0.1:" + mirror.proxyPort());
+        assertFails("Maven failed: ", mirror.url(), "404", WAYS_OUT);
     }
 
     @Test
-    void aCertificateMustBeTrusted() throws Exception {
-        Path keys = home.resolve("keys.p12");
-        Shell.in(home).run("", System.getProperty("java.home") + "/bin/keytool", "-genkeypair", "-keyalg", "EC",
-                "-dname", "CN=mirror", "-ext", "san=ip:127.0.0.1", "-keystore", keys, "-storepass", "secret");
-        KeyManagerFactory managers = KeyManagerFactory.getInstance("PKIX");
-        managers.init(KeyStore.getInstance(keys.toFile(), "secret".toCharArray()), "secret".toCharArray());
-        SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(managers.getKeyManagers(), null, null);
-        HttpsServer server = HttpsServer.create(ANY_PORT, 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(tls));
-        settings(mirror("https://" + start(server, SERVES)));
-        assertFails("does not trust the server's certificate");
-        assertDownloads("-Djavax.net.ssl.trustStore=" + keys, "-Djavax.net.ssl.trustStorePassword=secret");
-    }
-
-    private String serve(HttpHandler handler) throws IOException {
-        return "http://" + start(HttpServer.create(ANY_PORT, 0), handler);
-    }
-
-    private String start(HttpServer server, HttpHandler handler) {
-        server.createContext("/", exchange -> {
-            try (exchange) {
-                requests.add(exchange.getRequestURI() + " " + exchange.getRequestHeaders().getFirst("Authorization"));
-                handler.handle(exchange);
-            }
-        });
-        server.start();
-        servers.add(server);
-        return "127.0.0.1:" + server.getAddress().getPort();
-    }
-
-    private static String mirror(String url) {
-        return "<mirrors><mirror><id>company</id><mirrorOf>*</mirrorOf><url>" + url + "</url></mirror></mirrors>";
-    }
-
-    private static String login(String password) {
-        return "<servers><server><id>company</id><username>me</username><password>%s</password></server></servers>"
-                .formatted(password);
-    }
-
-    private void settings(String content) throws IOException {
-        Files.writeString(Files.createDirectories(home.resolve(".m2")).resolve("settings.xml"),
-                "<settings xmlns='http://maven.apache.org/SETTINGS/1.0.0'>" + content + "</settings>");
-    }
-
-    private void assertDownloads(String... options) throws Exception {
-        Shell.Result result = download(options);
-        assertEquals("jars/a.jar\n", result.out(), result.err());
-        assertEquals(new String(JAR), Files.readString(home.resolve("jars/a.jar")));
-    }
-
-    private void assertFails(String... reasons) throws Exception {
-        Shell.Result result = download();
+    void aFullDiskIsReportedBeforeAnyDownload() throws IOException {
+        machine.program("bin/df", "echo Filesystem; echo //server/My Homes 100000 99000 3072 97% /home/my disk");
+        Shell.Result result = shell.run("", maelstrom.resolveSibling("jbang"), "version");
         assertEquals(1, result.status());
-        assertEquals(1, result.err().lines().count(), result.err());
+        assertTrue(result.err().matches(".*needs 40 MB, but 3 MB are free.*\n"), result.err());
+    }
+
+    /** Puts real tools on the PATH of the test. They themselves see the whole PATH. */
+    private void install(String... tools) throws IOException {
+        Shell.assumeThereIs(tools);
+        for (String tool : tools) {
+            machine.program("bin/" + tool, "PATH='" + System.getenv("PATH") + "'; exec " + tool + " \"$@\"");
+        }
+    }
+
+    /** Also lets the user's Maven download what the mirror must have for it. */
+    private void installMaven() throws IOException {
+        install("mvn");
+        synchronized (DownloadTest.class) {
+            output(Shell.in(home).run("", "mvn", "--quiet", "--file", Machine.BIN.resolve("jbang-pom.xml"),
+                    "-Djbang.version=" + VERSION, "-Dmaven.repo.local=" + upstream));
+        }
+    }
+
+    /** Changes a constant in the clone's lib/bin/jbang. */
+    private void pin(String name, String value) throws IOException {
+        Path script = maelstrom.resolveSibling("jbang");
+        String text = Files.readString(script);
+        assertTrue(text.contains("\n" + name + "="), name);
+        Files.writeString(script, text.replaceFirst("\n" + name + "=.*", "\n" + name + "=" + value));
+    }
+
+    private void store(String path, byte[] content) throws IOException {
+        Files.createDirectories(repository.resolve(path).getParent());
+        Files.write(repository.resolve(path), content);
+    }
+
+    private void settings(String proxies) throws IOException {
+        Files.writeString(home.resolve(".m2/settings.xml"), """
+                <settings>
+                  <mirrors><mirror><id>company</id><mirrorOf>central</mirrorOf><url>%s</url></mirror></mirrors>%s
+                </settings>""".formatted(mirror.url(), proxies));
+    }
+
+    private void assertBuilds() {
+        assertEquals("a small bench []", output(shell.run("", maelstrom)));
+    }
+
+    private void assertBuildsFromMirror(boolean isProxied) {
+        assertBuilds();
+        for (String jar : List.of(JBANG, PICOCLI)) {
+            assertTrue(mirror.requests.contains(new LoopbackMirror.Request(jar, isProxied)), mirror.requests::toString);
+        }
+    }
+
+    private void assertFails(String... reasons) {
+        Shell.Result result = shell.run("", maelstrom);
+        assertEquals(255, result.status(), result.err());
         assertTrue(Stream.of(reasons).allMatch(result.err()::contains), result.err());
         assertFalse(result.err().contains("secret"), result.err());
-        assertTrue(Files.notExists(home.resolve("jars/a.jar")));
+        assertEquals("", cached());
     }
 
-    private Shell.Result download(String... options) throws Exception {
-        return Shell.in(home).with("JBANG_REPO", home.resolve("local")).with("PASSWORD", "secret")
-                .run(sha256(JAR) + "  org/a.jar\n", Stream.of(Shell.SHORT_LIVED_JAVA, List.of(options),
-                        List.of("-Duser.home=" + home, "-cp", classes, "Download", "jars")).flatMap(List::stream)
-                        .toArray());
+    private String cached() {
+        return output(shell.run("", "ls", "cache/gossip-glomers"));
+    }
+
+    private static String output(Shell.Result result) {
+        assertEquals(0, result.status(), result.out() + result.err());
+        return result.out().strip();
     }
 
     private static String sha256(byte[] content) throws NoSuchAlgorithmException {

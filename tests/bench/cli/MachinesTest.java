@@ -134,7 +134,7 @@ class MachinesTest {
             "0123, 1, its checksum is wrong"})
     void withoutJavaAnIntactReleaseOfJBangInstallsIt(String sha256, int status, String printed) throws IOException {
         machine.program("bin/java", "exit 1");
-        machine.program("bin/curl", "");
+        machine.program("bin/curl", "touch jbang.zip");
         machine.program("bin/unzip", "");
         machine.program("bin/sha256sum", "echo " + sha256);
         machine.program("bin/bash", "mv remote jdk");
