@@ -58,12 +58,12 @@ List<Path> libraries(Path lib, Path repository) throws IOException, InterruptedE
     return jars;
 }
 
-/** JBang takes dependencies only along with a script; this one adds none. With --fresh, it retries earlier failures. */
+/** The first library stands in for the script that JBang expects. With --fresh, it retries what failed before. */
 List<Path> resolveWithJBang(Path lib, List<Library> libraries) throws IOException, InterruptedException {
     System.err.println("maelstrom: downloading the bench's libraries with JBang");
     String coordinates = libraries.stream().map(Library::coordinates).collect(Collectors.joining(","));
     Process jbang = new ProcessBuilder("sh", lib + "/bin/jbang", "--quiet", "--fresh", "info", "classpath",
-            "--deps-only", "--deps", coordinates, lib + "/bench/BenchJar.java")
+            "--deps-only", "--deps", coordinates, libraries.getFirst().coordinates())
             .redirectError(ProcessBuilder.Redirect.INHERIT).start();
     String classpath = jbang.inputReader().readAllAsString().strip();
     if (jbang.waitFor() != 0 || classpath.isEmpty()) {
