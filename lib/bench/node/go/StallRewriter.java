@@ -4,12 +4,12 @@ import module java.base;
 
 /**
  * Rewrites lines of a Go file so that a goroutine may stall there, as it may when a real scheduler preempts it. The
- * stall is the locking of a mutex of its own, before which the patched runtime stalls anyway. An update such as
- * {@code n++} stalls between its read and its write. All lines keep their numbers.
+ * stall is a call into the patched runtime. An update such as {@code n++} stalls between its read and its write.
+ * All lines keep their numbers.
  */
 public final class StallRewriter {
 
-    private static final String STALL = "(&maelstromSync.Mutex{}).Lock(); ";
+    private static final String STALL = "maelstromRuntime.VirtualStallAtLine(); ";
     private static final Pattern PACKAGE = Pattern.compile("(?s)\\A\uFEFF?(?:\\s|//[^\n]*+|/\\*.*?\\*/)*+package \\w+");
     private static final Pattern COMMENT_OR_LITERAL = Pattern.compile(
             "(?s)//[^\n]*|/\\*.*?\\*/|`[^`]*`|\"(?:[^\"\\\\]|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)*+'");
@@ -49,7 +49,7 @@ public final class StallRewriter {
     public String withStalls(Set<Integer> numbers) {
         String source = IntStream.range(0, lines.size()).mapToObj(i -> numbers.contains(i + 1) ? stalling(i)
                 : lines.get(i)).collect(Collectors.joining("\n"));
-        return PACKAGE.matcher(source).replaceFirst("$0; import maelstromSync \"sync\"");
+        return PACKAGE.matcher(source).replaceFirst("$0; import maelstromRuntime \"runtime\"");
     }
 
     private String stalling(int index) {

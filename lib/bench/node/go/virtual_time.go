@@ -338,6 +338,17 @@ func virtualWrite(seed uintptr) {
 	before.seed, before.moment = seed, v.last
 }
 
+// virtualLinesPaid is like virtual.locksPaid, for VirtualStallAtLine.
+var virtualLinesPaid int64
+
+// VirtualStallAtLine is called at each line that --stall-at names, and other programs do not contain it. Such a line is
+// known to race, so it stalls with every seed, and as long as a write to a map.
+func VirtualStallAtLine() {
+	if v := &virtual; virtualMayStall(virtualLinesPaid) {
+		virtualSleep(virtualMix(v.seed+uint64(v.last)), virtualMapStall, &virtualLinesPaid)
+	}
+}
+
 func virtualMayStall(paid int64) bool {
 	v := &virtual
 	return v.stalls && v.hasRead && !v.isAsking && getg().m.locks == 0 && paid <= v.now+virtualStallBurst

@@ -29,8 +29,8 @@ class StallRewriterTest {
 
             List<String> lines = new StallRewriter(source).withStalls(Set.of(5)).lines().toList();
 
-            assertEquals("package main; import maelstromSync \"sync\"", lines.get(2));
-            assertEquals(expected, lines.get(4).replace("(&maelstromSync.Mutex{}).Lock()", "STALL")
+            assertEquals("package main; import maelstromRuntime \"runtime\"", lines.get(2));
+            assertEquals(expected, lines.get(4).replace("maelstromRuntime.VirtualStallAtLine()", "STALL")
                     .replace("maelstromValue", "v"));
         }
     }
