@@ -20,6 +20,7 @@ package runtime
 
 import (
 	"internal/abi"
+	"internal/goarch"
 	"unsafe"
 )
 
@@ -118,7 +119,7 @@ func virtualTraceMeasure() {
 	}
 }
 
-// The next four functions report nothing. They give each run the same heap, and are here to keep addresses unchanged.
+// The next five functions report nothing. They give each run the same heap, and are here to keep addresses unchanged.
 
 // virtualIdleThreads is how many threads will be idle once the one that last woke a locked thread has stopped.
 var virtualIdleThreads int32
@@ -160,6 +161,24 @@ func virtualTraceEnvs() {
 //go:linkname virtualTraceEnvIndex
 func virtualTraceEnvIndex() map[string]int {
 	return make(map[string]int, 2*virtualVariables)
+}
+
+// virtualTraceMonitor stands in for unlock where sysmon starts, and holds it back until a system call seems stuck.
+// Sysmon lets other goroutines run while one waits for a child process, and real time then decides their order. Only a
+// child that needs those goroutines, or that keeps running, is worth that.
+//
+//go:noinline
+func virtualTraceMonitor(held *mutex) {
+	// A short command ends within the timeout on a busy machine, too. A program loses that time at most once.
+	const timeoutMicros, stepMicros = 250_000, 5000
+	unlock(held)
+	for stuck := 0; stuck < timeoutMicros; stuck += stepMicros {
+		calls := allp[0].syscalltick
+		usleep(stepMicros)
+		if virtual.children <= 0 || allp[0].syscalltick != calls {
+			stuck = 0
+		}
+	}
 }
 
 // virtualTraceHear stands in for virtualHear.
@@ -280,6 +299,20 @@ func virtualTraceWake(waiter *sudog) {
 		virtualTraceNote(virtualEventWake, getg(), 0, "")
 	}
 	releaseSudog(waiter)
+}
+
+// virtualTraceSignal stands in for tracebacktrap, which prints the stack that a signal has interrupted. If a function
+// begins with inlined code, the compiler puts a no-op before it, with the line of the declaration. A loop can include
+// that no-op, so the stack starts at the next instruction, which has the loop's line.
+//
+//go:noinline
+func virtualTraceSignal(pc, sp, lr uintptr, gp *g) {
+	if f := findfunc(pc); f.valid() && pc == f.entry() {
+		if inlined, _ := pcdatavalue2(f, abi.PCDATA_InlTreeIndex, pc+goarch.PCQuantum); inlined >= 0 {
+			pc += goarch.PCQuantum
+		}
+	}
+	tracebacktrap(pc, sp, lr, gp)
 }
 
 //go:nosplit

@@ -60,6 +60,25 @@ class GoProgramsTest {
     }
 
     @Test
+    void aChildProcessGetsItsInputFromAnotherGoroutine() throws IOException {
+        Files.copy(Shell.home().resolve("tests/programs/garbage.go"), folder.resolve("main.go"));
+        Files.writeString(folder.resolve("child.go"), """
+                package main
+
+                import ("os/exec"; "strings")
+
+                func init() {
+                    child := exec.Command("sh", "-c", "read line")
+                    child.Stdin = strings.NewReader("hello\\n")
+                    if err := child.Run(); err != nil {
+                        panic(err)
+                    }
+                }
+                """);
+        valid("go run main.go child.go", ECHO, "--seed", "1");
+    }
+
+    @Test
     void aSeedRepeatsItsRunInAnyEnvironment() throws IOException {
         String bin = Shell.home().resolve("tests/programs/garbage.go").toString();
         valid(bin, ECHO, "--seed", "1");
