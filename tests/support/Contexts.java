@@ -1,4 +1,5 @@
 import module java.base;
+import bench.base.ActivityListener;
 import bench.base.Context;
 import bench.base.term.TerminalStream;
 import bench.program.Builder;
@@ -70,7 +71,7 @@ final class Contexts {
     }
 
     static Cache cache(Path folder) {
-        return Cache.at(folder, System.err);
+        return Cache.at(folder, ActivityListener.NONE);
     }
 
     /** A builder with a cache of its own. */

@@ -11,7 +11,8 @@ import bench.base.term.TerminalStream;
  * @param processors how many runs may go on at the same time
  */
 public record Context(Path folder, Map<String, String> environment, InputStream in, TerminalStream out,
-                      TerminalStream err, Installation installation, int processors, NodeLimits limits) {
+                      TerminalStream err, Installation installation, int processors, NodeLimits limits,
+                      ActivityListener activities) {
 
     /** The variable with options for the JVM of {@code lib/bin/maelstrom}. */
     public static final String JAVA_OPTIONS = "MAELSTROM_JAVA_OPTIONS";
@@ -46,6 +47,12 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
         public static final NodeLimits DEFAULT = new NodeLimits(Duration.ofSeconds(10), 50);
     }
 
+    /** A context in which nobody follows what the bench is busy with. */
+    public Context(Path folder, Map<String, String> environment, InputStream in, TerminalStream out,
+                   TerminalStream err, Installation installation, int processors, NodeLimits limits) {
+        this(folder, environment, in, out, err, installation, processors, limits, ActivityListener.NONE);
+    }
+
     /** The context of this process. */
     public static Context ofProcess() {
         Map<String, String> environment = System.getenv();
@@ -69,25 +76,24 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
 
     /** The same context in another working directory. */
     public Context in(Path other) {
-        return new Context(other, environment, in, out, err, installation, processors, limits);
+        return new Context(other, environment, in, out, err, installation, processors, limits, activities);
     }
 
     /** The same context with one more environment variable. */
     public Context with(String variable, String value) {
         Map<String, String> more = new HashMap<>(environment);
         more.put(variable, value);
-        return new Context(folder, more, in, out, err, installation, processors, limits);
+        return new Context(folder, more, in, out, err, installation, processors, limits, activities);
     }
 
     /** The same context with another stdout. */
     public Context printingTo(OutputStream other) {
-        return new Context(folder, environment, in, out.redirectedTo(other), err, installation, processors, limits);
+        return new Context(folder, environment, in, out.redirectedTo(other), err, installation, processors, limits,
+                activities);
     }
 
-    /** The same context with another stderr. */
-    public Context printingErrorsTo(OutputStream other) {
-        return new Context(folder, environment, in, out, TerminalStream.of(other, false, environment), installation,
-                processors, limits);
+    public Context with(ActivityListener listener) {
+        return new Context(folder, environment, in, out, err, installation, processors, limits, listener);
     }
 
     public Path home() {

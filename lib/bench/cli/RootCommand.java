@@ -3,6 +3,7 @@ package bench.cli;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.CommandLauncher;
+import bench.cli.print.ActivityPrinter;
 import bench.engine.Engines;
 import bench.verify.TestService;
 
@@ -14,8 +15,8 @@ public abstract class RootCommand {
     public final TestProcess processes;
 
     protected RootCommand(Context context, CommandLauncher launcher) {
-        this.context = context;
-        this.engines = new TestService(context).engines();
-        this.processes = new TestProcess(context, launcher);
+        this.context = context.with(new ActivityPrinter(context.err()));
+        this.engines = new TestService(this.context).engines();
+        this.processes = new TestProcess(this.context, launcher);
     }
 }

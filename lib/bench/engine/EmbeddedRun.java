@@ -6,7 +6,6 @@ import bench.base.io.TemporaryFolder;
 import bench.base.os.BackgroundTask;
 import bench.base.os.ShutdownHook;
 import bench.base.term.TerminalStream;
-import bench.base.term.WaitNotice;
 import bench.engine.Engine.Request;
 import bench.history.Journal;
 import bench.history.Recording;
@@ -24,8 +23,8 @@ import bench.report.explain.Story;
 import bench.report.explain.log.LastWords;
 import bench.report.finding.Diagnosis;
 import bench.report.finding.ExceptionExplainer;
-import bench.report.finding.Finding.Kind;
 import bench.report.finding.Finding;
+import bench.report.finding.Finding.Kind;
 import bench.report.finding.Findings;
 import bench.report.finding.Incident;
 import bench.run.TestOptions;
@@ -36,8 +35,8 @@ import bench.run.result.StricterCheck;
 import bench.run.storage.RunLogs.LogLimit;
 import bench.run.storage.RunLogs.NetLog;
 import bench.run.storage.RunLogs.NodeLogs;
-import bench.run.storage.Store.StoredCommand;
 import bench.run.storage.Store;
+import bench.run.storage.Store.StoredCommand;
 
 /** Runs a test on the embedded bench, from an empty store to the verdict. The engine decides how the nodes run. */
 final class EmbeddedRun {
@@ -115,7 +114,7 @@ final class EmbeddedRun {
         Optional<StoredCommand> test = Optional.of(request.writeTo(store, engine));
         Stories stories;
         RunResult result;
-        try (WaitNotice _ = WaitNotice.of(terminal.err(), "checking the history")) {
+        try (var _ = terminal.activities().begin("checking the history")) {
             result = RunResult.of(options, outcome);
             stories = explainer.await();
         }
@@ -200,7 +199,7 @@ final class EmbeddedRun {
 
     /** Completes the journal, too. */
     private void report(FinishedRun run, Stories stories) {
-        try (WaitNotice _ = WaitNotice.of(terminal.err(), "writing the report")) {
+        try (var _ = terminal.activities().begin("writing the report")) {
             recording.close();
             recording.failure().ifPresent(store::note);
             new StoredRun(store.folder()).report(terminal.installation(), run, recording, stories);

@@ -36,7 +36,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
 
     /** The engines of the context's installation. */
     public static Engines of(Context context, BuildMemo builds, Runnable beforeRealTime) {
-        Cache cache = Cache.at(context.installation().cache(), context.err()).with(builds);
+        Cache cache = Cache.at(context.installation().cache(), context.activities()).with(builds);
         return new Engines(new Builder(context, cache, context.home().resolve("lib/bin/jbang")),
                 RealMaelstrom.find(context, cache), beforeRealTime);
     }

@@ -4,7 +4,6 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.AtomicFile;
 import bench.base.io.FileTree;
-import bench.base.term.WaitNotice;
 import bench.program.go.GoBuild;
 import bench.program.java.Build;
 import bench.program.java.Compiler;
@@ -92,7 +91,7 @@ public final class Builder {
     /** Runs a build while no other runs, and says so if it takes long. */
     private <T> T building(Cache.Action<T> build) {
         return cache.exclusively(() -> {
-            try (WaitNotice _ = WaitNotice.of(context.err(), "building the program")) {
+            try (var _ = context.activities().begin("building the program")) {
                 return build.run();
             }
         });

@@ -1,6 +1,7 @@
 package bench.program;
 
 import module java.base;
+import bench.base.ActivityListener;
 import bench.base.io.FileTree;
 import bench.base.io.TemporaryFolder;
 
@@ -8,10 +9,10 @@ import bench.base.io.TemporaryFolder;
  * The user's folder for downloads and builds. Several commands may use it at once. Whatever has its final name is
  * complete, because it was assembled elsewhere and then moved.
  *
- * @param err  is told when another command keeps this one waiting
- * @param memo the builds that this command need not check again
+ * @param activities is told when another command keeps this one waiting
+ * @param memo       the builds that this command need not check again
  */
-public record Cache(Path folder, PrintStream err, BuildMemo memo) {
+public record Cache(Path folder, ActivityListener activities, BuildMemo memo) {
 
     /** How a line on stderr begins that is no complaint. */
     public static final String WAITING = "maelstrom: waiting for another command that builds in ";
@@ -30,26 +31,27 @@ public record Cache(Path folder, PrintStream err, BuildMemo memo) {
     private static final Duration LONGEST_WORK = Duration.ofHours(1);
 
     /** The given folder, or a temporary one for this process if that cannot be written to. */
-    public static Cache at(Path folder, PrintStream err) {
+    public static Cache at(Path folder, ActivityListener activities) {
         try {
             Files.createDirectories(folder);
-            return Files.isWritable(folder) ? new Cache(folder.toRealPath(), err, BuildMemo.NONE) : temporary(err);
+            return Files.isWritable(folder) ? new Cache(folder.toRealPath(), activities, BuildMemo.NONE)
+                    : temporary(activities);
         } catch (IOException e) {
-            return temporary(err);
+            return temporary(activities);
         }
     }
 
-    private static Cache temporary(PrintStream err) {
+    private static Cache temporary(ActivityListener activities) {
         try {
             Path folder = TemporaryFolder.create("gossip-glomers-").path(); // it lasts until the JVM ends
-            return new Cache(folder, err, BuildMemo.NONE);
+            return new Cache(folder, activities, BuildMemo.NONE);
         } catch (IOException e) {
             throw new InstallException("maelstrom: cannot write to a cache folder: " + e.getMessage());
         }
     }
 
     public Cache with(BuildMemo other) {
-        return new Cache(folder, err, other);
+        return new Cache(folder, activities, other);
     }
 
     public interface Action<T> {
@@ -77,7 +79,7 @@ public record Cache(Path folder, PrintStream err, BuildMemo memo) {
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
         }
-        err.println(WAITING + folder);
+        activities.note(WAITING + folder);
         return file.lock();
     }
 

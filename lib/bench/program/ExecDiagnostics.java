@@ -3,7 +3,7 @@ package bench.program;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.Paragraph;
-import bench.base.term.Printable;
+import bench.base.text.Printable;
 import java.util.jar.Attributes;
 
 /** Finds why the system cannot start a file as a program, and says what to type instead. */

@@ -1,8 +1,8 @@
 package bench.run;
 
 import module java.base;
-import bench.base.term.Printable;
 import bench.base.text.Nouns;
+import bench.base.text.Printable;
 import bench.check.Phrases;
 import bench.check.Verdict;
 import bench.check.Violation;

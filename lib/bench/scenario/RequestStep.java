@@ -1,7 +1,7 @@
 package bench.scenario;
 
 import module java.base;
-import bench.base.term.Printable;
+import bench.base.text.Printable;
 import bench.check.RequestExpectation;
 import bench.history.format.Json;
 import bench.workload.Workload.Invocation;

@@ -1,6 +1,7 @@
 package bench.verify;
 
 import module java.base;
+import bench.base.ActivityListener;
 import bench.base.Context;
 import bench.base.io.AtomicFile;
 import bench.base.io.LenientText;
@@ -30,7 +31,7 @@ public record BatchTest(Context context, TestSpec spec) {
      */
     public TestResult run(BuildMemo builds, Runnable beforeRealTime) throws InterruptedException {
         Context quiet = context.printingTo(OutputStream.nullOutputStream())
-                .printingErrorsTo(OutputStream.nullOutputStream());
+                .with(ActivityListener.NONE);
         long begin = System.nanoTime();
         try {
             return new TestService(quiet, builds, beforeRealTime).run(spec, TestListener.NONE);

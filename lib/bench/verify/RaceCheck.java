@@ -3,8 +3,7 @@ package bench.verify;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.BackgroundTask;
-import bench.base.term.Printable;
-import bench.base.term.WaitNotice;
+import bench.base.text.Printable;
 import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.Engines;
@@ -57,7 +56,7 @@ final class RaceCheck {
     /** Plays the runs. If that is not possible, it prints why, and returns nothing. */
     Optional<RaceResult> play(int cores) throws IOException, InterruptedException {
         RaceResult result;
-        try (WaitNotice _ = WaitNotice.of(context.err(), "building and running with the race detector");
+        try (var _ = context.activities().begin("building and running with the race detector");
                 SimulationPool pool = new SimulationPool(cores, () -> engine.player(request))) {
             result = new RaceSearch(program.launch(), build.await(), context.patience())
                     .play(request.options(), pool);
@@ -83,7 +82,7 @@ final class RaceCheck {
             return Optional.empty();
         }
         Request stalling = request.withOptions(request.options().withStallsAt(lines));
-        try (WaitNotice _ = WaitNotice.of(context.err(), "stalling goroutines at the lines of a data race");
+        try (var _ = context.activities().begin("stalling goroutines at the lines of a data race");
                 SimulationPool pool = new SimulationPool(cores, () -> engine.player(stalling))) {
             SwarmSearch search = new SwarmSearch(stalling.options(),
                     RunsPerWorkload.of(stalling.options(), engine.player(stalling)), CostModel.of(engine, stalling));

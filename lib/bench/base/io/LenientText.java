@@ -1,7 +1,7 @@
 package bench.base.io;
 
 import module java.base;
-import bench.base.term.Printable;
+import bench.base.text.Printable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;

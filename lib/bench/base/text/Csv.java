@@ -1,7 +1,6 @@
 package bench.base.text;
 
 import module java.base;
-import bench.base.term.Printable;
 
 /** Writes a table for a spreadsheet, in which text stays text. */
 public final class Csv {

@@ -5,7 +5,7 @@ import static bench.base.UsageException.require;
 import module java.base;
 import bench.base.UsageException;
 import bench.base.io.AtomicFile;
-import bench.base.term.Printable;
+import bench.base.text.Printable;
 import bench.check.Status;
 import bench.run.storage.Store;
 import bench.verify.TestResult;

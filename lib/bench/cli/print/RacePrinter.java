@@ -3,9 +3,9 @@ package bench.cli.print;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.LenientText;
-import bench.base.term.Printable;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
+import bench.base.text.Printable;
 import bench.search.races.DataRace;
 import bench.search.races.RaceResult;
 

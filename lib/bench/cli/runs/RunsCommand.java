@@ -3,8 +3,8 @@ package bench.cli.runs;
 import static bench.base.UsageException.require;
 
 import module java.base;
-import bench.base.term.Printable;
 import bench.base.text.Csv;
+import bench.base.text.Printable;
 import bench.cli.Subcommand;
 import bench.history.format.Json;
 import bench.history.format.Keyword;

@@ -2,7 +2,7 @@ package bench.cli.scorecard;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.term.Printable;
+import bench.base.text.Printable;
 import bench.course.grade.Grade;
 import bench.course.grade.GradeListener;
 

@@ -1,10 +1,10 @@
 package bench.cli.watch;
 
 import module java.base;
-import bench.base.term.Printable;
 import bench.base.term.TerminalStream;
-import bench.course.Catalogue.Challenge;
+import bench.base.text.Printable;
 import bench.course.Catalogue;
+import bench.course.Catalogue.Challenge;
 import bench.course.Lesson;
 import bench.course.Progress;
 import bench.run.result.Figures;

@@ -2,7 +2,7 @@ package bench.cli.watch;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.term.Printable;
+import bench.base.text.Printable;
 import bench.run.storage.Store;
 
 /** Prints the beginning of what the nodes of a run have printed, on about one screen. */

@@ -1,7 +1,7 @@
 package bench.course.discover;
 
 import module java.base;
-import bench.base.term.Printable;
+import bench.base.text.Printable;
 import bench.check.Phrases;
 import bench.course.Catalogue;
 import bench.course.OwnTest;

@@ -5,7 +5,6 @@ import bench.base.Context;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
 import bench.base.os.CpuActivityProbe;
-import bench.base.term.WaitNotice;
 import bench.net.Service;
 import bench.node.LaunchSpec;
 import bench.report.explain.log.LastWords;
@@ -66,7 +65,7 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
             throws InterruptedException {
         List<T> results = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(MOST_PROBES);
-                WaitNotice _ = WaitNotice.of(context.err(), activity)) {
+                var _ = context.activities().begin(activity)) {
             for (Future<T> result : threads.invokeAll(probes)) {
                 results.add(SimulationPool.await(result));
             }

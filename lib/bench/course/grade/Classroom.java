@@ -3,11 +3,12 @@ package bench.course.grade;
 import static bench.base.UsageException.require;
 
 import module java.base;
+import bench.base.ActivityListener;
 import bench.base.os.Children;
-import bench.base.term.Printable;
+import bench.base.text.Printable;
 import bench.check.Status;
-import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
+import bench.course.Catalogue.Challenge;
 import bench.course.discover.Submission;
 import bench.program.java.Sources;
 import bench.report.ClassroomTable;
@@ -69,7 +70,7 @@ public final class Classroom {
 
     private void grade(Row row, Author.Student student, Submission program) {
         try {
-            grader.in(grader.context().printingErrorsTo(OutputStream.nullOutputStream()))
+            grader.in(grader.context().with(ActivityListener.NONE))
                     .grade(student, List.of(program), grade -> add(row, grade));
         } catch (IOException | RuntimeException e) { // whatever it is, the others must get their results
             addProblem(row, e);

@@ -1,11 +1,11 @@
 package bench.course.grade;
 
 import module java.base;
+import bench.base.ActivityListener;
 import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.base.os.BackgroundTask;
 import bench.base.shell.Words;
-import bench.base.term.WaitNotice;
 import bench.check.Status;
 import bench.course.Catalogue.Challenge;
 import bench.course.discover.Submission;
@@ -19,8 +19,8 @@ import bench.program.go.GoSideEffects;
 import bench.verify.BatchTest;
 import bench.verify.FailureMemory;
 import bench.verify.TestResult;
-import bench.verify.TestSpec.Rule;
 import bench.verify.TestSpec;
+import bench.verify.TestSpec.Rule;
 
 /** Runs the tests of one program, and leaves out those whose result is known. */
 final class SubmissionRunner {
@@ -43,7 +43,7 @@ final class SubmissionRunner {
     record Pending(Challenge level, Submission submission, Challenge tested, Future<TestResult> test) {
 
         Grade await(Context context) throws IOException {
-            try (WaitNotice _ = WaitNotice.of(context.err(), "testing level " + level.level())) {
+            try (var _ = context.activities().begin("testing level " + level.level())) {
                 TestResult result = BackgroundTask.await(test);
                 return new Grade(level, submission, tested, tested.equals(level) ? result : result.as(level.level()));
             }
@@ -134,8 +134,8 @@ final class SubmissionRunner {
     /** Only a Go binary shows that it cannot reach files or ports. The tests use the same build. */
     private synchronized boolean hasNoSideEffects(String bin) throws IOException {
         if (isIsolated == null) {
-            Context quiet = context.printingErrorsTo(OutputStream.nullOutputStream());
-            Cache cache = Cache.at(context.installation().cache(), context.err()).with(builds);
+            Context quiet = context.with(ActivityListener.NONE);
+            Cache cache = Cache.at(context.installation().cache(), context.activities()).with(builds);
             try {
                 isIsolated = Program.parse(bin, quiet) instanceof Program.GoPackage source
                         && !GoSideEffects.arePossible(PatchedGoBuild.onPath(quiet, cache).build(source));

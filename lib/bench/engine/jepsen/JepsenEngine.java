@@ -5,8 +5,8 @@ import bench.base.Context;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
 import bench.base.shell.Words;
-import bench.base.term.Printable;
 import bench.base.term.StatusLine;
+import bench.base.text.Printable;
 import bench.check.SafetyChecker;
 import bench.check.Status;
 import bench.check.Verdict;
@@ -36,8 +36,8 @@ import bench.run.TestOptions;
 import bench.run.result.Figures;
 import bench.run.result.Judge;
 import bench.run.result.RequirementChecker;
-import bench.run.storage.Store.StoredCommand;
 import bench.run.storage.Store;
+import bench.run.storage.Store.StoredCommand;
 import bench.scenario.CommandWriter;
 
 /**

@@ -2,7 +2,6 @@ package bench.engine.sim;
 
 import module java.base;
 import bench.base.io.LenientText;
-import bench.base.term.WaitNotice;
 import bench.engine.Engine.Request;
 import bench.engine.sim.NodeRuntime.PatchedGo;
 import bench.engine.sim.NodeRuntime.Preloaded;
@@ -345,7 +344,7 @@ public final class SimulationProbe {
         private TestRun.Outcome run(int nodes, Journal journal) {
             TestOptions idle = options.withNodes(options.settings().nodes().subList(0, nodes)).withPlan(NOTHING);
             try (NodeDisks disks = NodeDisks.temporary();
-                    WaitNotice _ = WaitNotice.of(builder.context().err(), activity)) {
+                    var _ = builder.context().activities().begin(activity)) {
                 return Simulator.run(idle, factory.madeBy(this::overheard), disks::of, journal,
                         TestRun.Observer.NOBODY, patience);
             }

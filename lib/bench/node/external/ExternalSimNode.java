@@ -3,7 +3,7 @@ package bench.node.external;
 import module java.base;
 import bench.base.os.CpuActivityProbe;
 import bench.base.os.CpuAffinity;
-import bench.base.term.Printable;
+import bench.base.text.Printable;
 import bench.net.Message;
 import bench.node.LaunchSpec;
 import bench.node.NodeContext;
@@ -12,8 +12,8 @@ import bench.node.SimulatedNode;
 import bench.node.SimulationAbortedException;
 import bench.node.go.GoRuntimeProcess;
 import bench.node.live.ProcessNode;
-import bench.node.preload.PreloadProcess.Question;
 import bench.node.preload.PreloadProcess;
+import bench.node.preload.PreloadProcess.Question;
 import bench.node.preload.hook.StackHook;
 import bench.node.stack.Frame;
 

@@ -3,7 +3,6 @@ package bench.node.go;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.BackgroundTask;
-import bench.base.term.WaitNotice;
 import bench.program.Cache;
 import bench.program.Program;
 import bench.program.go.GoBuild;
@@ -66,14 +65,14 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
         GoToolchain toolchain = GoToolchain.patched(command(source.folder()), cache);
         BackgroundTask<GoCommand.Result> cgoPackages = BackgroundTask.start(() -> listCgoPackages(source));
         if (!Files.exists(marker(toolchain, READY)) && !Files.exists(marker(toolchain, FAILURE))) {
-            context.err()
-                    .println("maelstrom: compiling Go's own library for virtual time (once; it takes some seconds)");
+            context.activities()
+                    .note("maelstrom: compiling Go's own library for virtual time (once; it takes some seconds)");
         }
         List<String> command = new ArrayList<>(List.of("build", "-o", node.toString()));
         command.addAll(flags(source, toolchain, node.resolveSibling("overlay.json"), overlays));
         command.addAll(source.targets());
         GoCommand.Result result;
-        try (WaitNotice _ = WaitNotice.of(context.err(), "building the program")) {
+        try (var _ = context.activities().begin("building the program")) {
             result = toolchain.go().run(command);
         }
         refuseCgo(cgoPackages.await());

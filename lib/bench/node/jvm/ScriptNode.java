@@ -1,7 +1,7 @@
 package bench.node.jvm;
 
 import module java.base;
-import bench.base.term.Printable;
+import bench.base.text.Printable;
 import bench.history.format.PlainJsonReader;
 import bench.net.StdoutLine;
 import bench.node.NodeClock;

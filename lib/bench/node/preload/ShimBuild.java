@@ -6,9 +6,9 @@ import bench.base.io.FileTree;
 import bench.base.io.Resource;
 import bench.base.os.Children;
 import bench.program.Cache;
+import bench.program.ElfFile;
 import bench.program.ExecDiagnostics;
 import bench.program.NotSimulatableException;
-import bench.program.ElfFile;
 
 /**
  * The library that lets programs live in a simulator's time. It is written in C, and compiled once for each compiler. A
@@ -151,7 +151,7 @@ public record ShimBuild(Context context, Cache cache) {
                 }
                 boolean isWorker = context.environment().containsKey("MAELSTROM_WORKER"); // its parent warns
                 if (said.endsWith("random addresses") && !isWorker && !HAS_WARNED.getAndSet(true)) {
-                    context.err().println(RANDOM_ADDRESSES);
+                    context.activities().note(RANDOM_ADDRESSES);
                 }
                 break;
             }

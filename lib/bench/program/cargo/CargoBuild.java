@@ -4,7 +4,6 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
-import bench.base.term.WaitNotice;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -36,7 +35,7 @@ public record CargoBuild(Map<Path, Path> programs, Set<Path> manifests, Optional
         if (context.onPath("cargo").isEmpty()) {
             return failed("there is no cargo on the PATH");
         }
-        try (WaitNotice _ = WaitNotice.of(context.err(), "building with cargo")) {
+        try (var _ = context.activities().begin("building with cargo")) {
             Context project = context.in(manifest.getParent());
             CargoBuild build = run(project, Stream.concat(targets.stream(), Stream.of(KEEP_GOING)).toList());
             return build.error.filter(error -> error.contains(KEEP_GOING)).isPresent() ? run(project, targets) : build;

@@ -163,10 +163,10 @@ public final class FastStart {
         if (!intact && (!mayMake || SILENT.contains(build.jar()))) {
             return List.of();
         } else if (!intact) {
-            context.err().println("maelstrom: preparing nodes to start fast (once for these libraries)");
+            context.activities().note("maelstrom: preparing nodes to start fast (once for these libraries)");
             String reason = makeArchive(archive, checksum);
             if (reason != null) {
-                context.err().println("maelstrom: cannot prepare them: " + reason
+                context.activities().note("maelstrom: cannot prepare them: " + reason
                         + ". Nodes take twice as long to start; "
                         + "the next run tries again.");
                 return List.of();

@@ -33,7 +33,7 @@ public final class Snapshot {
     public Snapshot(Context context) throws IOException {
         this.context = context;
         Path folder = Files.createDirectories(context.installation().cache().resolve("snapshots"));
-        this.snapshots = new Cache(folder.toRealPath(), context.err(), BuildMemo.NONE);
+        this.snapshots = new Cache(folder.toRealPath(), context.activities(), BuildMemo.NONE);
     }
 
     /** Whether the file was written by {@link #write}. */

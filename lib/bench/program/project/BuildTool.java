@@ -5,7 +5,6 @@ import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
-import bench.base.term.WaitNotice;
 import bench.program.ExecDiagnostics;
 import bench.program.discover.ProgramFinder.Found;
 
@@ -173,7 +172,7 @@ public enum BuildTool {
     private static Output run(String name, List<String> command, Context project)
             throws IOException, InterruptedException {
         try (TemporaryFolder work = TemporaryFolder.create("build-");
-                WaitNotice _ = WaitNotice.of(project.err(), "building with " + name)) {
+                var _ = project.activities().begin("building with " + name)) {
             Path log = work.path().resolve("log");
             Process process = Children.start(project.process(command).redirectErrorStream(true)
                     .redirectOutput(log.toFile()));

@@ -1,13 +1,13 @@
 package bench.report.console;
 
 import module java.base;
-import bench.base.term.Printable;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
+import bench.base.text.Printable;
 import bench.report.explain.Story;
+import bench.report.finding.Finding;
 import bench.report.finding.Finding.Kind;
 import bench.report.finding.Finding.Severity;
-import bench.report.finding.Finding;
 import bench.report.finding.Findings;
 
 /**

@@ -1,8 +1,8 @@
 package bench.report.console;
 
 import module java.base;
-import bench.base.term.Printable;
 import bench.base.term.TerminalStream;
+import bench.base.text.Printable;
 import bench.report.explain.SourceExcerpt;
 
 /** Prints the lines of the user's program that an explanation points to. */

@@ -2,9 +2,9 @@ package bench.report.console;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.term.Printable;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
+import bench.base.text.Printable;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.history.format.EdnMap;

@@ -1,7 +1,7 @@
 package bench.run.storage;
 
 import module java.base;
-import bench.base.term.Printable;
+import bench.base.text.Printable;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.format.LineWriter;

@@ -3,7 +3,7 @@ package bench.search.soak;
 import module java.base;
 import bench.base.Version;
 import bench.base.io.LenientText;
-import bench.base.term.Printable;
+import bench.base.text.Printable;
 import bench.search.seeds.Tally;
 
 /**

@@ -1,6 +1,6 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import bench.base.term.Printable;
+import bench.base.text.Printable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package bench.report.explain.log;
 
 import module java.base;
 import bench.base.io.Paragraph;
-import bench.base.term.Printable;
+import bench.base.text.Printable;
 import bench.check.Phrases;
 import bench.history.Event;
 import bench.history.Journal;

@@ -1,7 +1,7 @@
 package bench.report.explain.log;
 
 import module java.base;
-import bench.base.term.Printable;
+import bench.base.text.Printable;
 import bench.base.text.Times;
 import bench.history.Event;
 import bench.history.Journal;

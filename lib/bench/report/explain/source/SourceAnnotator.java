@@ -1,7 +1,7 @@
 package bench.report.explain.source;
 
 import module java.base;
-import bench.base.term.Printable;
+import bench.base.text.Printable;
 import bench.history.Journal;
 import bench.net.Service;
 import bench.node.stack.Frame;

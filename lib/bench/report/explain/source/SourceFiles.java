@@ -1,7 +1,7 @@
 package bench.report.explain.source;
 
 import module java.base;
-import bench.base.term.Printable;
+import bench.base.text.Printable;
 import bench.node.stack.Frame;
 import bench.report.explain.SourceExcerpt;
 
