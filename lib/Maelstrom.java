@@ -103,7 +103,7 @@ public final class Maelstrom {
             JSON.readerFor(type); // prepares Jackson; otherwise the first message would be slow
             checkStatic(type);
             places.put(typeOf(type), here());
-            String name = places.get(typeOf(type)) + "the handler of " + type.getSimpleName();
+            String name = "[handler] " + places.get(typeOf(type)) + "the handler of " + type.getSimpleName();
             if (handlers.containsKey(typeOf(type))) {
                 log(name + " replaces an earlier one");
             }
@@ -133,7 +133,12 @@ public final class Maelstrom {
 
         /** An error that {@link #rpc} throws. A handler that does not catch it has crashed. */
         private static final class RemoteRpcError extends RpcError {
-            private RemoteRpcError(int number, String text) { super(number, text); }
+            private final long waitedMillis; // 0 if an answer came
+
+            private RemoteRpcError(int number, String text, long waitedMillis) {
+                super(number, text);
+                this.waitedMillis = waitedMillis;
+            }
         }
 
         /** {@link #rpc(String, Object, Class, long)} with a time-out of 2 s. */
@@ -156,10 +161,11 @@ public final class Maelstrom {
             answers.remove(msgId);
             JsonNode body = answer.join();
             if (body == null) {
-                throw new RemoteRpcError(Code.TIMEOUT.number, to + " has not answered within " + timeoutMillis + " ms");
+                throw new RemoteRpcError(Code.TIMEOUT.number, to + " has not answered within " + timeoutMillis + " ms",
+                        timeoutMillis);
             }
             if (body.path("type").asString("").equals("error")) {
-                throw new RemoteRpcError(body.path("code").asInt(-1), body.path("text").asString(""));
+                throw new RemoteRpcError(body.path("code").asInt(-1), body.path("text").asString(""), 0);
             }
             return decode(body, type, IllegalStateException::new); // a field is missing or wrong
         }
@@ -307,8 +313,8 @@ public final class Maelstrom {
             long ageMillis = TimeUnit.NANOSECONDS.toMillis(host.nanoTime() - arrivedNanos);
             boolean isTooOld = ageMillis > 3_300 && !request.isInit() && isClient(request.src);
             if (isTooOld) {
-                log("No reply: %s has probably given up, it asked %d ms ago: %.200s".formatted(
-                        request.src, ageMillis, request.body));
+                log("[reply-dropped %s %d] No reply: %1$s has probably given up, it asked %2$d ms ago: %.200s"
+                        .formatted(request.src, ageMillis, request.body));
             }
             return isTooOld;
         }
@@ -333,7 +339,8 @@ public final class Maelstrom {
                 }
                 RpcError error = isAnswer ? (RpcError) e : new RpcError(Code.CRASH, e.toString());
                 String text = error.getMessage();
-                log("A message of %s ends with error %d: %.1000s".formatted(request.src, error.number, text));
+                log("[error-reply %s %d] A message of %1$s ends with error %2$d: %.1000s".formatted(
+                        request.src, error.number, text));
                 return JSON.createObjectNode().put("type", "error").put("code", error.number).put("text", text);
             }
         }
@@ -410,6 +417,7 @@ public final class Maelstrom {
         }
 
         // ==== How it works: mistakes in a script ====
+        // The bench reads the [code] in front of a logged line, so the sentence behind it is free to change.
 
         private void checkThread() {
             if (Thread.currentThread() != awake) {
@@ -460,13 +468,16 @@ public final class Maelstrom {
         /** Logs once what is wrong and, in a second sentence, what to write instead. */
         private void logMistake(String place, String text) {
             if (mistakes.add(place + text)) {
-                log(place + "mistake: " + text);
+                log("[misuse] " + place + "mistake: " + text);
             }
         }
 
         /** Logs where in the script something failed, and why. */
         private void logFailure(String what, Throwable e) {
-            log("%s%.200s failed: %s".formatted(placeInScript(e), what, e));
+            String code = (e.getCause() instanceof RemoteRpcError ? e.getCause() : e) instanceof RemoteRpcError error
+                    ? "uncaught-error " + error.number() + " " + error.waitedMillis
+                    : "exception " + e.getClass().getSimpleName();
+            log("[%s] %s%.200s failed: %s".formatted(code, placeInScript(e), what, e));
             if (!(e instanceof RpcError || e instanceof JacksonException)) { // their text says enough
                 host.log(e);
             }
@@ -478,7 +489,7 @@ public final class Maelstrom {
         private static String placeInScript(Throwable e) {
             return Stream.of(e.getStackTrace())
                     .filter(frame -> !frame.getClassName().contains(".")) // no library's
-                    .filter(frame -> !frame.getClassName().startsWith("Maelstrom")) // nor ours
+                    .filter(frame -> !frame.getClassName().matches("Maelstrom(Kv|Names)?(\\$.*)?")) // nor ours
                     .map(frame -> frame.getFileName() + ":" + frame.getLineNumber() + ": ")
                     .findFirst().orElse("");
         }

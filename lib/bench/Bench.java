@@ -26,6 +26,7 @@
 //FILES bench/program/=program/*.txt
 //FILES bench/report/explain/=report/explain/*.txt
 //FILES bench/report/html/page/=report/html/page/*
+//FILES bench/run/log/=run/log/*.txt
 //FILES bench/workload/=workload/*.txt
 
 import bench.base.Context;
@@ -62,7 +63,11 @@ public final class Bench {
         Locale.setDefault(Locale.ROOT); // numbers and names look the same everywhere
         Context context = Context.ofProcess(); // before nodes get streams of their own
         NodeConsole.install();
-        ShutdownHook guard = Simulator.guardExit(context.out());
+        ShutdownHook guard = Simulator.guardExit(() -> {
+            context.out().println("The test broke: a node has ended the whole bench, which runs all nodes. Let the "
+                    + "node go on, or use --engine live");
+            context.out().flush();
+        });
         int status = run(context, CommandLauncher.PROCESSES, args);
         guard.close();
         System.exit(status);

@@ -3,6 +3,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -10,8 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.term.StatusLine;
-import bench.base.term.TerminalStream;
 import bench.node.jvm.NodeConsole;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -20,6 +19,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which packages may use which. A package uses only those above it, so it can be read and changed by itself. */
 class LayersTest {
@@ -32,20 +32,23 @@ class LayersTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             base     |
+            finding  |
             history  | base
-            net      | history
+            net      | finding, history
             check    | base, history
-            workload | base, history, net, check
+            workload | base, finding, history, net, check
             program  | base
-            node     | base, history, net, program
-            run      | base, history, net, check, workload, node
+            node     | base, finding, history, net, program
+            run      | base, finding, history, net, check, workload, node
             scenario | base, history, net, check, workload, program, run
-            report   | base, history, net, check, workload, program, node, run
-            engine   | base, history, net, check, workload, program, node, run, scenario, report
-            search   | base, history, net, check, workload, program, node, run, scenario, report, engine
-            verify   | base, history, net, check, workload, program, node, run, scenario, report, engine, search
-            course   | base, history, net, check, workload, program, node, run, scenario, report, engine, search, verify
-            testkit  | base, history, net, check, workload, node, run, report, engine, verify, course, program
+            engine   | base, finding, history, net, check, workload, program, node, run, scenario
+            search   | base, finding, history, net, check, workload, program, node, run, scenario, engine
+            report   | base, finding, history, net, check, workload, program, node, run, scenario, engine
+            verify   | base, finding, history, net, check, workload, program, node, run, scenario, engine, search, \
+                       report
+            course   | base, finding, history, net, check, workload, program, node, run, scenario, engine, search, \
+                       report, verify
+            testkit  | base, finding, history, net, check, workload, program, node, run, engine, report, verify, course
             """)
     void aPackageUsesOnlyThese(String layer, String below) {
         assertTrue(CLASSES.stream().anyMatch(resideInAPackage("bench." + layer + "..")), "there is no such package");
@@ -81,11 +84,14 @@ class LayersTest {
                 .should().dependOnClassesThat().resideInAPackage("picocli..").check(CLASSES);
     }
 
-    @Test
-    void searchesPrintNothing() {
-        noClasses().that().resideInAPackage("bench.search..").should().dependOnClassesThat(
-                resideInAPackage("bench.report.console..").or(assignableTo(TerminalStream.class))
-                        .or(assignableTo(StatusLine.class))).check(CLASSES);
+    @ParameterizedTest
+    @ValueSource(strings = {"program", "run", "engine", "search", "report", "verify", "course"})
+    void theCorePrintsNothing(String layer) {
+        noClasses().that().resideInAPackage("bench." + layer + "..").should().dependOnClassesThat(
+                        resideInAnyPackage("bench.base.term..", "bench.cli..").or(assignableTo(PrintStream.class))
+                                .or(assignableTo(IO.class)).or(simpleNameEndingWith("Printer")))
+                .orShould().callMethod(Context.class, "out").orShould().callMethod(Context.class, "err")
+                .orShould().callMethod(Context.class, "printingTo", OutputStream.class).check(CLASSES);
     }
 
     /** NodeConsole is the exception, because it gives each script in this JVM a {@code System.out} of its own. */

@@ -10,7 +10,8 @@ import bench.cli.compare.ComparisonTable;
 import bench.course.ProgressFiles;
 import bench.history.Journal;
 import bench.report.StoredRun;
-import bench.run.result.Reason;
+import bench.report.explain.Explanations;
+import bench.report.html.Report;
 import bench.scenario.Scenario;
 import bench.search.seeds.Tally;
 import bench.search.soak.Ledger;
@@ -38,7 +39,7 @@ class ReleasedFilesTest {
     }
 
     private static List<String> stories(StoredRun run) throws IOException {
-        return run.read().stories().stream().map(story -> story.title()).toList();
+        return run.findings().errors().stream().map(story -> story.title()).toList();
     }
 
     private static void replace(Path file, String old, String now) throws IOException {
@@ -67,7 +68,8 @@ class ReleasedFilesTest {
         List<StoredRun> runs = runs(FIRST);
         assertEquals(1, runs.size());
         assertEquals(Optional.of(Status.INVALID), runs.getFirst().ending());
-        assertTrue(runs.getFirst().read().facts().getFirst().value().contains("17"));
+        Report page = new Report("", Optional.empty(), runs.getFirst().readableResults(), Explanations.NONE);
+        assertTrue(page.facts().getFirst().value().contains("17"));
     }
 
     /** Between the two releases, the stories stood among the results, and {@code why.json} had no sentence. */
@@ -93,7 +95,7 @@ class ReleasedFilesTest {
             Scripts.Run played = scripts.run("forgetful",
                     Scripts.parse(options, 1).withPlan(scenario.plan()), Journal.NOBODY);
             assertEquals("invalid: lost", scenario.expected());
-            assertEquals(scenario.expected(), Reason.of(played.outcome(), played.verdicts()).toString());
+            assertEquals(scenario.expected(), played.outcome().reason().toString());
         }
     }
 

@@ -51,7 +51,7 @@ class ConversationsTest {
         }
         List<String> sent = node.sent();
         boolean isRefused = sent.toString().contains("'type': 'error'"); // and the log says the same
-        return Stream.concat(node.takeLog().stream().filter(log -> !isRefused || !log.startsWith("A message of "))
+        return Stream.concat(node.takeLog().stream().filter(log -> !isRefused || !log.startsWith("[error-reply "))
                 .map(ConversationsTest::shown), sent.stream()).toList();
     }
 

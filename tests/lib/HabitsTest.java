@@ -21,7 +21,7 @@ class HabitsTest {
         HandHeldNode node = HandHeldNode.started(setup::accept);
         node.receive("c1", PING);
         node.receive("c2", PING);
-        assertLinesMatch(Stream.of(expected).map("HabitsTest.java:\\d+: mistake: "::concat),
+        assertLinesMatch(Stream.of(expected).map("\\[misuse] HabitsTest.java:\\d+: mistake: "::concat),
                 node.logged().lines().filter(line -> line.contains("mistake: ")));
     }
 

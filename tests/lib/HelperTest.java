@@ -90,7 +90,8 @@ class HelperTest {
             n.on(Echo.class, _ -> new Echo("first"));
             n.on(Echo.class, _ -> new Echo("second"));
         });
-        assertTrue(node.logged().matches("HelperTest.java:\\d+: the handler of Echo replaces an earlier one"),
+        assertTrue(node.logged()
+                .matches("\\[handler] HelperTest.java:\\d+: the handler of Echo replaces an earlier one"),
                 node.logged());
         node.receive("n1", "{'type': 'echo', 'msg_id': 1, 'echo': 1}");
         assertEquals(List.of("n1 {'type': 'echo', 'in_reply_to': 1, 'echo': 'second'}"), node.sent());
@@ -126,7 +127,7 @@ class HelperTest {
         assertThrows(IllegalStateException.class, () -> self.get().waitUntil(() -> false, 1));
         assertEquals(List.of(), node.sent());
         String logged = node.takeLog().getFirst(); // because an executor would keep the exception to itself
-        assertTrue(logged.matches("HelperTest.java:\\d+: mistake: only handlers and timers .*"), logged);
+        assertTrue(logged.matches("\\[misuse] HelperTest.java:\\d+: mistake: only handlers and timers .*"), logged);
     }
 
     @Test

@@ -69,7 +69,7 @@ final class Trial {
             out.println("run " + run);
             Scripts.Run result = run.of(mutants);
             if (!isValid(result) && passes.computeIfAbsent(run, _ -> isValid(run.of(originals)))) {
-                String word = result.outcome().broken() != null ? "spoilt " : "convicted ";
+                String word = result.outcome().failure().isPresent() ? "spoilt " : "convicted ";
                 return word + (run + ": " + result.complaints()).replace("\n", " ");
             }
         }
@@ -77,7 +77,7 @@ final class Trial {
     }
 
     private static boolean isValid(Scripts.Run result) {
-        return result.outcome().broken() == null && result.ending() == Status.VALID;
+        return result.outcome().failure().isEmpty() && result.ending() == Status.VALID;
     }
 
     /** Odd seeds are for the challenges as they are, even ones for their variants. */

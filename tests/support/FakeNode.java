@@ -1,12 +1,13 @@
 import module java.base;
 import bench.history.Journal;
-import bench.net.EventLoop.Clock;
 import bench.net.EventLoop;
+import bench.net.EventLoop.Clock;
+import bench.net.Exit;
 import bench.net.Message;
 import bench.net.Node;
 import bench.run.TestOptions;
 import bench.run.TestRun;
-import bench.run.result.Judge;
+import bench.run.result.RunResult;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -31,7 +32,7 @@ final class FakeNode implements Node {
     private final String id;
     private final Output output;
     private final Behaviour behaviour;
-    private String crash;
+    private Optional<Exit> exit = Optional.empty();
 
     private FakeNode(String id, Output output, Behaviour behaviour) {
         this.id = id;
@@ -48,8 +49,8 @@ final class FakeNode implements Node {
         TestOptions parsed = Scripts.parse(List.of(options.split(" ")), 1);
         EventLoop loop = new EventLoop(new Clock.Virtual());
         Node.Launcher launcher = (id, output) -> new FakeNode(id, output, behaviours.get());
-        TestRun.Outcome outcome = new TestRun(parsed, loop, launcher, true, journal, TestRun.Observer.NOBODY).run();
-        return new Scripts.Run(outcome, Judge.judge(parsed, outcome));
+        RunResult outcome = new TestRun(parsed, loop, launcher, true, journal, TestRun.Observer.NOBODY).run();
+        return new Scripts.Run(outcome, outcome.checkers().get());
     }
 
     /** A node that answers each request with a fixed body, such as {@code {'type': 'read_ok'}} for a read. */
@@ -106,12 +107,12 @@ final class FakeNode implements Node {
     }
 
     /** Ends by itself. */
-    void crash(String how) {
-        crash = how;
+    void crash(int status) {
+        exit = Optional.of(new Exit(0, status, true, Optional.empty()));
     }
 
     @Override
-    public String crash() {
-        return crash;
+    public Optional<Exit> exit() {
+        return exit;
     }
 }

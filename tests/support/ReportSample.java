@@ -1,17 +1,15 @@
 import module java.base;
+import bench.history.Event;
 import bench.history.Event.Cause;
 import bench.history.Event.State;
-import bench.history.Event;
 import bench.history.FaultTarget;
 import bench.history.Op;
 import bench.history.Partition;
 import bench.history.format.EdnMap;
 import bench.history.format.JournalFile;
 import bench.history.format.Keyword;
-import bench.report.FinishedRun;
-import bench.report.explain.Story;
-import bench.report.finding.Finding;
-import bench.report.finding.Findings;
+import bench.report.explain.Explanations;
+import bench.report.html.Report;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -89,8 +87,8 @@ final class ReportSample {
     }
 
     /** A story with this title, whose lines point to the broadcast and to n2's read. */
-    static FinishedRun run(String title) {
-        return new FinishedRun("broadcast", results(), Findings.of(Finding.error(Finding.Kind.VIOLATION, new Story(
+    static Report run(String title) {
+        return new Report("broadcast", Optional.empty(), results(), new Explanations(List.of(Explainer.madeUp(
                 List.of(title, "n0 acknowledged it at 0.20 s.", "n2's read at 0.70 s misses it."),
                 List.of("Send it again."), List.of(1, 5)))));
     }

@@ -6,6 +6,7 @@ import bench.base.Context;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.engine.sim.Player;
+import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.node.LaunchSpec;
@@ -14,9 +15,10 @@ import bench.node.jvm.NodeConsole;
 import bench.node.jvm.Script;
 import bench.run.Simulator;
 import bench.run.TestOptions;
-import bench.run.TestRun.Observer;
 import bench.run.TestRun;
+import bench.run.TestRun.Observer;
 import bench.run.result.Judge;
+import bench.run.result.RunResult;
 import bench.scenario.CommandReader;
 import bench.scenario.Scenario;
 import com.fasterxml.jackson.annotation.JsonFormat;
@@ -52,7 +54,7 @@ final class Scripts {
     }
 
     /** The result of one simulated test. */
-    record Run(TestRun.Outcome outcome, Map<String, Verdict> verdicts) {
+    record Run(RunResult outcome, Map<String, Verdict> verdicts) {
 
         Status ending() {
             return Judge.overall(verdicts);
@@ -63,9 +65,9 @@ final class Scripts {
             List<String> complaints = new ArrayList<>();
             verdicts.forEach((name, verdict) ->
                     verdict.complaints().forEach(text -> complaints.add(name + ": " + text)));
-            outcome.warnings().forEach(warning -> complaints.add(warning.node() + ": " + warning.text()));
-            if (outcome.broken() != null) {
-                complaints.add(outcome.broken().toString());
+            complaints.addAll(Explainer.texts(outcome, Finding.Kind.DEAF_NODE));
+            if (outcome.failure().isPresent()) {
+                complaints.add(outcome.failure().orElseThrow().toString());
             }
             return complaints;
         }
@@ -172,8 +174,8 @@ final class Scripts {
     private Run run(String name, TestOptions options, List<String> args, Journal journal, Duration patience) {
         Script script = scripts.computeIfAbsent(name + args, _ -> new Script(classpath, name, args));
         try (NodeDisks disks = NodeDisks.temporary()) {
-            TestRun.Outcome outcome = Simulator.run(options, script, disks::of, journal, Observer.NOBODY, patience);
-            return new Run(outcome, Judge.judge(options, outcome));
+            RunResult outcome = Simulator.run(options, script, disks::of, journal, Observer.NOBODY, patience);
+            return new Run(outcome, outcome.checkers().get());
         }
     }
 
@@ -192,14 +194,14 @@ final class Scripts {
         TestOptions parsed = parse(options, 1);
         LaunchSpec launch = new LaunchSpec(command, Path.of(System.getProperty("java.io.tmpdir")), System.getenv());
         try (NodeDisks disks = NodeDisks.temporary()) {
-            TestRun.Outcome outcome = startingAlone(observer ->
+            RunResult outcome = startingAlone(observer ->
                     TestRun.live(parsed, launch, disks::of, Journal.NOBODY, observer).run());
-            return new Run(outcome, Judge.judge(parsed, outcome));
+            return new Run(outcome, outcome.checkers().get());
         }
     }
 
     /** Only one test starts its nodes at a time, because on a busy machine more of them would exceed their 10 s. */
-    private static TestRun.Outcome startingAlone(Function<Observer, TestRun.Outcome> test) {
+    private static RunResult startingAlone(Function<Observer, RunResult> test) {
         AtomicBoolean starting = new AtomicBoolean(true);
         Runnable started = () -> {
             if (starting.getAndSet(false)) {

@@ -6,8 +6,8 @@ import bench.base.io.TemporaryFolder;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
-import bench.verify.TestSpec.Rule;
 import bench.verify.TestSpec;
+import bench.verify.TestSpec.Rule;
 
 /** The official run of a level with this project's own solution. It prints nothing, and leaves no files. */
 public final class ReferenceRun {
@@ -20,7 +20,7 @@ public final class ReferenceRun {
         String solution = context.home().resolve(level.script()).toAbsolutePath().toString();
         TestSpec spec = level.benchSpec(context, solution, seed).with(Rule.ONCE, Rule.NO_MEMORY);
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
-            return new TestService(context.in(scratch.path()).printingTo(OutputStream.nullOutputStream()))
+            return new TestService(context.in(scratch.path()))
                     .run(spec, TestListener.NONE);
         }
     }

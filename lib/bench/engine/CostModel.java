@@ -117,7 +117,7 @@ public enum CostModel {
 
     /** What a run has cost. */
     public double millis(RunResult run) {
-        Network.Stats traffic = run.outcome().stats();
+        Network.Stats traffic = run.stats();
         return millis(run.test(), traffic.sent())
                 + Math.max(0, traffic.characters() - traffic.sent() * USUAL_CHARACTERS) * CHARACTER_MILLIS;
     }

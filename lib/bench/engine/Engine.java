@@ -2,23 +2,19 @@ package bench.engine;
 
 import module java.base;
 import bench.base.Context;
-import bench.check.Status;
+import bench.finding.Finding;
+import bench.history.Journal;
 import bench.node.LaunchSpec;
 import bench.program.Builder;
 import bench.program.ExecDiagnostics;
 import bench.program.Program;
 import bench.program.ShellWords;
 import bench.program.java.Build;
-import bench.program.java.Sources;
-import bench.report.FinishedRun;
-import bench.report.explain.source.SourceFiles;
-import bench.report.finding.Finding;
-import bench.report.finding.Findings;
 import bench.run.TestOptions;
-import bench.run.result.Figures;
+import bench.run.TestRun;
 import bench.run.result.RunResult;
-import bench.run.storage.Store.StoredCommand;
 import bench.run.storage.Store;
+import bench.run.storage.Store.StoredCommand;
 import bench.scenario.CommandWriter;
 import bench.scenario.Scenario;
 
@@ -38,76 +34,24 @@ public interface Engine {
         return false;
     }
 
-    /** Whether a run ends with Maelstrom's closing line, which its caller then must not print. */
-    default boolean printsClosingLine(Request request) {
-        return false;
+    /** Why it runs these nodes in a weaker or slower way than the bench prefers. It must not refuse them. */
+    default List<Finding> fallbacks(Request request) {
+        return List.of();
     }
 
     /** Why it cannot do what is asked; empty if it can. */
     Optional<String> refusal(Request request) throws IOException;
 
-    Result run(Request request) throws IOException, InterruptedException;
+    /** Runs and checks a test. Its journal, history and logs go to {@code store/} in the given folder. */
+    RunResult run(Request request, Path folder, Observer observer) throws IOException, InterruptedException;
 
-    /**
-     * How a test ended, and where its files are.
-     *
-     * @param run      what is stored of the run that decided the verdict, if there was one
-     * @param store    its folder
-     * @param checked  the same run in memory, if the bench itself has checked it
-     * @param gaveUp   whether the simulator could not go on, and another engine may
-     * @param findings those of that run, and of the search around it
-     * @param official the official run, if randomized runs decided the verdict. Only its figures count
-     */
-    record Result(Status ending, Optional<FinishedRun> run, Optional<Path> store, Optional<RunResult> checked,
-                  boolean gaveUp, Findings findings, Optional<Result> official) {
+    /** Follows a run. */
+    interface Observer extends TestRun.Observer, Journal {
 
-        public Result(Status ending, Optional<FinishedRun> run, Optional<Path> store, Findings findings) {
-            this(ending, run, store, Optional.empty(), false, findings, Optional.empty());
-        }
+        Observer NONE = (_, _) -> { };
 
-        /** That of a test without a run that could be shown. */
-        public Result(Status ending) {
-            this(ending, Optional.empty(), Optional.empty(), Findings.NONE);
-        }
-
-        /** The same verdict for a test whose official run was another one. */
-        public Result after(Result other) {
-            return new Result(ending, run, store, checked, gaveUp, findings, Optional.of(other));
-        }
-
-        /** The official run: this one, unless it came after it. */
-        public Result ofOfficial() {
-            return official.orElse(this);
-        }
-
-        /** The same run, whose verdict does not count, because the simulator cannot run this node. */
-        Result givenUp() {
-            return new Result(Status.BROKEN, run, store, Optional.empty(), true, Findings.NONE, official);
-        }
-
-        /** This verdict with more findings. */
-        public Result with(List<Finding> more) {
-            return new Result(ending, run, store, checked, gaveUp, findings.and(more), official);
-        }
-
-        /** The verdict on a node that is buggy although this run does not show it. */
-        public Result refuted(Finding why) {
-            return new Result(Status.INVALID, run, store, checked, false, Findings.of(why).and(findings.ranked()),
-                    official);
-        }
-
-        /** Whether all is right, but a limit is exceeded. */
-        public boolean onlyLimits() {
-            return ending == Status.INVALID && run.filter(FinishedRun::onlyLimits).isPresent();
-        }
-
-        public Figures figures() {
-            return ofOfficial().run.map(FinishedRun::figures).orElse(Figures.NONE);
-        }
-
-        /** How often each anomaly occurred, if the engine can tell. */
-        public Map<String, Integer> cases() {
-            return checked.map(RunResult::cases).orElseGet(TreeMap::new);
+        /** Gets what upstream Maelstrom writes to its stdout or stderr. */
+        default void output(byte[] bytes, boolean isError) {
         }
     }
 
@@ -190,8 +134,8 @@ public interface Engine {
             return isCommand && build.isEmpty();
         }
 
-        /** Writes down, and returns, what this runs, and its scenario, if it plays one. */
-        public StoredCommand writeTo(Store store, Engine engine) {
+        /** Writes down what this runs, and its scenario, if it plays one. */
+        public void writeTo(Store store, Engine engine) {
             // The words of a command stay together, so that it is one again.
             List<String> separate = startsHere() ? List.of() : args;
             String bin = !startsHere() ? file().toString() : ShellWords.join(Stream.concat(program.words().stream(),
@@ -201,13 +145,6 @@ public interface Engine {
                     : List.of("test", "--scenario", store.writeScenario(
                             new Scenario("", options, separate, "").write()).toString(), "--bin", bin));
             store.writeTest(test);
-            return test;
-        }
-
-        /** The program's own source files. */
-        public SourceFiles sourceFiles(Context context) {
-            return new SourceFiles(program instanceof Program.JavaFile ? Sources.mentionedBy(file(), context)
-                    : program.files(), context.absoluteFolder());
         }
 
         /** Whether the program is a script on lib/Maelstrom.java. */

@@ -8,14 +8,16 @@ import bench.engine.jepsen.JepsenEngine;
 import bench.engine.jepsen.RealMaelstrom;
 import bench.engine.sim.ScriptCache;
 import bench.engine.sim.SimulationProbe;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.net.nemesis.Faults;
 import bench.node.LaunchSpec;
 import bench.program.BuildMemo;
 import bench.program.Builder;
 import bench.program.Cache;
-import bench.report.console.Summary;
 import bench.run.DebuggedRun;
 import bench.run.TestRun;
+import bench.run.result.RunResult;
 
 /**
  * The three engines, and the choice of the default one.
@@ -29,9 +31,9 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
     public static final List<String> NAMES = Stream.of(EngineKind.values()).map(EngineKind::toString).toList();
 
     public Engines(Builder builder, Optional<Path> maelstrom, Runnable beforeRealTime) {
-        this(builder, new SimEngine(new SimulationProbe(builder), new ScriptCache(), new FallbackPrinter()),
-                new LiveEngine(builder, _ -> { }, false),
-                new JepsenEngine(builder, maelstrom, new Summary(builder.context())), maelstrom, beforeRealTime);
+        this(builder, new SimEngine(new SimulationProbe(builder), new ScriptCache()),
+                new LiveEngine(builder, List.of(), false),
+                new JepsenEngine(builder, maelstrom), maelstrom, beforeRealTime);
     }
 
     /** The engines of the context's installation. */
@@ -58,57 +60,32 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
         };
     }
 
-    /** Upstream Maelstrom where it is installed, or else the quickest engine. */
-    public Engine preferred(Request request) {
-        if (haveMaelstrom()) {
-            return jepsen;
-        }
-        Context context = builder.context();
-        maelstrom.flatMap(_ -> RealMaelstrom.needs(context))
-                .ifPresent(missing -> fallbacks().print(Fallback.toBenchAlone(missing), context.out()));
-        return quickest(request);
-    }
-
     /** The simulator, unless the program does not fit into it, or does not answer there. */
     public Engine quickest(Request request) {
-        return sim.whyNotSimulated(request).map(this::liveBecause).orElse(sim);
+        return sim.whyNotSimulated(request).map(why -> liveBecause(Finding.of(Code.REAL_TIME).with("reason", why)))
+                .orElse(sim);
     }
 
-    /** Real time in place of the simulator. Its first run says why, and what is lost. */
-    public Engine liveBecause(String reason) {
-        return new LiveEngine(builder, out -> {
-            fallbacks().print(Fallback.toRealTime(reason), out);
-            beforeRealTime.run();
-        }, false);
-    }
-
-    /** Whether simulated runs can precede one of upstream Maelstrom. Prints a note if not. */
-    public boolean canAddSimulatedRuns(Request request) {
-        Optional<String> whyNot = sim.whyNotSimulated(request);
-        whyNot.ifPresent(why -> fallbacks().print(Fallback.toUpstreamAlone(why), context().out()));
-        return whyNot.isEmpty();
-    }
-
-    /** Prints the fallbacks of all engines. */
-    public FallbackPrinter fallbacks() {
-        return sim.fallbacks();
+    /** Real time in place of the simulator. */
+    public Engine liveBecause(Finding fallback) {
+        return new LiveEngine(builder, List.of(fallback), false);
     }
 
     /** Runs processes that may stand still in a debugger. */
     public Engine debugged() {
-        return new LiveEngine(builder, _ -> { }, true);
+        return new LiveEngine(builder, List.of(), true);
     }
 
     /**
      * Runs nodes as processes, in any language, in real time.
      *
-     * @param note       prints why the simulator does not run them, if somebody wanted it to
+     * @param reasons    why the simulator does not run them, if somebody wanted it to
      * @param isDebugged whether somebody looks at them with a debugger
      */
-    record LiveEngine(Builder builder, Consumer<PrintStream> note, boolean isDebugged) implements Engine {
+    record LiveEngine(Builder builder, List<Finding> reasons, boolean isDebugged) implements Engine {
 
         /** Enough for a report on leaks or coverage, also on a busy machine. Most programs need much less. */
-        private static final Duration FAREWELL = Duration.ofSeconds(5);
+        private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
         @Override
         public String name() {
@@ -128,15 +105,17 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
         }
 
         @Override
-        public Result run(Request request) throws IOException {
-            Context context = builder.context();
+        public List<Finding> fallbacks(Request request) {
+            return reasons;
+        }
+
+        @Override
+        public RunResult run(Request request, Path folder, Observer observer) throws IOException {
             LaunchSpec launch = request.launch(builder);
-            context.out().println("Engine: live (processes, in real time)");
-            note.accept(context.out());
-            return new EmbeddedRun(context, request, this, Optional.empty()).run((disks, journal, console) -> {
-                TestRun run = isDebugged ? DebuggedRun.of(request.options(), launch, disks, journal, console)
-                        : TestRun.live(request.options(), launch, disks, journal, console);
-                return run.run(request.has(RunFlag.LET_NODES_END) ? FAREWELL : Duration.ZERO);
+            return new EmbeddedRun(builder.context(), this, request).run(folder, observer, (disks, journal) -> {
+                TestRun run = isDebugged ? DebuggedRun.of(request.options(), launch, disks, journal, observer)
+                        : TestRun.live(request.options(), launch, disks, journal, observer);
+                return run.run(request.has(RunFlag.LET_NODES_END) ? EXIT_TIMEOUT : Duration.ZERO);
             });
         }
     }

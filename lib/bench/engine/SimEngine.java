@@ -2,16 +2,16 @@ package bench.engine;
 
 import module java.base;
 import bench.base.Context;
+import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.NodeRuntime.PatchedGo;
 import bench.engine.sim.NodeRuntime.Preloaded;
 import bench.engine.sim.NodeRuntime.SharedJvm;
 import bench.engine.sim.NodeRuntime.Unsupported;
-import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.Player;
-import bench.engine.sim.ProcessParityCheck;
 import bench.engine.sim.ScriptCache;
 import bench.engine.sim.SimulationProbe;
-import bench.history.Journal;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.node.NodeFailure;
 import bench.node.external.ExternalSimNode;
 import bench.node.jvm.InJvmEligibility;
@@ -21,11 +21,10 @@ import bench.program.BuildException;
 import bench.program.NotSimulatableException;
 import bench.program.java.Build;
 import bench.run.Simulator;
-import bench.run.TestRun;
+import bench.run.result.RunResult;
 
 /** Runs nodes in virtual time: those of most scripts that use lib/Maelstrom.java share this JVM. */
-public record SimEngine(SimulationProbe programs, ScriptCache scripts, FallbackPrinter fallbacks)
-        implements Engine {
+public record SimEngine(SimulationProbe programs, ScriptCache scripts) implements Engine {
 
     @Override
     public String name() {
@@ -66,7 +65,7 @@ public record SimEngine(SimulationProbe programs, ScriptCache scripts, FallbackP
             case Unsupported(String reason) -> Optional.of(name(request) + " " + reason);
             case SharedJvm jvm -> refusalInJvm(request).flatMap(_ -> jvm.whyNoProcesses());
             case PatchedGo _, Preloaded _ -> silence(request)
-                    .map(failure -> "In virtual time, %s %s.".formatted(name(request), failure.headline()));
+                    .map(failure -> "In virtual time, %s %s.".formatted(name(request), failure.firstClause()));
         };
     }
 
@@ -86,19 +85,34 @@ public record SimEngine(SimulationProbe programs, ScriptCache scripts, FallbackP
                 + "the node.");
     }
 
-    /** Prints why the nodes are not simulated in the best way, if they are not. The engine must not refuse them. */
-    public void printFallback(Request request, PrintStream out) {
-        fallback(request).ifPresent(fallback -> fallbacks.print(fallback, out));
+    @Override
+    public List<Finding> fallbacks(Request request) {
+        List<Finding> found = new ArrayList<>();
+        switch (runtime(request)) {
+            case SharedJvm jvm -> {
+                jvm.whyNoProcesses().ifPresent(why -> found.add(
+                        Finding.of(Code.SHARED_JVM).with("reason", why).with("obstacles", obstacles(request))));
+                List<String> ignored = new JavaOptions(jvm.build().options()).ignored();
+                if (!ignored.isEmpty()) {
+                    found.add(Finding.of(Code.IGNORED_OPTIONS).with("options", String.join(" ", ignored)));
+                }
+            }
+            case Preloaded _ when request.usesHelper() ->
+                    found.add(Finding.of(Code.PROCESSES).with("obstacles", obstacles(request)));
+            case Preloaded process -> process.whyUnpatched().ifPresent(why ->
+                    found.add(Finding.of(Code.PRELOADED_LIBRARY).with("program", name(request)).with("reason", why)));
+            case PatchedGo _, Unsupported _ -> { }
+        }
+        return found;
     }
 
-    private Optional<Fallback> fallback(Request request) {
-        return switch (runtime(request)) {
-            case SharedJvm jvm -> jvm.whyNoProcesses().map(why -> Fallback.toSharedJvm(obstacles(request), why));
-            case Preloaded _ when request.usesHelper() -> Optional.of(Fallback.toProcesses(obstacles(request)));
-            case Preloaded process ->
-                    process.whyUnpatched().map(why -> Fallback.toPreloadedLibrary(name(request), why));
-            case PatchedGo _, Unsupported _ -> Optional.empty();
-        };
+    public boolean sharesJvm(Request request) {
+        return runtime(request) instanceof SharedJvm;
+    }
+
+    /** False for a script that needs processes, and cannot have them. */
+    public boolean isDeterministic(Request request) {
+        return !sharesJvm(request) || obstacles(request).isEmpty();
     }
 
     private static List<String> obstacles(Request request) {
@@ -112,70 +126,17 @@ public record SimEngine(SimulationProbe programs, ScriptCache scripts, FallbackP
     }
 
     @Override
-    public Result run(Request request) throws IOException {
-        boolean sharesJvm = runtime(request) instanceof SharedJvm;
-        boolean repeats = !sharesJvm || obstacles(request).isEmpty();
-        context().out().println("Engine: sim (%svirtual time; --seed %d %s this run)".formatted(
-                sharesJvm ? "in this JVM, " : "", request.options().seed(), repeats ? "repeats" : "may not repeat"));
-        printFallback(request, context().out());
-        if (sharesJvm && request.options().plan() == null && !context().isDebugged()) {
-            return runBesideProcess(request);
-        }
-        return run(context(), request);
-    }
-
-    /** Runs a script in this JVM, and checks that it does the same as a process. */
-    private Result runBesideProcess(Request request) throws IOException {
-        List<String> ignored = new JavaOptions(request.build().orElseThrow().options()).ignored();
-        if (!ignored.isEmpty()) {
-            context().out().println("Note: only a process has the options %s, as with --engine live".formatted(
-                    String.join(" ", ignored)));
-        }
+    public RunResult run(Request request, Path folder, Observer observer) throws IOException {
         Player player = player(request);
-        boolean canWait = request.has(RunFlag.PROVISIONAL); // then this run does not have the last word
-        try (ProcessParityCheck check = ProcessParityCheck.begin(programs.builder(), request, player)) {
-            Result result = new EmbeddedRun(context(), request, this).run(
-                    (disks, journal, console) -> {
-                        TestRun.Outcome outcome = Simulator.run(request.options(), player.nodes(), disks,
-                                Journal.all(List.of(journal, check.journal())), console, player.patience());
-                        return canWait && outcome.broken() == null ? outcome : check.confirm(outcome);
-                    });
-            boolean isUnconfirmed = canWait && result.ending().isJudged();
-            return isUnconfirmed && check.objects(context().out()) ? result.givenUp() : result;
-        }
-    }
-
-    /** A failure that no official run has shown does not count if the script behaves differently as a process. */
-    public Result confirmAsProcess(Request request, Result failure) {
-        if (!(runtime(request) instanceof SharedJvm)) {
-            return failure;
-        }
-        try (ProcessParityCheck check = ProcessParityCheck.begin(programs.builder(), request, player(request))) {
-            return check.objects(context().out()) ? failure.givenUp() : failure;
-        }
-    }
-
-    /** Runs a test that follows another, and prints only how it ended. */
-    public Result show(Request request, OutputStream out) throws IOException {
-        return run(context().printingTo(out), request);
-    }
-
-    private Result run(Context context, Request request) throws IOException {
-        Player player = player(request);
-        return new EmbeddedRun(context, request, this).run((disks, journal, console) ->
-                Simulator.run(request.options(), player.nodes(), disks, journal, console, player.patience()));
-    }
-
-    /** Runs a test only for its files, and prints nothing. */
-    public Result silently(Request request) throws IOException {
-        return show(request, OutputStream.nullOutputStream());
+        return new EmbeddedRun(context(), this, request).run(folder, observer, (disks, journal) ->
+                Simulator.run(request.options(), player.nodes(), disks, journal, observer, player.patience()));
     }
 
     private static String name(Request request) {
         return request.file().getFileName().toString();
     }
 
-    Context context() {
+    public Context context() {
         return programs.builder().context();
     }
 

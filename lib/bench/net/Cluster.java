@@ -1,6 +1,8 @@
 package bench.net;
 
 import module java.base;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.net.Node.Load;
@@ -15,7 +17,7 @@ public final class Cluster {
     private final Network network;
     private final Node.Launcher launcher;
     private final Journal journal;
-    private final Consumer<Warning> warnings;
+    private final Consumer<Finding> warnings;
     private final BiConsumer<String, String> overloads;
     private final Map<String, Node> nodes = new LinkedHashMap<>();
     private final Set<String> deaf = new LinkedHashSet<>();
@@ -23,25 +25,12 @@ public final class Cluster {
     private final Map<String, Long> lastSpoke = new HashMap<>();
     private final Overload overload = new Overload();
 
-    /** Why a node went deaf: what it did wrong, in words, and the line that it printed. */
-    public record Warning(String node, long nanos, String mistake, String line) {
-
-        public String text() {
-            return mistake + ":\n    " + line;
-        }
-
-        /** The mistake without names, the same for all nodes that make it. */
-        public String kind() {
-            return mistake.replaceAll("'[^']*'", "");
-        }
-    }
-
     /**
      * Warns at once when a node goes deaf. If more messages are in flight than fit in memory, it says whose fault that
      * is, and messages sent then are lost.
      */
     public Cluster(EventLoop loop, Network network, Node.Launcher launcher, Journal journal,
-                   Consumer<Warning> warnings, BiConsumer<String, String> overloads) {
+                   Consumer<Finding> warnings, BiConsumer<String, String> overloads) {
         this.loop = loop;
         this.network = network;
         this.launcher = launcher;
@@ -107,7 +96,7 @@ public final class Cluster {
     /** Whether a node has run, and has not been deaf, ever since then. If so, its silence is its own fault. */
     public boolean hasBeenUpSince(String id, long nanos) {
         return !deaf.contains(id) && upSince.getOrDefault(id, Long.MAX_VALUE) <= nanos
-                && nodes.get(id).crash() == null;
+                && nodes.get(id).exit().isEmpty();
     }
 
     /** The node that runs under this name now: a new one after each restart, or null while it is killed. */
@@ -131,11 +120,7 @@ public final class Cluster {
     /** The nodes that ended by themselves, and how they ended. */
     public Map<String, String> crashes() {
         Map<String, String> crashes = new LinkedHashMap<>();
-        nodes.forEach((id, node) -> {
-            if (node.crash() != null) {
-                crashes.put(id, node.crash());
-            }
-        });
+        nodes.forEach((id, node) -> node.exit().ifPresent(exit -> crashes.put(id, exit.describe())));
         return crashes;
     }
 
@@ -152,7 +137,10 @@ public final class Cluster {
                 nodes.get(id).ignore();
             }
             note(id, Event.State.DEAF, mistake);
-            warnings.accept(new Warning(id, loop.now(), mistake, abbreviate(line.text())));
+            Finding finding = Finding.of(Code.DEAF_NODE).at(id, loop.now()).with("mistake", mistake)
+                    .with("line", abbreviate(line.text()));
+            warnings.accept(line.mistake() != null ? finding
+                    : finding.with("address", network.canonical(line.src()) == null ? line.src() : line.dest()));
         }
     }
 

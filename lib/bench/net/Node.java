@@ -43,13 +43,8 @@ public interface Node extends Network.Receiver {
         return "";
     }
 
-    /** Why the node ended although nobody killed it, or null while it runs. */
-    String crash();
-
-    /** By when the node had ended although nobody killed it. Only virtual time tells the exact moment. */
-    default OptionalLong crashNanos() {
-        return OptionalLong.empty();
-    }
+    /** Empty while the node runs. */
+    Optional<Exit> exit();
 
     @FunctionalInterface
     interface Launcher {

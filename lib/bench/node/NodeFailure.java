@@ -1,18 +1,20 @@
 package bench.node;
 
 import module java.base;
+import bench.finding.Finding;
+import bench.net.Exit;
 
 /**
  * A node's misbehaviour that ends a test at once.
  *
  * @param reason       for people; it continues a sentence that begins with the node's name
- * @param isSimulators whether the simulator gave up, so that the node may do better in real time
+ * @param isUnproven   whether the simulator gave up, so that the node may do better in real time
  * @param reader       how to start the program that was the node in place of the one that we had started
- * @param exitNanos    by when the node had ended by itself, if it did
+ * @param exit         how the node ended by itself, if it did
  * @param loopingTurn  identifies the turn in which the node loops, if it does
  */
-public record NodeFailure(Kind kind, String node, String reason, boolean isSimulators, Optional<LaunchSpec> reader,
-                          OptionalLong exitNanos, Optional<String> loopingTurn) {
+public record NodeFailure(Kind kind, String node, String reason, boolean isUnproven, Optional<LaunchSpec> reader,
+                          Optional<Exit> exit, Optional<String> loopingTurn) {
 
     public enum Kind {
         /** The node ended by itself. */
@@ -39,18 +41,18 @@ public record NodeFailure(Kind kind, String node, String reason, boolean isSimul
             return this == STORM || this == TIMER_LEAK || this == MESSAGE_GROWTH;
         }
 
-        private boolean mayBeSimulators() {
+        private boolean mayBeCausedBySimulator() {
             return this == LOOP || this == STUCK || this == OVERLOAD || this == NOT_SIMULATABLE;
         }
     }
 
     public NodeFailure(Kind kind, String node, String reason) {
-        this(kind, node, reason, kind.mayBeSimulators(), Optional.empty(), OptionalLong.empty(), Optional.empty());
+        this(kind, node, reason, kind.mayBeCausedBySimulator(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** A crash if the node has exited, and otherwise a violation of the protocol. */
-    public NodeFailure(String node, String reason, OptionalLong exitNanos) {
-        this(exitNanos.isPresent() ? Kind.CRASH : Kind.PROTOCOL, node, reason, false, Optional.empty(), exitNanos,
+    public NodeFailure(String node, String reason, Optional<Exit> exit) {
+        this(exit.isPresent() ? Kind.CRASH : Kind.PROTOCOL, node, reason, false, Optional.empty(), exit,
                 Optional.empty());
     }
 
@@ -59,20 +61,25 @@ public record NodeFailure(Kind kind, String node, String reason, boolean isSimul
     }
 
     /** The reason, shortened to its first clause for a note of one line. Decisions go by the {@link #kind}. */
-    public String headline() {
+    public String firstClause() {
         return reason.split("[:;.] ")[0];
     }
 
+    public Finding toFinding() {
+        return Finding.of(Finding.nameOf(kind), Finding.Kind.BREAKDOWN, Finding.Severity.ERROR).with("failure", this)
+                .at(List.of(node), exit.stream().mapToLong(Exit::nanos).findFirst());
+    }
+
     public NodeFailure withReader(Optional<LaunchSpec> other) {
-        return new NodeFailure(kind, node, reason, isSimulators, other, exitNanos, loopingTurn);
+        return new NodeFailure(kind, node, reason, isUnproven, other, exit, loopingTurn);
     }
 
     public NodeFailure withLoopingTurn(String turn) {
-        return new NodeFailure(kind, node, reason, isSimulators, reader, exitNanos, Optional.of(turn));
+        return new NodeFailure(kind, node, reason, isUnproven, reader, exit, Optional.of(turn));
     }
 
     /** This failure, once it is known that real time would not help. */
     public NodeFailure confirmed() {
-        return new NodeFailure(kind, node, reason, false, reader, exitNanos, loopingTurn);
+        return new NodeFailure(kind, node, reason, false, reader, exit, loopingTurn);
     }
 }

@@ -1,10 +1,11 @@
 package bench.node;
 
 import module java.base;
+import bench.finding.Frame;
 import bench.net.EventLoop;
+import bench.net.Exit;
 import bench.net.Message;
 import bench.net.Node;
-import bench.node.stack.Frame;
 
 /**
  * A node in virtual time: an instance of a script, or a process. Node and simulator take turns. A node that has its
@@ -22,8 +23,7 @@ public abstract class SimulatedNode implements Node {
     private boolean paused;
     private long pausedNanos;
     private volatile boolean killed;
-    private String crash;
-    private OptionalLong crashNanos = OptionalLong.empty();
+    private Optional<Exit> exit = Optional.empty();
 
     /** A message, and when it came, by the node's clock. */
     protected record Arrival(Message message, long nanos) {
@@ -131,29 +131,23 @@ public abstract class SimulatedNode implements Node {
     }
 
     @Override
-    public String crash() {
-        return crash;
-    }
-
-    @Override
-    public OptionalLong crashNanos() {
-        return crashNanos;
+    public Optional<Exit> exit() {
+        return exit;
     }
 
     /** Notes that the node has ended although nobody killed it. */
-    protected final void crash(String how) {
-        crash = how;
-        crashNanos = OptionalLong.of(loop.now());
+    protected final void crash(int status, boolean hasSpoken, Optional<String> cause) {
+        exit = Optional.of(new Exit(loop.now(), status, hasSpoken, cause));
     }
 
     protected final void takeTurn() {
-        if (!killed && !paused && crash == null) {
+        if (!killed && !paused && exit.isEmpty()) {
             setAlarm(run());
         }
     }
 
     private void setAlarm(long nanos) {
-        if (nanos < alarmNanos && crash == null) {
+        if (nanos < alarmNanos && exit.isEmpty()) {
             alarmNanos = nanos;
             loop.at(clock.loopNanos(nanos), () -> {
                 if (alarmNanos == nanos) {

@@ -4,7 +4,6 @@ import module java.base;
 import bench.base.Version;
 import bench.base.io.AtomicFile;
 import bench.base.io.LenientText;
-import bench.base.term.TerminalStream;
 import bench.base.text.Csv;
 import bench.base.text.Printable;
 import bench.check.Status;
@@ -62,12 +61,12 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     }
 
     /** A line for each person, and another for any copies. They fit a terminal. */
-    public String forTerminal(TerminalStream out) {
-        return out.dim(LINE.formatted("name", "passed", "fails", "why")) + people.stream().map(person -> {
+    public String forTerminal(UnaryOperator<String> dim, UnaryOperator<String> good) {
+        return dim.apply(LINE.formatted("name", "passed", "fails", "why")) + people.stream().map(person -> {
             String line = cut(LINE.formatted(cut(Printable.text(person.name), NAME_COLUMNS),
                     person.passed() + " of " + levels.size(), person.failed, person.story).stripTrailing(), COLUMNS);
-            return "\n" + (person.story.isEmpty() ? out.good(line) : line)
-                    + (person.copies.isEmpty() ? "" : "\n" + out.dim(cut("  " + person.aboutCopies(), COLUMNS)));
+            return "\n" + (person.story.isEmpty() ? good.apply(line) : line)
+                    + (person.copies.isEmpty() ? "" : "\n" + dim.apply(cut("  " + person.aboutCopies(), COLUMNS)));
         }).collect(Collectors.joining());
     }
 

@@ -4,11 +4,11 @@ import module java.base;
 import bench.check.Status;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
-import bench.report.explain.Story;
-import bench.report.finding.Findings;
+import bench.report.explain.Explanation;
+import bench.report.explain.ExplanationFile;
 import bench.run.result.Figures;
-import bench.run.storage.Store.StoredCommand;
 import bench.run.storage.Store;
+import bench.run.storage.Store.StoredCommand;
 
 /**
  * What a stored run comes to, in one line of a list. A file that is broken, or still being written, leaves its part
@@ -111,15 +111,17 @@ public final class RunSummary {
      * The messages for each operation in the run before, of the same test and script. Empty if there is none, or if
      * either run gave wrong answers, because a node that loses values needs few messages.
      */
-    public static Optional<Double> messagesBefore(FinishedRun now, Path folder) {
-        Optional<Subject> subject = now.command().map(Subject::of);
-        if (subject.isEmpty() || !now.isRight()) {
+    public Optional<Double> messagesBefore(EdnMap results) {
+        if (subject.isEmpty() || !isCorrect(results)) {
             return Optional.empty();
         }
-        return new StoredRun(folder).before().stream().limit(MOST_BEFORE).map(RunSummary::new)
-                .filter(run -> run.subject.equals(subject))
-                .map(run -> new FinishedRun(now.workload(), run.results(), Findings.NONE)).filter(FinishedRun::isRight)
-                .findFirst().map(run -> run.figures().msgsPerOp());
+        return run.before().stream().limit(MOST_BEFORE).map(RunSummary::new)
+                .filter(other -> other.subject.equals(subject)).map(RunSummary::results).filter(RunSummary::isCorrect)
+                .findFirst().map(before -> Figures.of(before).msgsPerOp());
+    }
+
+    private static boolean isCorrect(EdnMap results) {
+        return Status.of(results.child("workload")) == Status.VALID;
     }
 
     private EdnMap results() {
@@ -151,7 +153,8 @@ public final class RunSummary {
                 "script", subject.map(each -> shown(each.script(), store.getParent())).orElse(null),
                 "engine", command.map(StoredCommand::engine).orElse(null),
                 "verdict", verdict,
-                "story", read(Findings.FILE, () -> story(Findings.read(run.folder()).explanations(), results), null),
+                "story", read(ExplanationFile.NAME,
+                        () -> story(ExplanationFile.read(run.folder()).errors(), results), null),
                 "messages", figures.msgsPerOp(),
                 "median", figures.medianMillis(),
                 "max", figures.maxMillis(),
@@ -175,9 +178,9 @@ public final class RunSummary {
     }
 
     /** The first story in a line, or what a valid run leaves open. */
-    private static String story(List<Story> stories, EdnMap results) {
+    private static String story(List<Explanation> stories, EdnMap results) {
         return !stories.isEmpty() ? stories.getFirst().brief()
-                : results.get(FinishedRun.WARNING, String.class).map("Warning: "::concat).orElse(null);
+                : results.get(RunReport.WARNING, String.class).map("Warning: "::concat).orElse(null);
     }
 
     /** A run gets its report last. Without one and without results, it is going on, or somebody has stopped it. */

@@ -4,12 +4,13 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.check.Status;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.history.Recording;
 import bench.history.format.EdnMap;
+import bench.report.explain.ExplanationFile;
+import bench.report.explain.Explanations;
 import bench.report.explain.Stories;
-import bench.report.explain.Story;
-import bench.report.finding.Finding;
-import bench.report.finding.Findings;
 import bench.report.html.Report;
 import bench.run.storage.Store;
 import bench.run.storage.Store.StoredCommand;
@@ -81,51 +82,37 @@ public record StoredRun(Path folder) {
     }
 
     /** Writes down what went wrong in a run that has just ended, and makes its report. */
-    public void report(Context.Installation bench, FinishedRun run, Recording recording, Stories stories)
-            throws IOException {
-        Findings all = run.findings().and(incompleteness(recording));
-        all.write(folder);
-        Report.write(bench.build(), folder, new FinishedRun(run.workload(), run.command(), run.results(), all),
-                stories.run, recording);
+    public void report(Context.Installation bench, EdnMap results, Explanations findings, Recording recording,
+                       Stories stories) throws IOException {
+        ExplanationFile.write(folder, findings);
+        new Report(workload(), StoredCommand.read(folder), results, findings)
+                .write(bench.build(), folder, stories.run, recording);
         Store.stamp(folder);
-    }
-
-    /** A note if not all events of a run could be kept. */
-    public static List<Finding> incompleteness(Recording recording) {
-        return recording.failure().stream().map(failure -> Finding.note("The journal is incomplete: the report may "
-                + "lack messages, and explanations may miss them. It could not be written: " + Store.reason(failure)
-                + ".")).toList();
     }
 
     /** Makes its {@code report.html} again. */
     public Path report(Context.Installation bench) throws IOException {
-        return Report.write(bench.build(), folder, read().of(StoredCommand.read(folder)));
+        return new Report(workload(), StoredCommand.read(folder), readableResults(), findings())
+                .write(bench.build(), folder);
     }
 
-    /** Reads how the run ended, and why, but not what was run. If that cannot be told, its story says so. */
-    public FinishedRun read() throws IOException {
-        Findings findings = Findings.read(folder);
-        if (has("results.edn") && ending().filter(Status.BROKEN::equals).isEmpty()) {
-            EdnMap results = results();
-            return new FinishedRun(workload(), results,
-                    has(Findings.FILE) ? findings : Findings.ofMaps(results.get("stories"))); // as in an old run
+    /** What went wrong. If that cannot be told, a finding says so. */
+    public Explanations findings() throws IOException {
+        Explanations stored = ExplanationFile.read(folder);
+        EdnMap results = readableResults();
+        if (!results.isEmpty()) {
+            return has(ExplanationFile.NAME) ? stored : ExplanationFile.ofMaps(results.get("stories")); // an old run
         }
-        Story unreadable = Story.broken(has("results.edn") ? "Its results.edn is damaged." : "It has no results.edn.");
-        return new FinishedRun(workload(), EdnMap.NONE, !findings.explanations().isEmpty() ? findings
-                : Findings.of(Finding.error(Finding.Kind.BREAKDOWN, unreadable)));
+        return !stored.errors().isEmpty() ? stored
+                : Explanations.of(List.of(Finding.of(has("results.edn") ? Code.DAMAGED_RESULTS : Code.NO_RESULTS)));
     }
 
-    /** The same without a word on what is missing. A full disk leaves half a file, and the verdict may be known. */
-    public FinishedRun asFarAsItIsReadable() {
-        return new FinishedRun(workload(), orElse(EdnMap.NONE, this::results),
-                orElse(Findings.NONE, () -> Findings.read(folder)));
-    }
-
-    private static <T> T orElse(T otherwise, Callable<? extends T> reader) {
+    /** Nothing if {@code results.edn} is missing or damaged, as after a full disk. */
+    public EdnMap readableResults() {
         try {
-            return reader.call();
-        } catch (Exception e) { // a damaged file may break its reader in any way
-            return otherwise;
+            return results();
+        } catch (IOException | IllegalArgumentException e) {
+            return EdnMap.NONE;
         }
     }
 
@@ -139,7 +126,7 @@ public record StoredRun(Path folder) {
     /** What {@code results.edn} says, and the warning, wherever it stands. */
     EdnMap results() throws IOException {
         EdnMap results = Store.read(folder.resolve("results.edn"));
-        return has(WARNING) ? results.with(FinishedRun.WARNING, Files.readString(folder.resolve(WARNING)).strip())
+        return has(WARNING) ? results.with(RunReport.WARNING, Files.readString(folder.resolve(WARNING)).strip())
                 : results;
     }
 }

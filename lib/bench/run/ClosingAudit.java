@@ -1,11 +1,12 @@
 package bench.run;
 
 import module java.base;
-import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.check.Phrases;
 import bench.check.Verdict;
 import bench.check.Violation;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.net.EventLoop;
 import bench.run.client.RpcClient;
 import bench.workload.ReplicaAudit;
@@ -29,11 +30,10 @@ final class ClosingAudit {
     private final Workload workload;
     private final ReplicaAudit audit;
     private final List<ObjectNode> questions;
-    private final Consumer<String> notes;
+    private final Consumer<Finding> notes;
     private final Map<String, List<ObjectNode>> answers = new LinkedHashMap<>();
     /** Why nodes did not answer all questions, and which; the values in the reasons do not count. */
-    private final Map<String, List<String>> refusals = new LinkedHashMap<>();
-    private final Map<String, String> reasons = new HashMap<>();
+    private final Map<String, Finding> refusals = new LinkedHashMap<>();
     private final long endNanos;
     private int busy;
     private Consumer<Result> done;
@@ -46,7 +46,7 @@ final class ClosingAudit {
 
     /** @param notes takes what the reader of the verdict should know, such as questions without an answer */
     ClosingAudit(EventLoop loop, Supplier<RpcClient> clients, Workload workload, ReplicaAudit audit,
-                 Consumer<String> notes) {
+                 Consumer<Finding> notes) {
         this.loop = loop;
         this.clients = clients;
         this.workload = workload;
@@ -70,7 +70,7 @@ final class ClosingAudit {
         try {
             return new Result(audit.judge(answers), audit.lostWrite(answers).stream().toList());
         } catch (RuntimeException | StackOverflowError e) {
-            notes.accept("the closing audit could not be checked: " + e);
+            notes.accept(Finding.of(Code.AUDIT_FAILED).with("error", e));
             return Result.NONE;
         }
     }
@@ -129,14 +129,12 @@ final class ClosingAudit {
         private void end() {
             long missing = answers.get(node).stream().filter(answer -> answer == null).count();
             if (missing > 0) {
-                String kind = Phrases.withoutValues(lastRefusal);
-                refusals.computeIfAbsent(kind, _ -> new ArrayList<>()).add(node);
-                reasons.putIfAbsent(kind, "%d of %d questions of the closing audit (the last reason: %s)".formatted(
-                        missing, questions.size(), lastRefusal));
+                refusals.merge(Phrases.withoutValues(lastRefusal), Finding.of(Code.AUDIT_UNANSWERED)
+                        .at(node, loop.now()).with("missing", missing).with("asked", questions.size())
+                        .with("reason", lastRefusal), Finding::again);
             }
             if (--busy == 0) {
-                refusals.forEach((kind, nodes) ->
-                        notes.accept("%s did not answer %s".formatted(Nouns.list(nodes, 1), reasons.get(kind))));
+                refusals.values().forEach(notes);
                 done.accept(judge());
             }
         }

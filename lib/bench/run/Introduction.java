@@ -101,7 +101,7 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Supp
                     "answered %s with error %d: %s".formatted(type, code, JSON.writeValueAsString(text))
                             + (code == NOT_SUPPORTED ? MUST_ANSWER.formatted(type) : ""));
             case RpcClient.Silence _ when cluster.node(asked.id) != asked.node -> { } // it was killed in the meantime
-            case RpcClient.Silence _ when asked.node.crash() != null -> { } // which will end the test
+            case RpcClient.Silence _ when asked.node.exit().isPresent() -> { } // which will end the test
             case RpcClient.Silence(boolean isExcused, _) when isExcused && !cluster.isDeaf(asked.id) -> // it was paused
                     asked.client.await(asked.id, asked.timeoutMillis, later -> judge(asked, later));
             case RpcClient.Silence _ when cluster.isDeaf(asked.id) -> abort.accept(asked.id,

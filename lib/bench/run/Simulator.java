@@ -3,13 +3,14 @@ package bench.run;
 import module java.base;
 import bench.base.os.ShutdownHook;
 import bench.check.Status;
+import bench.finding.Frame;
 import bench.history.Journal;
 import bench.net.EventLoop;
 import bench.node.NodeFactory;
 import bench.node.NodeFailure;
 import bench.node.SimulatedNode;
 import bench.node.SimulationAbortedException;
-import bench.node.stack.Frame;
+import bench.run.result.RunResult;
 import java.lang.management.ManagementFactory;
 import jdk.management.VirtualThreadSchedulerMXBean;
 
@@ -47,12 +48,10 @@ public final class Simulator {
      * From now on, the end of the program counts as a broken test, until the result is closed. A simulated script can
      * end the JVM by reflection, in a library, or on a thread of its own. Signals end the bench as usual.
      */
-    public static ShutdownHook guardExit(PrintStream out) {
+    public static ShutdownHook guardExit(Runnable onExit) {
         return ShutdownHook.of(() -> {
             if (!ShutdownHook.endsBySignal()) {
-                out.println("The test broke: a node has ended the whole bench, which runs all "
-                        + "nodes. Let the node go on, or use --engine live");
-                out.flush();
+                onExit.run();
                 Runtime.getRuntime().halt(Status.BROKEN.status());
             }
         });
@@ -64,7 +63,7 @@ public final class Simulator {
      * @param disks    the folder of each node, by its name
      * @param patience how long a node may compute, or wait for anything but input, before it counts as stuck
      */
-    public static TestRun.Outcome run(TestOptions options, NodeFactory nodes, Function<String, Path> disks,
+    public static RunResult run(TestOptions options, NodeFactory nodes, Function<String, Path> disks,
                                       Journal journal, TestRun.Observer observer, Duration patience) {
         SimulatedLauncher launcher = new SimulatedLauncher(options, nodes, disks, journal, patience);
         TestRun test = new TestRun(options, launcher.loop, launcher, launcher.wallClocks, true,

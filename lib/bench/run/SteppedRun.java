@@ -12,6 +12,7 @@ import bench.node.NodeDisks;
 import bench.node.NodeFactory;
 import bench.node.NodeFailure;
 import bench.run.client.RpcClient;
+import bench.run.result.RunResult;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A simulation whose caller takes the place of the workload and the nemesis. Time stands still between two calls. */
@@ -118,8 +119,8 @@ public final class SteppedRun implements AutoCloseable {
     }
 
     /** What has happened so far. */
-    public TestRun.Outcome outcome() {
-        return test.outcome();
+    public RunResult result() {
+        return test.result();
     }
 
     private void runNow(Runnable action) {

@@ -4,6 +4,8 @@ import module java.base;
 import bench.check.Requirement;
 import bench.check.SafetyChecker;
 import bench.check.Verdict;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
@@ -23,10 +25,9 @@ import bench.node.live.ProcessNode;
 import bench.run.client.Conduct;
 import bench.run.client.Interpreter;
 import bench.run.client.RpcClient;
-import bench.run.result.Caveats;
 import bench.run.result.Judge;
-import bench.run.result.Remarks;
 import bench.run.result.RequirementChecker;
+import bench.run.result.RunResult;
 import bench.run.stress.Stress;
 import bench.workload.ReplicaAudit;
 import bench.workload.Workload;
@@ -48,6 +49,9 @@ public final class TestRun {
     /** A slow program takes a tenth of a second for them. */
     private static final int OPERATIONS_A_REPORT = 150;
 
+    /** If events are this late, the bench may distort a latency quantile noticeably. */
+    private static final long LATE_MILLIS = 5;
+
     /** Calibrated on the real Maelstrom. */
     private static final long SIMULATED_DELIVERY_NANOS = 300_000;
 
@@ -66,10 +70,10 @@ public final class TestRun {
     private final Fates.Dice serviceDice;
     private final Map<String, Service> services;
     final History.Recorder recorder = new History.Recorder();
-    private final List<Cluster.Warning> warnings = new ArrayList<>();
+    private final List<Finding> deafNodes = new ArrayList<>();
     private final Conduct conduct = new Conduct();
     private final SafetyChecker safety;
-    private final List<String> notes = new ArrayList<>();
+    private final List<Finding> notes = new ArrayList<>();
     private final Set<String> crashed = new HashSet<>();
     private final Introduction introduction;
     private final Interpreter interpreter;
@@ -84,32 +88,6 @@ public final class TestRun {
     private ClosingAudit.Result audited = ClosingAudit.Result.NONE;
     private boolean over;
     private NodeFailure broken;
-
-    /**
-     * The result of a test. An audit counts for the verdict or is advice, like a {@link Requirement}; misconduct and
-     * notes are for the reader. A test that could not be finished is broken.
-     */
-    public record Outcome(History history, Network.Stats stats, List<Cluster.Warning> warnings,
-                          List<Conduct.Misconduct> misconduct, Map<String, Verdict> audit, Remarks remarks,
-                          NodeFailure broken) {
-        public Map<String, Verdict> advice() {
-            return remarks.advice();
-        }
-
-        public List<String> notes() {
-            return remarks.notes();
-        }
-
-        /** The same, but this node has broken the test. */
-        public Outcome brokenBy(NodeFailure breakdown) {
-            return new Outcome(history, stats, warnings, misconduct, audit, remarks, breakdown);
-        }
-
-        /** What a valid run leaves open, in a few words; mostly nothing. */
-        public String warning() {
-            return Judge.warning(advice());
-        }
-    }
 
     public interface Observer {
 
@@ -154,7 +132,7 @@ public final class TestRun {
             safety.record(nanos, event);
         };
         this.network = new Network(loop, fates, deliveryCost, stress.watchNetwork(this.journal, this::hurryClients));
-        this.cluster = new Cluster(loop, network, conduct.overhear(launcher, loop), journal, warnings::add,
+        this.cluster = new Cluster(loop, network, conduct.overhear(launcher, loop), journal, deafNodes::add,
                 this::abort);
         this.serviceDice = new Fates.Dice(seeds.nextLong());
         this.services = Service.all(serviceDice, stress.lagsSeqKv());
@@ -187,12 +165,12 @@ public final class TestRun {
     }
 
     /** Runs the test to its end. It never leaves a node running. */
-    public Outcome run() {
+    public RunResult run() {
         return run(Duration.ZERO);
     }
 
     /** The same, but at the end nodes have this long to end by themselves, and to write what they have kept so far. */
-    public Outcome run(Duration farewell) {
+    public RunResult run(Duration farewell) {
         try {
             watch();
             runInOrder(phases().iterator());
@@ -203,13 +181,13 @@ public final class TestRun {
                 }
             }
             if (farewell.isPositive()) {
-                cluster.letEnd(farewell).forEach(node -> notes.add(node + " did not end within " + farewell.toSeconds()
-                        + " s after its stdin, and was killed"));
+                cluster.letEnd(farewell).forEach(node -> notes.add(Finding.of(Code.NODE_NOT_ENDED)
+                        .at(node, loop.now()).with("seconds", farewell.toSeconds())));
             }
         } finally {
             cluster.killAll();
         }
-        return outcome();
+        return result();
     }
 
     /** The steps of a test. A replay has its operations and faults in its plan; otherwise they are drawn. */
@@ -346,11 +324,11 @@ public final class TestRun {
     }
 
     /** The partial result of a test that will never end because a node is stuck. */
-    Outcome abandon(NodeFailure stuck) {
+    RunResult abandon(NodeFailure stuck) {
         noteCrash(stuck.node(), stuck.reason());
         broken = stuck;
         stats = network.stats();
-        return outcome();
+        return result();
     }
 
     /** Why the test cannot go on, if a node has broken it. */
@@ -358,15 +336,25 @@ public final class TestRun {
         return Optional.ofNullable(broken);
     }
 
-    Outcome outcome() {
+    RunResult result() {
         History history = recorder.history();
-        Caveats.lateness(loop.lateness()).filter(_ -> broken == null).ifPresent(notes::add);
-        RequirementChecker requirements = new RequirementChecker(options, history,
-                warnings, safety, audited.lostWrites());
+        Network.Stats traffic = stats;
+        RequirementChecker requirements = new RequirementChecker(options, history, deafNodes, safety,
+                audited.lostWrites());
         boolean auditCounts = isSimulated || options.required().contains(Requirement.SAFETY);
-        return new Outcome(history, stats, warnings, conduct.kinds(), auditCounts ? audited.verdicts() : Map.of(),
-                new Remarks(options, history, requirements, auditCounts ? Map.of() : audited.verdicts(), notes),
-                broken);
+        Map<String, Verdict> counted = auditCounts ? audited.verdicts() : Map.of();
+        Map<String, Verdict> advised = auditCounts ? Map.of() : audited.verdicts();
+        TestOptions test = options; // so that the result does not keep the nodes in memory
+        return new RunResult(test, history, traffic,
+                Stream.of(deafNodes, conduct.kinds(), notes, lateness()).flatMap(List::stream).toList(), failure(),
+                () -> Judge.judge(test, history, traffic, counted, requirements), () -> requirements.advice(advised));
+    }
+
+    /** A note if the machine was too busy for exact latencies. */
+    private List<Finding> lateness() {
+        long late = loop.lateness().quantileMillis(0.99);
+        return broken != null || late < LATE_MILLIS ? List.of() : List.of(
+                Finding.of(Code.BENCH_LATE).with("late", late).with("latest", loop.lateness().quantileMillis(1)));
     }
 
     private List<String> nodes() {
@@ -386,7 +374,7 @@ public final class TestRun {
         network.add(name, message -> {
             ObjectNode reply = service.handle(message.src(), message.body().json());
             if (reply == null) {
-                conduct.note(message.src(), Conduct.Offence.UNKNOWN_REQUEST, message.body().type(),
+                conduct.note(message.src(), Code.UNKNOWN_REQUEST, message.body().type(),
                         loop.now(), name + ": " + message.text());
             } else if (network.knows(message.src())) {
                 reply.set("in_reply_to", message.body().json().path("msg_id"));
@@ -429,7 +417,7 @@ public final class TestRun {
     private void abort(String node, String reason) {
         if (broken == null) {
             broken = new NodeFailure(node, reason,
-                    cluster.node(node) == null ? OptionalLong.empty() : cluster.node(node).crashNanos());
+                    cluster.node(node) == null ? Optional.empty() : cluster.node(node).exit());
             stats = network.stats();
             loop.stop();
         }

@@ -17,17 +17,17 @@ public final class Cluster implements AutoCloseable {
     /** As long as Maelstrom's clients wait. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
-    private final RecordedRun run;
+    private final ClusterRun run;
     /** For each node, the nodes whose messages do not reach it. */
     private final Map<String, Set<String>> drops = new TreeMap<>();
     private boolean isClosed;
 
-    Cluster(RecordedRun run) {
+    Cluster(ClusterRun run) {
         this.run = run;
         try {
             steps().start();
         } catch (RuntimeException e) {
-            close();
+            run.steps().close();
             throw e;
         }
     }
@@ -135,11 +135,13 @@ public final class Cluster implements AutoCloseable {
         return messages().stream().filter(sent -> sent.type().equals(name)).map(sent -> sent.as(type)).toList();
     }
 
+    /** Stops the nodes, and warns of their mistakes. A failed {@code assert} in a node fails the test. */
     @Override
     public void close() {
         if (!isClosed) {
             isClosed = true;
             run.steps().close();
+            run.checkNodes();
         }
     }
 

@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.engine.EngineKind;
 import bench.node.NodeFactory;
 import bench.node.jvm.NodeConsole;
+import bench.report.explain.FindingText;
 import bench.run.TestOptions;
 import bench.run.TestOptionsBuilder;
 import bench.verify.TestService;
@@ -55,14 +56,15 @@ public final class ClusterBuilder {
         NodeConsole.install();
         Context context = Context.ofProcess();
         TestSpec spec = TestSpec.of(program, options.build()).withArgs(args).withEngine(EngineKind.SIM);
-        return new Cluster(new RecordedRun(context, spec, loaded.orElseGet(() -> build(context, spec))));
+        return new Cluster(new ClusterRun(context, spec, loaded.orElseGet(() -> build(context, spec))));
     }
 
     private static NodeFactory build(Context context, TestSpec spec) {
         try {
             TestService service = new TestService(context);
             TestService.Prepared test = service.prepare(spec);
-            service.engines().sim().printFallback(test.request(), context.out());
+            test.engine().fallbacks(test.request())
+                    .forEach(fallback -> context.out().println(FindingText.of(fallback).asNote()));
             return service.engines().sim().player(test.request()).nodes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

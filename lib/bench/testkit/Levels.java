@@ -24,7 +24,7 @@ public final class Levels {
     /** Asserts that a program passes the official run and the randomized runs that this seed decides. */
     public static void assertPasses(String level, String program, long seed) {
         NodeConsole.install();
-        Context context = Context.ofProcess().printingTo(OutputStream.nullOutputStream());
+        Context context = Context.ofProcess();
         TestResult result = run(context, Catalogue.require(level), program, seed);
         if (!result.isValid()) {
             throw new AssertionError("%s does not pass level %s.\n%s%s".formatted(program, level,

@@ -16,9 +16,9 @@ public final class ReportOnFailure
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
 
     /** It is inherited, because a test with a timeout may run on a thread of its own. */
-    private static final ThreadLocal<AtomicReference<RecordedRun>> LAST_USED = new InheritableThreadLocal<>() {
+    private static final ThreadLocal<AtomicReference<ClusterRun>> LAST_USED = new InheritableThreadLocal<>() {
         @Override
-        protected AtomicReference<RecordedRun> initialValue() {
+        protected AtomicReference<ClusterRun> initialValue() {
             return new AtomicReference<>();
         }
     };
@@ -34,7 +34,7 @@ public final class ReportOnFailure
     public ReportOnFailure() {
     }
 
-    static void noteUse(RecordedRun run) {
+    static void noteUse(ClusterRun run) {
         LAST_USED.get().set(run);
     }
 
@@ -50,11 +50,13 @@ public final class ReportOnFailure
 
     @Override
     public void afterEach(ExtensionContext test) throws IOException {
-        Optional<RecordedRun> run = Optional.ofNullable(LAST_USED.get().getAndSet(null));
+        Optional<ClusterRun> run = Optional.ofNullable(LAST_USED.get().getAndSet(null));
         Optional<Throwable> failure = test.getExecutionException().filter(e -> !(e instanceof TestAbortedException));
         if (run.isPresent() && failure.isPresent()) {
             String reason = Objects.requireNonNullElse(failure.get().getMessage(), failure.get().toString());
             failure.get().addSuppressed(new Details(run.get().report(test.getDisplayName() + " failed: " + reason)));
+        } else if (test.getExecutionException().isEmpty()) {
+            run.ifPresent(ClusterRun::checkNodes); // in case the test has not closed it
         }
     }
 

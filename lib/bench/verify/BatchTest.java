@@ -30,8 +30,7 @@ public record BatchTest(Context context, TestSpec spec) {
      * @throws OutOfMemoryError if any thread of the test has run out of memory
      */
     public TestResult run(BuildMemo builds, Runnable beforeRealTime) throws InterruptedException {
-        Context quiet = context.printingTo(OutputStream.nullOutputStream())
-                .with(ActivityListener.NONE);
+        Context quiet = context.with(ActivityListener.NONE);
         long begin = System.nanoTime();
         try {
             return new TestService(quiet, builds, beforeRealTime).run(spec, TestListener.NONE);

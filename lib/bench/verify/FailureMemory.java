@@ -6,9 +6,10 @@ import bench.base.UsageException;
 import bench.base.io.AtomicFile;
 import bench.base.io.LenientText;
 import bench.engine.Engine.Request;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.program.ShellWords;
 import bench.run.TestOptions;
-import bench.run.storage.Store;
 import bench.scenario.CommandReader;
 import bench.scenario.CommandWriter;
 import bench.scenario.Scenario;
@@ -20,7 +21,7 @@ import bench.search.shrink.Fairness;
  *
  * @param stem the path of both files, without their endings
  */
-public record FailureMemory(Context context, Path stem, TestListener listener) {
+public record FailureMemory(Context context, Path stem, Consumer<Finding> notes) {
 
     private static final String FOLDER = ".maelstrom-failures";
     private static final int LONGEST_NAME = 80;
@@ -29,7 +30,7 @@ public record FailureMemory(Context context, Path stem, TestListener listener) {
     record Failure(Optional<TestOptions> run, Optional<TestOptions> scenario) {
     }
 
-    static FailureMemory of(Context context, TestSpec spec, Request request, TestListener listener) {
+    static FailureMemory of(Context context, TestSpec spec, Request request, Consumer<Finding> notes) {
         String program = request.isCommand() && request.build().isEmpty() ? spec.bin()
                 : context.shown(request.file()).toString();
         Path folder = context.resolve(FOLDER).resolve(folderName(program));
@@ -37,7 +38,7 @@ public record FailureMemory(Context context, Path stem, TestListener listener) {
         List<FailureMemory> candidates = CommandWriter.spellings(request.options(), request.args())
                 .map(test -> spec.level().filter(_ -> request.args().isEmpty())
                         .orElse("%s-%08x".formatted(prefix, test.hashCode())))
-                .map(name -> new FailureMemory(context, folder.resolve(name), listener)).toList();
+                .map(name -> new FailureMemory(context, folder.resolve(name), notes)).toList();
         return candidates.stream().filter(each -> Files.exists(each.commandFile()) || Files.exists(each.scenarioFile()))
                 .findFirst().orElse(candidates.getFirst());
     }
@@ -119,7 +120,7 @@ public record FailureMemory(Context context, Path stem, TestListener listener) {
                 AtomicFile.write(scenarioFile(), new Scenario("", shrunk, args, "").write());
             }
         } catch (IOException e) {
-            listener.on(new TestEvent.Note("this failure cannot be remembered: " + Store.reason(e)));
+            notes.accept(Finding.of(Code.NOT_REMEMBERED).with("error", e));
         }
     }
 
@@ -132,7 +133,7 @@ public record FailureMemory(Context context, Path stem, TestListener listener) {
         } catch (DirectoryNotEmptyException e) {
             // Other failures are remembered there.
         } catch (IOException e) {
-            listener.on(new TestEvent.Note("the remembered failure cannot be deleted: " + Store.reason(e)));
+            notes.accept(Finding.of(Code.NOT_FORGOTTEN).with("error", e));
         }
     }
 }

@@ -1,118 +1,71 @@
 package bench.verify;
 
 import module java.base;
-import bench.base.Context;
+import bench.base.io.TemporaryFolder;
 import bench.engine.Engine;
-import bench.engine.Engine.Request;
-import bench.engine.RunFlag;
-import bench.engine.SimEngine;
-import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.Player;
-import bench.history.Journal;
-import bench.report.StoredRun;
+import bench.report.RunReport;
 import bench.run.TestOptions;
-import bench.run.result.Reason;
-import bench.run.storage.Store;
+import bench.run.result.RunResult;
 import bench.scenario.Scenario;
 import bench.scenario.Steps;
+import bench.search.Deadline;
 import bench.search.RecordedRun;
 import bench.search.pool.SimulationPool;
+import bench.search.shrink.CounterexampleSearch;
+import bench.search.shrink.ShrinkResult;
 import bench.search.why.NoReturn;
 
-/** Looks into one failing run on the simulator, and stores its scenario. */
-public final class Investigation {
+/** The steps with which a command looks into one failing run on the simulator. */
+public record Investigation(TestRuns runs) {
 
-    private static final String SHRUNK = "shrunk.scenario";
-    private static final String FAILING = "failing.scenario";
+    private static final Duration DEFAULT_SHRINK_TIME = Duration.ofSeconds(30);
 
-    private final FailureDisplay display;
-    private final Context context;
-    private final SimEngine engine;
-    private final Request request;
-    private final TestListener listener;
-    private final Player player;
-    private final Duration shrinkTime;
+    /** The step of a run after which it is bound to fail. */
+    public record DecisiveStep(NoReturn.Answer answer, Steps steps) { }
 
-    Investigation(FailureDisplay display, Duration shrinkTime) {
-        this.display = display;
-        this.context = display.engines().context();
-        this.engine = display.engines().sim();
-        this.request = display.request();
-        this.listener = display.listener();
-        this.player = engine.player(request);
-        this.shrinkTime = shrinkTime;
+    private Player player() {
+        return runs.engines.sim().player(runs.test.request());
     }
 
-    /** Replays the run for its verdict alone. */
-    public Reason verdict() {
-        return player.play(request.options(), Journal.NOBODY).reason();
+    /** Replays the run, and records its schedule. */
+    public RecordedRun record() {
+        return RecordedRun.of(runs.test.request().options(), player());
     }
 
-    /** Shrinks a stored run, and adds the smaller scenario to its folder. */
-    public void shrink(Path folder) throws IOException {
-        RecordedRun run = RecordedRun.of(request.options(), player);
-        Reason cause = run.result().cause();
-        if (cause.isValid()) {
-            listener.on(new TestEvent.NotRepeated("invalid", cause.toString()));
-            return;
+    /** The smallest scenario that fails as this run does, and that can be found in the test's time for shrinking. */
+    public ShrinkResult shrink(RecordedRun large) {
+        ShrinkResult result = CounterexampleSearch.until(large, player(),
+                (operations, count) -> runs.listener.on(new TestEvent.Shrinking(operations, count)),
+                Deadline.in(runs.test.spec().shrinkTime().orElse(DEFAULT_SHRINK_TIME))).thoroughly();
+        runs.listener.on(new TestEvent.Idle());
+        return result;
+    }
+
+    /** Explains a run, and leaves no files. */
+    public RunReport explain(TestOptions test) throws IOException {
+        try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
+            return runs.explain(runs.engines.sim().run(runs.test.request().withOptions(test), scratch.path(),
+                    Engine.Observer.NONE));
         }
-        TestOptions small = display.smallest(run, shrinkTime);
-        Engine.Result replayed = engine.silently(request.withOptions(small).with(Set.of(RunFlag.UNSTORED)));
-        Scenario scenario = display.showScenario(replayed, cause);
-        listener.on(new TestEvent.SourceLocated(replayed.findings()));
-        display.checkForRace(run, small);
-        keep(scenario, folder.resolve(SHRUNK));
     }
 
-    /** Shows the scenario of a stored run, and adds it to its folder. */
-    public void show(Path folder) throws IOException {
-        Engine.Result replayed = engine.silently(request.with(Set.of(RunFlag.UNSTORED)));
-        keep(display.showScenario(replayed, verdict()), folder.resolve(FAILING));
+    /** A run as a scenario, with its leading finding as title and its verdict as expectation. */
+    public Scenario scenario(RunReport report) {
+        String title = report.findings().errors().stream().findFirst().map(error -> String.join("\n", error.text()))
+                .orElse("");
+        return new Scenario(title, report.run().test(), runs.test.spec().args(), report.run().reason().toString());
     }
 
-    /** Stores a run that has failed for this reason, and shows its scenario. */
-    public void store(Reason reason) throws IOException {
-        Engine.Result replayed = engine.silently(request);
-        Path folder = replayed.store().orElseThrow();
-        keep(display.showScenario(replayed, reason), folder.resolve(FAILING));
-        listener.on(new TestEvent.ReportWritten(folder.resolve("report.html")));
-    }
-
-    /** Finds the step at which the run went wrong, and stores the run as small as it can be. */
-    Engine.Result explain() throws IOException, InterruptedException {
-        RecordedRun run = RecordedRun.of(request.options(), player);
-        Reason cause = run.result().cause();
-        listener.on(new TestEvent.Replayed(request.options(), cause));
-        if (cause.isValid() || cause.isOnlyLimits()) {
-            return new Engine.Result(cause.ending());
-        }
-        boolean isScenario = request.options().hasPlan();
-        TestOptions options = isScenario ? run.scenario() : display.smallest(run, shrinkTime);
-        Engine.Result replayed = engine.silently(request.withOptions(options));
-        Scenario scenario = isScenario ? new Scenario("", options, display.spec().args(), "")
-                : display.showScenario(replayed, cause);
+    /** Continues a scenario from each moment in many ways, and counts those that fail like the original run. */
+    public DecisiveStep findDecisiveStep(TestOptions scenario, RunResult original) throws InterruptedException {
         Steps steps = new Steps();
-        player.play(options, steps);
-        NoReturn.Answer answer;
+        player().play(scenario, steps);
         // A run in this JVM is so short that a second core does not pay off.
-        boolean isInJvm = engine.runtime(request) instanceof NodeRuntime.SharedJvm;
-        try (SimulationPool pool = new SimulationPool(isInJvm ? 1 : context.processors(),
-                () -> engine.player(request))) {
-            answer = new NoReturn(options, steps, pool, run.result()::failsLike,
-                    isInJvm ? NoReturn.Effort.IN_JVM : NoReturn.Effort.FOR_PROCESSES).find();
+        boolean isInJvm = runs.engines.sim().sharesJvm(runs.test.request());
+        try (SimulationPool pool = new SimulationPool(isInJvm ? 1 : runs.context.processors(), this::player)) {
+            return new DecisiveStep(new NoReturn(scenario, steps, pool, original::failsLike,
+                    isInJvm ? NoReturn.Effort.IN_JVM : NoReturn.Effort.FOR_PROCESSES).find(), steps);
         }
-        listener.on(new TestEvent.DecisiveStepFound(answer, steps));
-        listener.on(new TestEvent.SourceLocated(replayed.findings()));
-        Path folder = replayed.store().orElseThrow();
-        WhyText.write(folder, answer, steps);
-        keep(scenario, folder.resolve(SHRUNK));
-        listener.on(new TestEvent.ReportWritten(new StoredRun(folder).report(context.installation())));
-        return new Engine.Result(cause.ending(), replayed.run(), replayed.store(), replayed.findings());
-    }
-
-    private void keep(Scenario scenario, Path file) throws IOException {
-        Files.writeString(file, scenario.write());
-        Store.stamp(file.getParent());
-        listener.on(new TestEvent.ScenarioStored(file));
     }
 }

@@ -2,13 +2,20 @@ package bench.verify;
 
 import module java.base;
 import bench.check.Status;
+import bench.engine.Engine;
+import bench.engine.EngineKind;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
+import bench.node.NodeFailure;
+import bench.report.RunReport;
 import bench.report.StoredRun;
+import bench.report.explain.ExplanationFile;
+import bench.report.explain.Explanations;
 import bench.report.explain.SourceExcerpt;
-import bench.report.finding.Finding;
-import bench.report.finding.Findings;
 import bench.run.result.Figures;
+import bench.run.result.RunResult;
 import bench.run.storage.Store;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,25 +32,67 @@ import tools.jackson.databind.json.JsonMapper;
  * @param figures those of the official run
  * @param search  the randomized runs, if the test has any
  * @param cases   how often each anomaly occurred, if the engine can tell
- * @param notes   why the nodes ran in a weaker or slower way than the bench prefers
+ * @param run     the run that decided the verdict, as long as it is in memory
  */
-public record TestResult(String test, String program, String engine, Status ending, Findings findings, Duration time,
-                         Optional<Path> store, @JsonIgnore EdnMap results, Figures figures, Optional<Search> search,
-                         Map<String, Integer> cases, List<String> notes) {
+public record TestResult(String test, String program, String engine, Status ending, Explanations findings,
+                         Duration time, Optional<Path> store, @JsonIgnore EdnMap results, Figures figures,
+                         Optional<Search> search, Map<String, Integer> cases, @JsonIgnore Optional<RunResult> run) {
 
     /** @param runs how many randomized runs have ended */
     public record Search(long seed, int runs) {
     }
 
     /** That of a test without a run. */
-    public TestResult(String test, String program, String engine, Status ending, Findings findings, Duration time) {
+    public TestResult(String test, String program, String engine, Status ending, Explanations findings, Duration time) {
         this(test, program, engine, ending, findings, time, Optional.empty(), EdnMap.NONE, Figures.NONE,
-                Optional.empty(), Map.of(), List.of());
+                Optional.empty(), Map.of(), Optional.empty());
+    }
+
+    static TestResult of(TestSpec spec, Engine engine, RunReport report) {
+        RunResult run = report.run();
+        EdnMap results = report.results();
+        return new TestResult(spec.name(), spec.bin(), engine.name(), run.ending(), report.findings(), Duration.ZERO,
+                run.store().map(Store::folder), results, Figures.of(results), Optional.empty(), run.cases(),
+                Optional.of(run));
+    }
+
+    /** Adds findings from outside its run. An error comes first, and fails the test. */
+    TestResult and(List<Finding> more) {
+        Explanations added = Explanations.of(more);
+        return added.errors().isEmpty() ? and(added) : with(Status.INVALID, added.and(findings), figures, run);
+    }
+
+    TestResult and(Explanations more) {
+        return with(ending, findings.and(more), figures, run);
+    }
+
+    public TestResult withEnding(Status other) {
+        return with(other, findings, figures, run);
+    }
+
+    TestResult withFiguresOf(TestResult official) {
+        return with(ending, findings, official.figures, run);
+    }
+
+    /** Replaces a verdict that does not count. */
+    TestResult brokenBy(NodeFailure failure, Finding why) {
+        return with(Status.BROKEN, Explanations.of(List.of(why)), figures, run.map(each -> each.brokenBy(failure)));
+    }
+
+    private TestResult with(Status status, Explanations all, Figures metrics, Optional<RunResult> deciding) {
+        return new TestResult(test, program, engine, status, all, time, store, results, metrics, search, cases,
+                deciding);
+    }
+
+    TestResult finished(Duration whole, Optional<Search> searched) {
+        return new TestResult(test, program, engine, ending, findings, whole, store, results, figures, searched, cases,
+                run);
     }
 
     /** The result of a test that has no run to show, and ended for this reason. */
     public static TestResult unfinished(String test, String program, Status ending, String why, Duration time) {
-        return new TestResult(test, program, "", ending, Findings.of(Finding.error(Finding.Kind.BREAKDOWN, why)), time);
+        return new TestResult(test, program, "", ending,
+                Explanations.of(List.of(Finding.of(Code.NOT_RUN).with("reason", why))), time);
     }
 
     /** What went wrong, in lines, the first of which says it in a sentence. For a valid test, a line of warnings. */
@@ -51,8 +100,8 @@ public record TestResult(String test, String program, String engine, Status endi
         if (isValid()) {
             return findings.warning().lines().toList();
         }
-        List<String> lines = findings.explanations().stream().flatMap(each -> Stream.of(each.text(), each.hint(),
-                each.clues().source().stream().map(SourceExcerpt::text).toList())).flatMap(List::stream).toList();
+        List<String> lines = findings.errors().stream().flatMap(each -> Stream.of(each.text(), each.hint(),
+                each.source().stream().map(SourceExcerpt::text).toList())).flatMap(List::stream).toList();
         return lines.isEmpty() ? List.of("The test ended as " + ending + ".") : lines;
     }
 
@@ -65,13 +114,13 @@ public record TestResult(String test, String program, String engine, Status endi
     /** This result as that of another test, which need not run because it would end in the same way. */
     public TestResult as(String other) {
         return new TestResult(other, program, engine, ending, findings, Duration.ZERO, store, results, figures, search,
-                cases, notes);
+                cases, Optional.empty());
     }
 
     /** This result with the names that a table gives to its test and its program. */
     public TestResult named(String otherTest, String otherProgram) {
         return new TestResult(otherTest, otherProgram, engine, ending, findings, time, store, results, figures, search,
-                cases, notes);
+                cases, Optional.empty());
     }
 
     /** For another process of the same bench. The results of the checkers stay in the store. */
@@ -82,10 +131,9 @@ public record TestResult(String test, String program, String engine, Status endi
     /** Reads what {@link #toJson} has written. */
     public static TestResult fromJson(String json) {
         TestResult read = JsonMapper.shared().readValue(json, TestResult.class);
-        EdnMap results = read.store.map(folder -> new StoredRun(folder).asFarAsItIsReadable().results())
-                .orElse(EdnMap.NONE);
+        EdnMap results = read.store.map(folder -> new StoredRun(folder).readableResults()).orElse(EdnMap.NONE);
         return new TestResult(read.test, read.program, read.engine, read.ending, read.findings, read.time, read.store,
-                results, read.figures, read.search, read.cases, read.notes);
+                results, read.figures, read.search, read.cases, Optional.empty());
     }
 
     /** The page that shows the deciding run, if there is one. */
@@ -100,7 +148,8 @@ public record TestResult(String test, String program, String engine, Status endi
                 "verdict", ending, "exit-status", ending.status(), "seconds", time.toMillis() / 1e3,
                 "story", story(), "msgs-per-op", figures.msgsPerOp(), "median-ms", figures.medianMillis(),
                 "max-ms", figures.maxMillis(), "ok-fraction", figures.okFraction(),
-                "store", store.map(Path::toString).orElse(null), "findings", findings.toMaps());
+                "store", store.map(Path::toString).orElse(null),
+                "findings", ExplanationFile.toMaps(findings.ranked()));
         search.ifPresent(ran -> map.putAll(Keyword.map("search-seed", ran.seed(), "randomized-runs", ran.runs())));
         return map;
     }
@@ -112,5 +161,9 @@ public record TestResult(String test, String program, String engine, Status endi
 
     public boolean isValid() {
         return ending == Status.VALID;
+    }
+
+    public boolean ranOn(EngineKind kind) {
+        return engine.equals(kind.toString());
     }
 }

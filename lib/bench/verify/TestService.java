@@ -3,36 +3,43 @@ package bench.verify;
 import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
-import bench.check.Status;
-import bench.engine.Engine.Request;
 import bench.engine.Engine;
+import bench.engine.Engine.Request;
 import bench.engine.EngineKind;
 import bench.engine.Engines;
-import bench.history.format.EdnMap;
+import bench.engine.jepsen.RealMaelstrom;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.program.BuildException;
 import bench.program.BuildMemo;
-import bench.report.FinishedRun;
+import bench.report.RunReport;
 import bench.run.TestOptions;
-import bench.verify.EngineSequence.Outcome;
-import bench.verify.TestEvent.Notice;
+import bench.run.result.RunResult;
 import bench.verify.TestSpec.Rule;
 
 /**
- * Runs tests: builds the node, chooses the engine, makes the official run, and searches for failures.
+ * Runs tests, one at a time, and prints nothing. {@link #run} shows the steps of a test. An interrupt of the calling
+ * thread cancels it.
  *
- * <p>A service runs any number of tests, one at a time. An interrupt of the calling thread cancels the test. The
- * engines print each run that they store to the context's output; all other progress goes to the listener.
+ * @param cores how many runs of a search go on at the same time
  */
-public record TestService(Engines engines) {
+public record TestService(Engines engines, int cores) {
 
-    private static final Duration DEFAULT_SHRINK_TIME = Duration.ofSeconds(30);
+    /** What the search for failures means for a test. */
+    public enum SearchRole {
+        NONE,
+        /** A failure fails the test. The official run is simulated, too. */
+        DECIDES,
+        /** A failure is a warning, because upstream Maelstrom decides. */
+        ADVISES
+    }
 
     /** A test whose node is built, and whose engine is known to accept it. */
-    public record Prepared(TestSpec spec, Request request, Engine engine) {
+    public record Prepared(TestSpec spec, Request request, Engine engine, SearchRole search, List<Finding> fallbacks) {
 
         /** Another run of the same node. */
         public Prepared withOptions(TestOptions options) {
-            return new Prepared(spec.withOptions(options), request.withOptions(options), engine);
+            return new Prepared(spec.withOptions(options), request.withOptions(options), engine, search, fallbacks);
         }
     }
 
@@ -45,9 +52,51 @@ public record TestService(Engines engines) {
         this(Engines.of(context, builds, beforeRealTime));
     }
 
-    /** Prepares and runs a test. */
+    public TestService(Engines engines) {
+        this(engines, engines.context().processors());
+    }
+
+    /** Runs a whole test. The first failure ends it. */
     public TestResult run(TestSpec spec, TestListener listener) throws IOException, InterruptedException {
-        return run(prepare(spec), listener);
+        // Build.
+        Prepared test = prepare(spec);
+        listener.on(new TestEvent.Built(test));
+        TestRuns runs = new TestRuns(engines, test, listener);
+        test.fallbacks().forEach(runs::notice);
+
+        // Run, check and search. Short runs that may fail sooner come before the official one.
+        FailureSearch search = new FailureSearch(runs, cores);
+        SearchResult found = search.beforeOfficialRun();
+        TestResult official = runs.withoutRun();
+        if (!found.showsBug()) {
+            official = switch (test.search()) {
+                case NONE -> runs.official(test.engine(), found.seed());
+                case DECIDES -> runs.official(engines.sim(), found.seed());
+                case ADVISES -> official;
+            };
+            found = search.afterOfficialRun(official);
+        }
+
+        // Shrink, explain and store the run in which the search has found a bug.
+        TestResult result;
+        if (found.failure().isPresent()) {
+            Counterexample small = search.shrink(found.failure().get());
+            RunResult replay = runs.simulate(small.test());
+            RunReport report = runs.store(runs.explain(replay));
+            if (!small.isShownBy(replay) && cores > 1) { // correct nodes may use a fixed file or port
+                listener.on(TestEvent.Restart.SERIAL);
+                return new TestService(engines, 1).run(spec, listener);
+            }
+            listener.on(new TestEvent.Searched(found));
+            listener.on(new TestEvent.Shrunk(small, report, runs.isRace(report)));
+            result = search.conclude(found, small, runs.resultOf(report).withFiguresOf(official));
+        } else {
+            listener.on(new TestEvent.Searched(found));
+            result = official.and(found.problems());
+        }
+
+        // Let upstream Maelstrom or real time take over, where the simulator does not have the last word.
+        return runs.finish(new Handover(runs, found.seed()).settle(result), found);
     }
 
     /**
@@ -57,67 +106,50 @@ public record TestService(Engines engines) {
      * @throws UsageException if the engine cannot run this test
      */
     public Prepared prepare(TestSpec spec) throws IOException {
-        engines.fallbacks().reset();
         Request request = Request.of(spec.bin(), engines.builder(), spec.args(), spec.options()).with(spec.flags());
         if (spec.has(Rule.DEBUGGED) && !request.usesHelper()) {
-            return new Prepared(spec, request.forDebugger(), engines.debugged());
+            return new Prepared(spec, request.forDebugger(), engines.debugged(), SearchRole.NONE, List.of());
         }
         boolean needsSimulator = spec.options().hasPlan() || spec.options().stress()
                 || spec.shrinkTime().isPresent();
         TestSpec complete = !needsSimulator ? spec
                 : spec.withEngine(spec.engine().orElse(EngineKind.SIM)).with(Rule.ONCE);
-        boolean avoidsUpstream = spec.has(Rule.NO_UPSTREAM) || !spec.options().without().isEmpty();
-        Engine engine = complete.engine().map(engines::get)
-                .orElseGet(() -> avoidsUpstream ? engines.quickest(request) : engines.preferred(request));
+        List<Finding> fallbacks = new ArrayList<>();
+        Engine engine = chooseEngine(complete, request, fallbacks::add);
         UsageException.require(!needsSimulator || engine.isRepeatable(), "Scenarios, stress and shrinking need sim");
         engine.refusal(request).ifPresent(why -> {
             throw new UsageException(why);
         });
-        return new Prepared(complete, request, engine);
+        SearchRole search = searchRole(complete, request, engine, fallbacks::add);
+        return new Prepared(complete, request, engine, search, fallbacks);
     }
 
-    public TestResult run(Prepared test, TestListener listener) throws IOException, InterruptedException {
-        long begin = System.nanoTime();
-        Outcome last = new EngineSequence(engines, test.spec(), listener).run(test.request(), test.engine());
-        TestResult result = result(test.spec(), last, begin);
-        listener.on(new TestEvent.Finished(result));
-        if (last.result().official().isEmpty()) {
-            followUp(test.withOptions(last.request().options()), last, listener);
+    /** By default upstream Maelstrom where it is installed, or else the quickest engine. */
+    private Engine chooseEngine(TestSpec spec, Request request, Consumer<Finding> fallbacks) {
+        if (spec.engine().isPresent()) {
+            return engines.get(spec.engine().get());
         }
-        return result;
-    }
-
-    /** A search has already shrunk and shown its own failure, so this is only for an official run. */
-    private void followUp(Prepared test, Outcome last, TestListener listener) throws IOException {
-        Engine.Result result = last.result();
-        if (test.spec().shrinkTime().isPresent() && result.ending() != Status.VALID && result.store().isPresent()) {
-            investigate(test, listener).shrink(result.store().get());
-        } else if (result.onlyLimits()) {
-            listener.on(Notice.ONLY_LIMITS_EXCEEDED);
-        } else if (result.ending() == Status.INVALID && last.engine().isRepeatable()
-                && !test.spec().options().hasPlan()) {
-            result.checked().filter(run -> run.outcome().broken() == null)
-                    .ifPresent(run -> listener.on(new TestEvent.Explainable(run.test().seed())));
+        if (engines.maelstrom().isPresent() && !spec.has(Rule.NO_UPSTREAM) && spec.options().without().isEmpty()) {
+            Optional<String> missing = RealMaelstrom.needs(engines.context());
+            if (missing.isEmpty()) {
+                return engines.jepsen();
+            }
+            fallbacks.accept(Finding.of(Code.BENCH_ALONE).with("reason", missing.get()));
         }
+        return engines.quickest(request);
     }
 
-    /** Shrinks the official run on the simulator, and finds the step at which it went wrong. */
-    public TestResult explain(Prepared test, TestListener listener) throws IOException, InterruptedException {
-        long begin = System.nanoTime();
-        Engine.Result explained = investigate(test, listener).explain();
-        return result(test.spec(), new Outcome(test.request(), engines.sim(), explained, Optional.empty()), begin);
-    }
-
-    public Investigation investigate(Prepared test, TestListener listener) {
-        return new Investigation(new FailureDisplay(engines, test.spec(), test.request(), listener),
-                test.spec().shrinkTime().orElse(DEFAULT_SHRINK_TIME));
-    }
-
-    private TestResult result(TestSpec spec, Outcome outcome, long beginNanos) {
-        Engine.Result result = outcome.result();
-        return new TestResult(spec.name(), spec.bin(), outcome.engine().name(), result.ending(), result.findings(),
-                Duration.ofNanos(System.nanoTime() - beginNanos), result.store(),
-                result.run().map(FinishedRun::results).orElse(EdnMap.NONE), result.figures(), outcome.search(),
-                result.cases(), engines.fallbacks().notes());
+    private SearchRole searchRole(TestSpec spec, Request request, Engine engine, Consumer<Finding> fallbacks) {
+        if (spec.has(Rule.ONCE)) {
+            return SearchRole.NONE;
+        } else if (!engine.hasOwnCheckers()) {
+            return engine.isRepeatable() ? SearchRole.DECIDES : SearchRole.NONE;
+        }
+        Optional<String> whyNot = engines.sim().whyNotSimulated(request);
+        if (whyNot.isPresent()) {
+            fallbacks.accept(Finding.of(Code.UPSTREAM_ALONE).with("reason", whyNot.get()));
+            return SearchRole.NONE;
+        }
+        return spec.has(Rule.GRADED) && spec.engine().isEmpty() ? SearchRole.DECIDES : SearchRole.ADVISES;
     }
 }

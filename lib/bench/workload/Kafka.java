@@ -10,9 +10,11 @@ import bench.check.elle.Mop;
 import bench.check.kafka.CommittedOffsetsChecker;
 import bench.check.kafka.FirstPollChecker;
 import bench.check.kafka.KafkaChecker;
-import bench.check.kafka.OpRecords.Message;
 import bench.check.kafka.OpRecords;
+import bench.check.kafka.OpRecords.Message;
 import bench.check.liveness.Coordination;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
@@ -122,13 +124,12 @@ public final class Kafka implements Workload {
      * but upstream Maelstrom's checker throws an exception when it looks for the key's last polled message.
      */
     @Override
-    public Optional<String> upstreamCaveat(History history) {
+    public Optional<Finding> upstreamCaveat(History history) {
         Map<String, Boolean> isAlwaysEmpty = new LinkedHashMap<>();
         history.clientOps().filter(op -> op.isOk() && op.f().equals("poll")).forEach(poll -> OpRecords.of(poll)
                 .messages().forEach((key, polled) -> isAlwaysEmpty.merge(key, polled.isEmpty(), Boolean::logicalAnd)));
         return isAlwaysEmpty.keySet().stream().filter(isAlwaysEmpty::get).findFirst().map(key ->
-                ("polls named key %s, but never with a message. Upstream Maelstrom gives no verdict on such a run, so "
-                        + "leave keys without messages out of poll_ok").formatted(Json.write(key)));
+                Finding.of(Code.EMPTY_POLLS).with("key", Json.write(key)));
     }
 
     @Override

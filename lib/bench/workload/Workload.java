@@ -5,6 +5,7 @@ import bench.check.Checker;
 import bench.check.SafetyChecker;
 import bench.check.Violation;
 import bench.check.liveness.Coordination;
+import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Op;
 import bench.net.nemesis.Fates.Latency;
@@ -59,7 +60,7 @@ public interface Workload {
     }
 
     /** Says why upstream Maelstrom would give no verdict on this history. */
-    default Optional<String> upstreamCaveat(History history) {
+    default Optional<Finding> upstreamCaveat(History history) {
         return Optional.empty();
     }
 

@@ -3,7 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.report.finding.Findings;
+import bench.report.explain.ExplanationFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -88,7 +88,7 @@ class SourceLinesTest {
         assertNames(out, "n1 would have handled \"news\" at", script, "node.hear(News.class");
 
         Path run = folder.resolve("store/latest");
-        assertEquals(2, Findings.read(run).explanations().getFirst().clues().source().size());
+        assertEquals(2, ExplanationFile.read(run).errors().getFirst().source().size());
         Files.delete(run.resolve("report.html"));
         MaelstromCommand.run(folder, "report");
         assertTrue(Files.readString(run.resolve("report.html")).contains("node.hear(News.class"));

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.Status;
-import bench.report.ClassroomTable.Person;
 import bench.report.ClassroomTable;
+import bench.report.ClassroomTable.Person;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -66,7 +66,7 @@ class ClassroomTableTest {
 
     @Test
     void aLineFitsATerminal() {
-        List<String> lines = table(person("b".repeat(200), "c".repeat(200))).forTerminal(Contexts.pipe(System.out))
+        List<String> lines = table(person("b".repeat(200), "c".repeat(200))).forTerminal(dim -> dim, good -> good)
                 .lines().toList();
         assertEquals(List.of("name", "b".repeat(23) + "…"), lines.stream().map(line -> line.split(" ")[0]).toList());
         assertEquals(100, lines.getLast().length());

@@ -4,12 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Op;
 import bench.history.format.Edn;
 import bench.net.Body;
-import bench.net.EventLoop.Clock;
 import bench.net.EventLoop;
+import bench.net.EventLoop.Clock;
 import bench.net.Message;
 import bench.net.nemesis.Fates.Dice;
 import bench.node.NodeContext;
@@ -19,6 +20,7 @@ import bench.node.jvm.Purity;
 import bench.node.jvm.Script;
 import bench.run.Simulator;
 import bench.run.TestRun;
+import bench.run.result.RunResult;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -264,7 +266,7 @@ class SimulatorTest {
                     }));
                 }
                 """.formatted(Objects.requireNonNullElse(early, ""), Objects.requireNonNullElse(late, "")));
-        String text = run.outcome().warnings().getFirst().text();
+        String text = Explainer.texts(run.outcome(), Finding.Kind.DEAF_NODE).getFirst();
         assertTrue(text.contains(warning), text);
     }
 
@@ -319,14 +321,15 @@ class SimulatorTest {
                 """, folder);
         JavaOptions options = new JavaOptions(List.of("-Dcolour=red=blue", "-Xmx1g", "-Dflag", "-Duser.language=pl"));
         assertEquals(List.of("-Xmx1g", "-Duser.language=pl"), options.ignored());
-        TestRun.Outcome outcome = Simulator.run(Scripts.parse(ECHO, 1),
+        RunResult outcome = Simulator.run(Scripts.parse(ECHO, 1),
                 new Script(List.of(folder), "script", List.of(), options), _ -> folder, (_, event) -> {
                     if (event instanceof Event.Log(String node, String line)) {
                         logs.computeIfAbsent(node, _ -> new ArrayList<>()).add(line);
                     }
                 }, TestRun.Observer.NOBODY, Scripts.PATIENCE);
         assertEquals("red=blue ", firstLines().get("n0"));
-        assertTrue(outcome.broken().reason().contains("AssertionError: checked"), outcome.broken().reason());
+        assertTrue(outcome.failure().orElseThrow().reason().contains("AssertionError: checked"),
+                outcome.failure().orElseThrow().reason());
     }
 
     @Test
@@ -340,7 +343,7 @@ class SimulatorTest {
                 }
                 """);
         assertEquals("exited with status 1: java.lang.IllegalStateException: boom at script.java:9",
-                run.outcome().broken().reason());
+                run.outcome().failure().orElseThrow().reason());
         assertEquals(List.of("java.lang.IllegalStateException: boom", "\tat script.fail(script.java:9)",
                 "\tat script.main(script.java:6)"), logs.get("n0"));
     }
@@ -391,9 +394,9 @@ class SimulatorTest {
             """)
     void aNodeThatGetsStuckIsNamedWithItsLine(String handler, String reason) throws Exception {
         String answer = onEcho("if (++echoes > 3) { " + handler + " } return new EchoOk(request.echo());");
-        TestRun.Outcome outcome = Scripts.compile("script", MESSAGES + answer + "int echoes;", folder)
+        RunResult outcome = Scripts.compile("script", MESSAGES + answer + "int echoes;", folder)
                 .runImpatiently("script", ECHO, Duration.ofMillis(300)).outcome();
-        assertTrue(outcome.broken().reason().matches(reason), outcome.broken().reason());
+        assertTrue(outcome.failure().orElseThrow().reason().matches(reason), outcome.failure().orElseThrow().reason());
         assertTrue(outcome.history().clientOps().filter(Op::isOk).count() >= 3, "the history so far is there");
     }
 

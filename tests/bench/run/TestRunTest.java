@@ -1,5 +1,4 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -27,7 +26,7 @@ class TestRunTest {
                     return (_, _) -> { };
                 });
         assertEquals(new NodeFailure("n0", "cannot be started: Text file busy (does the interpreter in its first "
-                + "line exist?)"), run.outcome().broken());
+                + "line exist?)"), run.outcome().failure().orElseThrow());
     }
 
     /** It was killed and started again, and its first message was on the way when it was paused. */
@@ -47,7 +46,7 @@ class TestRunTest {
         List<String> options = scenario.command().subList(1, scenario.command().size());
         Scripts.Run run = Scripts.compile(List.of(Shell.home().resolve("echo.java")), folder)
                 .run("echo", Scripts.parse(options, 1).withPlan(scenario.plan()), Journal.NOBODY);
-        assertNull(run.outcome().broken());
+        assertEquals(Optional.empty(), run.outcome().failure());
         assertEquals(List.of(), run.complaints());
     }
 
@@ -64,7 +63,7 @@ class TestRunTest {
             }
         }, () -> (node, message) -> {
             if (FakeNode.type(message).equals("echo")) {
-                node.crash("exited with status 1");
+                node.crash(1);
             }
         });
         assertEquals(1, crashes.size());
@@ -81,7 +80,7 @@ class TestRunTest {
             }
         }, () -> (node, _) -> node.print("ready"));
         assertEquals(new NodeFailure("n0", "did not answer topology: what it printed was not an answer"),
-                run.outcome().broken());
+                run.outcome().failure().orElseThrow());
         assertTrue(changes.get(Event.State.KILLED) - changes.get(Event.State.DEAF) < 3_000_000_000L,
                 changes.toString());
     }

@@ -2,7 +2,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
 import bench.history.Journal;
-import bench.run.result.Reason;
 import bench.scenario.Scenario;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
@@ -30,6 +29,6 @@ class KeptScenariosTest {
     void endsAsItSays(KeptScenario kept) {
         Scenario scenario = kept.scenario();
         Scripts.Run run = scripts.run(kept.scriptName(), Scripts.parse(scenario), Journal.NOBODY);
-        assertEquals(scenario.expected(), Reason.of(run.outcome(), run.verdicts()).toString());
+        assertEquals(scenario.expected(), run.outcome().reason().toString());
     }
 }

@@ -1,11 +1,14 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.testkit.Cluster;
 import bench.testkit.RequestFailedException;
 import bench.testkit.SentMessage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The faults, errors and repeatability of a cluster that a test controls. */
 class TestKitTest extends ScriptPromise {
@@ -54,6 +57,19 @@ class TestKitTest extends ScriptPromise {
             assertEquals("there is no node n1; the nodes are [n0]",
                     assertThrows(IllegalArgumentException.class, () -> cluster.kill("n1")).getMessage());
         }
+    }
+
+    @Test
+    void aFailedAssertionOfANodeFailsTheTest(@TempDir Path folder) throws IOException {
+        Scripts script = Scripts.compile("asserting", """
+                void main() {
+                    Maelstrom.serve(node -> node.every(100, () -> { assert false : "broken"; }));
+                }
+                """, folder);
+        var cluster = Cluster.of(folder.resolve("asserting.java"), script.script("asserting")).start();
+        cluster.advance(Duration.ofSeconds(1));
+        String failure = assertThrows(AssertionError.class, cluster::close).getMessage();
+        assertTrue(failure.contains("broken") && failure.contains("asserting.java:"), failure);
     }
 
     @Test

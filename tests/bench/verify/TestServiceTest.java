@@ -7,8 +7,11 @@ import module java.base;
 import bench.base.Context;
 import bench.check.Status;
 import bench.engine.EngineKind;
+import bench.engine.RunFlag;
+import bench.finding.Finding;
+import bench.finding.Frame;
 import bench.report.StoredRun;
-import bench.report.finding.Finding;
+import bench.report.explain.Explanation;
 import bench.run.TestOptions;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
@@ -31,12 +34,12 @@ class TestServiceTest {
     Path folder;
 
     private TestService service;
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final List<TestEvent> events = new ArrayList<>();
 
     @BeforeEach
     void createService() {
-        service = new TestService(Contexts.of(Shell.in(folder), OutputStream.nullOutputStream(),
-                OutputStream.nullOutputStream(), 1, Context.NodeLimits.DEFAULT));
+        service = new TestService(Contexts.of(Shell.in(folder), printed, printed, 1, Context.NodeLimits.DEFAULT));
     }
 
     @Test
@@ -44,7 +47,28 @@ class TestServiceTest {
         TestResult result = service.run(CORRECT, events::add);
         assertEquals(Status.VALID, result.ending());
         assertEquals(Optional.of(new TestResult.Search(1, 2)), result.search());
-        assertEquals(new TestEvent.Finished(result), events.getLast());
+        assertEquals(2, ((TestEvent.Searched) events.getLast()).result().runs());
+    }
+
+    @Test
+    void aTestWithoutAListenerPrintsNothing() throws Exception {
+        TestSpec loud = throwing().withFlags(Set.of(RunFlag.LOG_STDERR, RunFlag.LOG_NET_SEND));
+        assertTrue(service.run(CORRECT, TestListener.NONE).isValid());
+        assertFalse(service.run(loud, TestListener.NONE).isValid());
+        assertFalse(service.run(loud.withEngine(EngineKind.LIVE), TestListener.NONE).isValid());
+        assertEquals("", printed.toString());
+    }
+
+    @Test
+    void aFindingNamesItsCodeNodeTimeProofAndLine() throws Exception {
+        List<Finding> errors = service.run(throwing(), TestListener.NONE).findings().errors().stream()
+                .map(Explanation::finding).toList();
+        assertEquals(List.of("exception", "never-succeeded"), errors.stream().map(Finding::code).toList());
+        errors.forEach(error -> assertEquals(List.of("n0"), error.nodes()));
+        assertTrue(errors.getFirst().nanos().orElseThrow() <= errors.getLast().nanos().orElseThrow());
+        assertEquals(List.of(new Frame("throwing.java", Files.readAllLines(folder.resolve("throwing.java")).size())),
+                errors.getFirst().stack());
+        assertFalse(errors.getLast().operations().isEmpty());
     }
 
     @Test
@@ -58,20 +82,21 @@ class TestServiceTest {
 
     @Test
     void shrinkingAndExplainingLeadWithTheFindingOfTheTest() throws Exception {
-        TestSpec spec = throwing().withShrinkTime(Duration.ofMinutes(1));
-        assertEquals(Finding.Kind.EXCEPTION, service.run(spec, events::add).findings().ranked().getFirst().kind());
-        assertEquals(1, StoredRun.allIn(folder.resolve("store")).size(), "shrinking stores no run");
-        service.explain(service.prepare(spec), events::add);
-        List<String> scenarios = events.stream().filter(TestEvent.ScenarioFound.class::isInstance)
-                .map(event -> ((TestEvent.ScenarioFound) event).scenario().write()).toList();
-        assertEquals(2, scenarios.size());
-        scenarios.forEach(text -> assertTrue(text.contains("IllegalStateException"), text));
+        String script = throwing().bin();
+        int stored = 0;
+        for (String command : List.of("test --shrink", "why")) {
+            MaelstromCommand.run(folder, (command + " -w echo --node-count 1 --time-limit 2 --seed 1 --bin " + script)
+                    .split(" "));
+            assertEquals(++stored, StoredRun.allIn(folder.resolve("store")).size(), "shrinking stores no further run");
+            String text = Files.readString(folder.resolve("store/latest/shrunk.scenario"));
+            assertTrue(text.contains("IllegalStateException"), text);
+        }
     }
 
     @Test
     void anInterruptCancelsOneTestButNotTheNext() throws Exception {
         assertThrows(InterruptedException.class, () -> service.run(CORRECT.withRandomizedRuns(100_000), event -> {
-            if (event instanceof TestEvent.SearchBegan) {
+            if (event instanceof TestEvent.Searching) {
                 Thread.currentThread().interrupt();
             }
         }));
@@ -83,7 +108,7 @@ class TestServiceTest {
         TestOptions options = TestOptions.builder("broadcast").nodeCount(2).timeLimitSeconds(1).seed(1).build();
         TestResult result = service.run(TestSpec.of(Shell.home() + "/tests/benchmarks/nodes/traffic.java", options)
                 .withArgs(List.of("pingpong")).with(TestSpec.Rule.NO_UPSTREAM, TestSpec.Rule.ONCE), events::add);
-        assertTrue(events.contains(TestEvent.Notice.RESTARTING_IN_REAL_TIME), events::toString);
+        assertTrue(events.contains(TestEvent.Restart.REAL_TIME), events::toString);
         assertTrue(result.findings().warning().contains("storm"), result.findings()::toString);
     }
 

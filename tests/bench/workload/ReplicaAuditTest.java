@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.check.Status;
 import bench.check.Verdict;
+import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Op;
 import bench.net.nemesis.Fates.Latency;
@@ -52,7 +53,7 @@ class ReplicaAuditTest {
             register(steps -> false).on(node, message);
         });
         assertEquals(Status.VALID, deaf.ending(), () -> deaf.complaints().toString());
-        String note = deaf.outcome().notes().getFirst();
+        String note = Explainer.texts(deaf.outcome(), Finding.Kind.CAVEAT).getFirst();
         assertTrue(note.startsWith("n0 did not answer "), note);
     }
 

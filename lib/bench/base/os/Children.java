@@ -104,7 +104,7 @@ public final class Children {
     }
 
     /** Runs a program to its end, and copies its stdout and stderr to these streams. Returns its exit status. */
-    public static int run(ProcessBuilder builder, OutputStream out, OutputStream err)
+    public static int run(ProcessBuilder builder, Consumer<byte[]> out, Consumer<byte[]> err)
             throws IOException, InterruptedException {
         Process process = start(builder);
         List<Thread> copiers = List.of(copy(process.getInputStream(), out), copy(process.getErrorStream(), err));
@@ -115,8 +115,14 @@ public final class Children {
         return status;
     }
 
-    private static Thread copy(InputStream from, OutputStream to) {
-        return Thread.ofPlatform().daemon().start(new FutureTask<>(() -> from.transferTo(to)));
+    private static Thread copy(InputStream from, Consumer<byte[]> to) {
+        return Thread.ofPlatform().daemon().start(new FutureTask<>(() -> {
+            byte[] buffer = new byte[8_192];
+            for (int count = from.read(buffer); count >= 0; count = from.read(buffer)) {
+                to.accept(Arrays.copyOf(buffer, count));
+            }
+            return null;
+        }));
     }
 
     /** Runs a program to its end. Returns what it has said if it failed; empty if it succeeded. */

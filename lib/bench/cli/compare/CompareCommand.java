@@ -8,16 +8,18 @@ import bench.base.shell.Words;
 import bench.check.Status;
 import bench.cli.Subcommand;
 import bench.cli.compare.Comparison.Judgement;
+import bench.cli.print.FindingPrinter;
 import bench.cli.test.TestCommand;
-import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
+import bench.course.Catalogue.Challenge;
 import bench.course.OwnTest;
 import bench.engine.Engine.Request;
 import bench.engine.EngineKind;
-import bench.engine.Fallback;
 import bench.engine.jepsen.JepsenHistory;
 import bench.engine.jepsen.JepsenJournal;
 import bench.engine.sim.Player;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.history.Journal;
 import bench.program.BuildException;
 import bench.program.Program;
@@ -144,9 +146,10 @@ public final class CompareCommand extends Subcommand {
         if (chosen.equals("sim") && !quickest.equals("sim")) {
             throw new BuildException(subject.name() + " cannot run on sim; without --engine, it runs on live");
         } else if (chosen.equals("sim")) {
-            cli.engines.sim().printFallback(request, context().err());
+            new FindingPrinter(context().err()).printAlone(cli.engines.sim().fallbacks(request));
         } else if (engine == null) {
-            cli.engines.fallbacks().print(Fallback.toRealTime(refusal.orElseThrow()), context().err());
+            new FindingPrinter(context().err())
+                    .printAlone(List.of(Finding.of(Code.REAL_TIME).with("reason", refusal.orElseThrow())));
         }
         TestResult judged = test(subject, EngineKind.JEPSEN);
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
@@ -194,7 +197,7 @@ public final class CompareCommand extends Subcommand {
     private static List<Judgement> play(Player player, TestOptions options, int seeds) {
         return IntStream.rangeClosed(1, seeds)
                 .mapToObj(seed -> player.play(options.withSeed(seed), Journal.NOBODY))
-                .map(run -> run.outcome().broken() != null ? Judgement.withoutResults(Status.BROKEN)
+                .map(run -> run.failure().isPresent() ? Judgement.withoutResults(Status.BROKEN)
                         : Judgement.of(Judge.results(run.verdicts(), Map.of()))).toList();
     }
 }

@@ -7,8 +7,8 @@ import bench.cli.options.Completions;
 import bench.course.Catalogue;
 import bench.course.Progress;
 import bench.course.ProgressFiles;
-import bench.report.FinishedRun;
 import bench.report.StoredRun;
+import bench.report.explain.Explanation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
@@ -25,19 +25,21 @@ public final class HintCommand extends Subcommand {
     public Integer call() throws IOException {
         ProgressFiles progress = Levels.progress(context());
         Optional<StoredRun> latest = StoredRun.latest(context().absoluteFolder().resolve("store"));
-        Optional<FinishedRun> failure = latest.isEmpty() ? Optional.empty() : failureOf(latest.get());
+        Optional<Explanation> failure = latest.isEmpty() ? Optional.empty() : failureOf(latest.get());
         Optional<Catalogue.Challenge> challenge = level == null ? suggested(latest, failure, progress.read())
                 : Optional.of(Catalogue.require(level));
         HintPrinter printer = new HintPrinter(context());
-        failure.filter(run -> challenge.isEmpty() || challenge.get().workload().equals(run.workload()))
-                .ifPresent(run -> printer.advice(run.stories().getFirst()));
+        if (failure.isPresent()
+                && (challenge.isEmpty() || challenge.get().workload().equals(latest.get().workload()))) {
+            printer.advice(failure.get());
+        }
         challenge.ifPresentOrElse(each -> printer.next(each.level(), progress), () -> context().out().println(
-                "No level has the workload " + failure.orElseThrow().workload() + ", so there is no other hint."));
+                "No level has the workload " + latest.orElseThrow().workload() + ", so there is no other hint."));
         return ExitCode.OK;
     }
 
     /** Of the last run's workload, the level tried last, or else the first not passed; none if no level has it. */
-    private Optional<Catalogue.Challenge> suggested(Optional<StoredRun> latest, Optional<FinishedRun> failure,
+    private Optional<Catalogue.Challenge> suggested(Optional<StoredRun> latest, Optional<Explanation> failure,
                                                     Progress progress) throws IOException {
         List<Catalogue.Challenge> all = Catalogue.levels();
         List<Catalogue.Challenge> fitting = all.stream()
@@ -49,7 +51,8 @@ public final class HintCommand extends Subcommand {
     }
 
     /** What went wrong in a run, if that can be told. */
-    private static Optional<FinishedRun> failureOf(StoredRun run) throws IOException {
-        return Optional.of(run.read()).filter(each -> each.ending() != Status.VALID && !each.stories().isEmpty());
+    private static Optional<Explanation> failureOf(StoredRun run) throws IOException {
+        return run.ending().equals(Optional.of(Status.VALID)) ? Optional.empty()
+                : run.findings().errors().stream().findFirst();
     }
 }

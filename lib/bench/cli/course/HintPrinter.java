@@ -4,12 +4,12 @@ import module java.base;
 import bench.base.Context;
 import bench.course.Lesson;
 import bench.course.ProgressFiles;
-import bench.report.explain.Story;
+import bench.report.explain.Explanation;
 
 /** Prints the advice for a failure, and the hints of a level one at a time. */
 public record HintPrinter(Context context) {
 
-    public void advice(Story failure) {
+    public void advice(Explanation failure) {
         print("The last run: " + failure.title(), failure.hint().isEmpty() ? failure.lines() : failure.hint());
     }
 

@@ -3,7 +3,6 @@ package bench.cli.help;
 import module java.base;
 import bench.base.Context;
 import bench.base.term.TerminalStream;
-import bench.engine.Fallback;
 import bench.engine.jepsen.RealMaelstrom;
 import bench.node.go.GoPatchException;
 import bench.node.go.PatchedGoBuild;
@@ -20,6 +19,11 @@ import bench.program.NotSimulatableException;
  */
 public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
 
+    private static final String WITHOUT_GO_RUNTIME = "races between goroutines are not explored";
+    private static final String WITHOUT_RACE_DETECTOR = "a data race is found only if it makes a run fail";
+    private static final String WITHOUT_SIMULATOR =
+            "seeds do not repeat a run, there are no randomized runs, and a test takes its full time limit";
+
     private static final String ROW = "%s %-18s  %s%n";
 
     public void print() {
@@ -28,7 +32,7 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
         go(whyNoLibrary.isEmpty());
         whyNoLibrary.ifPresentOrElse(
                 why -> limited("Other languages", "run in real time, because a program " + why,
-                        Fallback.WITHOUT_SIMULATOR),
+                        WITHOUT_SIMULATOR),
                 () -> works("Other languages", "simulated with the preloaded library "
                         + new ShimBuild(context(), builder.cache()).library().origin()));
         upstream();
@@ -61,7 +65,7 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
             works("Go", version + ", simulated with the patched runtime");
             races();
         } catch (GoPatchException e) {
-            String unpatched = hasLibrary ? Fallback.WITHOUT_GO_RUNTIME : Fallback.WITHOUT_SIMULATOR;
+            String unpatched = hasLibrary ? WITHOUT_GO_RUNTIME : WITHOUT_SIMULATOR;
             limited("Go", "no patched runtime, because " + e.getMessage(),
                     context().onPath("go").isPresent() ? unpatched : "Go source cannot be built");
         }
@@ -74,7 +78,7 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
             works(name, isCompiled ? "checked with Go's race detector"
                     : "checked once the first search, or maelstrom prefetch, has compiled Go's library for that");
         } catch (GoPatchException | IOException e) {
-            limited(name, "not checked: " + e.getMessage(), Fallback.WITHOUT_RACE_DETECTOR);
+            limited(name, "not checked: " + e.getMessage(), WITHOUT_RACE_DETECTOR);
         }
     }
 

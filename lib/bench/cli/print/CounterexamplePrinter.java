@@ -2,22 +2,20 @@ package bench.cli.print;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.term.StatusLine;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
+import bench.finding.Finding;
 import bench.program.ShellWords;
-import bench.report.console.SourcePrinter;
-import bench.report.console.Summary;
-import bench.report.explain.Story;
-import bench.report.finding.Finding;
+import bench.report.RunReport;
+import bench.report.explain.Explanation;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.result.Figures;
 import bench.run.result.Judge;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
+import bench.scenario.Scenario;
 import bench.search.shrink.ShrinkResult;
-import bench.verify.TestEvent;
 
 /** Prints how a failing run was shrunk, its scenario, and the commands that repeat it. */
 public final class CounterexamplePrinter {
@@ -28,24 +26,13 @@ public final class CounterexamplePrinter {
 
     private final Context context;
     private final TerminalStream out;
-    private final StatusLine line;
 
     public CounterexamplePrinter(Context context) {
         this.context = context;
         this.out = context.out();
-        this.line = new StatusLine(out);
-    }
-
-    public void trying(long operations, int run) {
-        line.show(() -> "Shrinking: %s, %s".formatted(Nouns.count(operations, "operation"), Nouns.count(run, "run")));
-    }
-
-    public void endProgress() {
-        line.clear();
     }
 
     public void shrunk(ShrinkResult result) {
-        endProgress();
         TestOptions before = result.before();
         TestOptions after = result.after();
         out.printf("%nShrunk      operations %d to %d, nodes %d to %d, faults %d to %d, in %s%n",
@@ -60,20 +47,19 @@ public final class CounterexamplePrinter {
     }
 
     /** Prints a scenario, and a warning if its replay did not fail for the expected reason. */
-    public void scenario(TestEvent.ScenarioFound found) {
+    public void scenario(Scenario scenario, Reason expected, RunReport replay) {
         out.println();
-        found.scenario().write().lines().forEach(text -> out.println("    " + text));
-        if (!found.expected().isSharedBy(found.actual())) {
-            notRepeated(found.expected(), found.actual());
+        scenario.write().lines().forEach(text -> out.println("    " + text));
+        if (!expected.isSharedBy(replay.run().reason())) {
+            notRepeated(expected, replay.run().reason());
         }
         out.println();
-        found.findings().with(Finding.Severity.NOTE)
-                .forEach(note -> new Summary(context).note(note.evidence().title()));
+        replay.findings().with(Finding.Severity.NOTE).forEach(note -> new Summary(context).note(note.title()));
     }
 
     /** Prints the source lines of the first explanation that has any. */
-    public void source(List<Story> stories) {
-        stories.stream().map(story -> story.clues().source()).filter(source -> !source.isEmpty()).findFirst()
+    public void source(List<Explanation> stories) {
+        stories.stream().map(story -> story.source()).filter(source -> !source.isEmpty()).findFirst()
                 .ifPresent(source -> {
                     out.println("In the source:");
                     new SourcePrinter(out).print(source);
@@ -96,7 +82,7 @@ public final class CounterexamplePrinter {
         new Summary(context).figure("Limits", Stream.of(
                 Stream.of("the randomized run lasted %d s, so its averages only estimate those of the official run:"
                         .formatted(run.test().timeLimitSeconds())),
-                metric("%s server messages per operation", run.outcome().stats().serverMessagesPerOp(run.operations()),
+                metric("%s server messages per operation", run.stats().serverMessagesPerOp(run.operations()),
                         official.maxMsgsPerOp()),
                 metric("%s ms median stable latency", latencies.get(0.5), official.maxMedianMillis()),
                 metric("%s ms largest stable latency", latencies.get(1), official.maxLatencyMillis()))
@@ -113,14 +99,6 @@ public final class CounterexamplePrinter {
         out.println("""
                 A race?     This run fails when goroutines stall, as they may on a real machine, and passes when none
                             does. Look for data without a lock, or data that is read under one lock and used later.""");
-    }
-
-    /** Prints the command that repeats a randomized run as it was. */
-    public void repeat(String command, boolean wasShrunk, boolean mayBeSmaller) {
-        out.println((wasShrunk ? "Before it was shrunk:  " : "Repeat      ") + command);
-        if (mayBeSmaller) {
-            out.println("With --shrink, that command takes more time to make it smaller.");
-        }
     }
 
     public void stored(Path scenario, String bin) {

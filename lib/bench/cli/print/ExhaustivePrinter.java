@@ -5,9 +5,9 @@ import bench.base.Context;
 import bench.base.term.StatusLine;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
-import bench.report.console.Summary;
-import bench.search.exhaustive.ExhaustiveResult.Level;
+import bench.report.RunReport;
 import bench.search.exhaustive.ExhaustiveResult;
+import bench.search.exhaustive.ExhaustiveResult.Level;
 
 /** Prints the progress and the result of {@code --exhaustive}. */
 public final class ExhaustivePrinter {
@@ -44,7 +44,7 @@ public final class ExhaustivePrinter {
     }
 
     public void lastWord(ExhaustiveResult result) {
-        out.println("\n" + (!result.isEmpty() ? Summary.lastWord(result.ending())
+        out.println("\n" + (!result.isEmpty() ? RunReport.closingLine(result.ending())
                 : "? Nothing was tried: nodes send messages only during the final operations, when none may be lost or "
                         + "late.\nTo try these, delete \":final?\" in the scenario."));
     }

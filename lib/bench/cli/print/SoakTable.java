@@ -2,6 +2,7 @@ package bench.cli.print;
 
 import module java.base;
 import bench.base.text.Nouns;
+import bench.report.explain.FindingText;
 import bench.run.result.Reason;
 import bench.search.seeds.Tally;
 import bench.search.soak.Soak;
@@ -49,7 +50,8 @@ public final class SoakTable {
         rows.forEach(row -> out.println(format.formatted(row.toArray())));
         totals.forEach((title, total) -> {
             printFailures(out, "✗ " + title, total, failures(total, false));
-            total.stricterChecks().forEach(note -> out.println("\n  Note: " + note));
+            total.stricterChecks().forEach(note ->
+                    out.println("\n  Note: " + String.join(" ", FindingText.of(note).text())));
             printFailures(out, "? " + title, total, failures(total, true));
             printWarnings(out, title, total);
         });

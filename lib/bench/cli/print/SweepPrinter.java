@@ -6,8 +6,9 @@ import bench.base.shell.Words;
 import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.program.ShellWords;
-import bench.report.StoredRun;
-import bench.report.console.Summary;
+import bench.report.RunReport;
+import bench.report.explain.ExplanationFile;
+import bench.report.explain.FindingText;
 import bench.search.seeds.Sweep;
 import bench.search.seeds.Tally;
 
@@ -34,7 +35,7 @@ public record SweepPrinter(Context context, boolean isShard) {
             out.println("Note        of " + tally.failures().size() + " failing runs, " + result.stored().size()
                     + " are stored");
         }
-        out.println("\n" + Summary.lastWord(tally.worst().ending()));
+        out.println("\n" + RunReport.closingLine(tally.worst().ending()));
     }
 
     public void printInterrupted(Tally tally) {
@@ -61,7 +62,8 @@ public record SweepPrinter(Context context, boolean isShard) {
             Stream.ofNullable(stored.get(failure.seed())).flatMap(SweepPrinter::lastWords)
                     .forEach(line -> out.println("    | " + Printable.brief(line)));
         });
-        tally.stricterChecks().forEach(note -> out.println("Note        " + note));
+        tally.stricterChecks().forEach(note ->
+                    out.println("Note        " + String.join(" ", FindingText.of(note).text())));
         boolean isScenario = tally.command().stream().anyMatch(word -> word.startsWith("--scenario"));
         tally.failures().stream().map(Tally.Failure::seed).findFirst().ifPresent(seed -> out.println("Repeat      "
                 + ShellWords.join(new Words(tally.command()).startingWith("maelstrom").with(isScenario
@@ -71,7 +73,10 @@ public record SweepPrinter(Context context, boolean isShard) {
 
     /** What the node that broke a stored run has logged at its end. */
     private static Stream<String> lastWords(Path folder) {
-        return new StoredRun(folder).asFarAsItIsReadable().stories().stream()
-                .flatMap(story -> story.clues().log().stream());
+        try {
+            return ExplanationFile.read(folder).errors().stream().flatMap(error -> error.log().stream());
+        } catch (IOException | IllegalArgumentException e) {
+            return Stream.empty(); // a full disk leaves half a file, and the verdict is known
+        }
     }
 }

@@ -2,13 +2,15 @@ package bench.cli.print;
 
 import module java.base;
 import bench.base.text.Times;
+import bench.run.TestOptions;
+import bench.run.result.Reason;
 import bench.scenario.Steps;
-import bench.search.why.NoReturn.Chance;
 import bench.search.why.NoReturn;
+import bench.search.why.NoReturn.Chance;
 import bench.verify.WhyText;
 
 /** Draws the chance of failure over time, and names the step that decides it. */
-final class WhyPrinter {
+public final class WhyPrinter {
 
     private static final int ROWS = 5;
     private static final int COLUMN = 2;
@@ -16,7 +18,7 @@ final class WhyPrinter {
     private WhyPrinter() {
     }
 
-    static void print(PrintStream out, NoReturn.Answer answer, Steps steps) {
+    public static void print(PrintStream out, NoReturn.Answer answer, Steps steps) {
         if (!answer.isCertainFromTheStart()) {
             chart(out, answer.chances());
             out.println();
@@ -38,5 +40,19 @@ final class WhyPrinter {
         String last = Times.seconds(chances.getLast().nanos());
         out.println("        +" + "-".repeat(COLUMN * chances.size()));
         out.println("         0 s" + " ".repeat(Math.max(1, COLUMN * chances.size() - 3 - last.length())) + last);
+    }
+
+    /** Says how the run ended that is to be explained. */
+    public static void replayed(PrintStream out, TestOptions test, Reason cause) {
+        if (cause.isValid()) {
+            out.println("Seed " + test.seed() + " is valid: there is nothing to explain. "
+                    + "--seeds 1..1000 looks for one that is not.");
+            return;
+        }
+        out.println((test.hasPlan() ? "The scenario is " : "Seed " + test.seed() + " is ") + cause);
+        if (cause.isOnlyLimits()) {
+            out.println("No single step decides whether a run stays within its limits. "
+                    + CounterexamplePrinter.LIMITS);
+        }
     }
 }

@@ -52,7 +52,7 @@ public final class PackageCommand extends Subcommand {
             Files.createSymbolicLink(work.resolve(name).resolve("bin"), Path.of("lib/bin"));
             ProcessBuilder tar = context().process(List.of("tar", "-czf", archive.toString(), "-C", work.toString(),
                     name));
-            if (Children.run(tar, context().out(), context().err()) != 0) {
+            if (Children.run(tar, context().out()::writeBytes, context().err()::writeBytes) != 0) {
                 Files.deleteIfExists(archive); // a part of it looks like the whole
                 throw new IOException("tar cannot write " + archive);
             }

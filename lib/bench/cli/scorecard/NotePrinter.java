@@ -5,6 +5,8 @@ import bench.base.Context;
 import bench.base.text.Printable;
 import bench.course.grade.Grade;
 import bench.course.grade.GradeListener;
+import bench.finding.Finding;
+import bench.report.explain.Explanation;
 
 /** Prints the notes of a grader to stderr. A program has the same fallbacks at each level, so they appear once. */
 class NotePrinter implements GradeListener {
@@ -23,8 +25,10 @@ class NotePrinter implements GradeListener {
 
     @Override
     public void graded(Grade grade) throws IOException {
-        String text = grade.result().program() + ":\n" + String.join("\n", grade.result().notes());
-        if (!grade.result().notes().isEmpty() && printed.add(text)) {
+        List<String> notes = grade.result().findings().with(Finding.Kind.FALLBACK).stream().map(Explanation::asNote)
+                .toList();
+        String text = grade.result().program() + ":\n" + String.join("\n", notes);
+        if (!notes.isEmpty() && printed.add(text)) {
             context.err().println(text);
         }
     }

@@ -87,7 +87,8 @@ public final class ScorecardCommand extends Subcommand {
         progress.clear();
         ClassroomTable table = classroom.table();
         context().out().println(json ? table.json() : csv ? table.csv().stripTrailing()
-                : context().out().isTerminal() ? table.forTerminal(context().out()) : table.markdown());
+                : context().out().isTerminal() ? table.forTerminal(context().out()::dim, context().out()::good)
+                : table.markdown());
         return classroom.results();
     }
 }

@@ -24,17 +24,14 @@ import bench.search.seeds.SingleFaultMutations;
 import bench.search.seeds.Sweep;
 import bench.search.seeds.Tally;
 import bench.search.seeds.Variants;
-import bench.verify.Investigation;
-import bench.verify.TestListener;
 import bench.verify.TestService.Prepared;
-import bench.verify.TestService;
 
 /**
  * Runs and prints {@code --seeds}, {@code --exhaustive} and {@code --check-determinism}.
  *
  * @param command repeats one of the runs, once it has a seed
  */
-record ManyRuns(RootCommand cli, Prepared test, HuntOptions hunt, Words command, TestListener printer) {
+record ManyRuns(RootCommand cli, Prepared test, HuntOptions hunt, Words command) {
 
     Status run() throws IOException, InterruptedException {
         TestOptions options = test.spec().options();
@@ -116,7 +113,7 @@ record ManyRuns(RootCommand cli, Prepared test, HuntOptions hunt, Words command,
         return cli.processes.crew(test.spec().bin(), test.spec().args(), runs);
     }
 
-    private Investigation investigate(TestOptions run) {
-        return new TestService(cli.engines).investigate(test.withOptions(run), printer);
+    private FailingRun investigate(TestOptions run) {
+        return new FailingRun(cli.engines, test.withOptions(run));
     }
 }

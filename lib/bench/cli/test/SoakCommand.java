@@ -15,14 +15,16 @@ import bench.base.text.Nouns;
 import bench.cli.Subcommand;
 import bench.cli.options.Completions;
 import bench.cli.options.Validation;
+import bench.cli.print.FindingPrinter;
 import bench.cli.print.SoakTable;
 import bench.course.Catalogue;
 import bench.engine.Engine.Request;
+import bench.finding.Finding;
 import bench.net.nemesis.Faults;
 import bench.program.ShellWords;
 import bench.run.TestOptions;
-import bench.scenario.CommandReader;
 import bench.run.result.Reason;
+import bench.scenario.CommandReader;
 import bench.search.pool.Crew;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Tally;
@@ -152,14 +154,16 @@ public final class SoakCommand extends Subcommand {
             }
             tasks.add(task(context(), command).orElseThrow());
         }
+        Set<Finding> fallbacks = new LinkedHashSet<>();
         for (Soak.Task task : tasks) { // builds it now; otherwise many processes would build it at once
             Request request = Request.of(task.bin(), cli.engines.builder(), task.args(),
                     task.variants().all().getFirst());
             cli.engines.sim().refusalOfMany(request).ifPresent(why -> {
                 throw new UsageException(why);
             });
-            cli.engines.sim().printFallback(request, context().err());
+            fallbacks.addAll(cli.engines.sim().fallbacks(request));
         }
+        new FindingPrinter(context().err()).printAlone(List.copyOf(fallbacks));
         return tasks;
     }
 

@@ -13,18 +13,20 @@ import bench.cli.course.Levels;
 import bench.cli.options.HuntOptions;
 import bench.cli.options.Validation;
 import bench.cli.print.CounterexamplePrinter;
+import bench.cli.print.FindingPrinter;
+import bench.cli.print.Summary;
 import bench.cli.print.TestPrinter;
 import bench.cli.watch.RerunSession;
+import bench.engine.EngineKind;
 import bench.program.Program;
 import bench.program.ShellWords;
 import bench.scenario.Scenario;
 import bench.scenario.TestOption;
-import bench.verify.TestEvent;
 import bench.verify.TestResult;
-import bench.verify.TestService.Prepared;
 import bench.verify.TestService;
-import bench.verify.TestSpec.Rule;
+import bench.verify.TestService.Prepared;
 import bench.verify.TestSpec;
+import bench.verify.TestSpec.Rule;
 
 /** Hands the test of one command to the {@link TestService}, and its result to the console and to files. */
 final class TestInvocation {
@@ -34,7 +36,6 @@ final class TestInvocation {
     private final TestService service;
     private final Validation validation;
     private final TestInput typed;
-    private final TestPrinter printer;
 
     /** A part of a command that ends with its exit status. */
     interface Action {
@@ -47,9 +48,6 @@ final class TestInvocation {
         this.service = new TestService(cli.engines);
         this.validation = new Validation(command.spec, context);
         this.typed = typed;
-        this.printer = new TestPrinter(context, typed.bin(),
-                wordsOfOneRun("--seed", "--watch", "--junit", "--json", "--test-count")
-                        .startingWith("maelstrom", "why"));
     }
 
     /** What was typed, as a name. It is the same in the next run, so a pipeline can compare the two. */
@@ -78,18 +76,29 @@ final class TestInvocation {
             return watch(input, grading);
         }
         HuntOptions hunt = input.flags().hunt;
-        Prepared test = service.prepare(grading.apply(spec(input, input.simOnly())));
-        if (test.spec().has(Rule.DEBUGGED) && !test.request().usesHelper()) {
-            context.out().print(input.notes() + hunt.aboutDebuggers(test.spec().options().settings().nodes().size()));
-            return runOne(input, test).ending().status();
-        } else if (awaitsDebugger(test)) {
-            return debug("test", test);
+        TestSpec spec = grading.apply(spec(input, input.simOnly()));
+        if (spec.has(Rule.DEBUGGED)) {
+            Prepared test = service.prepare(spec);
+            if (!test.request().usesHelper()) {
+                String advice = hunt.aboutDebuggers(spec.options().settings().nodes().size());
+                return runOne(input, spec, input.notes() + advice).ending().status();
+            } else if (awaitsDebugger(test)) {
+                return debug("test", test);
+            }
         }
-        announce(input);
-        if (hunt.exhaustive().isPresent() || hunt.seeds().isPresent() || hunt.ofMany().isPresent()) {
+        boolean isMany;
+        try {
+            isMany = hunt.exhaustive().isPresent() || hunt.seeds().isPresent() || hunt.ofMany().isPresent();
+        } catch (UsageException e) {
+            announce(input); // it says where the options have come from
+            throw e;
+        }
+        if (isMany) {
+            Prepared test = service.prepare(spec);
+            announce(input);
             return manyRuns(hunt, test).run().status();
         }
-        return runOne(input, test).ending().status();
+        return runOne(input, spec, input.notes()).ending().status();
     }
 
     int explain() throws IOException, InterruptedException {
@@ -110,7 +119,7 @@ final class TestInvocation {
         if (failing.isEmpty()) {
             return Status.VALID.status();
         }
-        TestResult result = service.explain(failing.get(), printer);
+        TestResult result = new FailingRun(cli.engines, failing.get()).explain();
         input.flags().output.publish(context, result);
         return result.ending().status();
     }
@@ -119,33 +128,28 @@ final class TestInvocation {
         return input.toSpec(simOnly, context).withName(name());
     }
 
-    private TestResult runOne(TestInput input, Prepared test) throws IOException, InterruptedException {
+    private TestResult runOne(TestInput input, TestSpec spec, String preface) throws IOException, InterruptedException {
         // The scenario may be in store/latest, which is another folder after the run.
         Optional<String> expected = input.flags().hunt.scenario(null).map(Scenario::expected)
                 .filter(verdict -> !verdict.isEmpty());
-        return service.run(test, event -> {
-            printer.on(event);
-            if (event instanceof TestEvent.Finished(TestResult result)) {
-                publish(input, test, result); // before shrinking, which somebody may not wait for
-                expected.ifPresent(verdict -> new CounterexamplePrinter(context)
-                        .expectation(verdict, service.investigate(test, printer).verdict()));
-            }
-        });
-    }
-
-    private void publish(TestInput input, Prepared test, TestResult result) {
-        try {
-            if (test.spec().level().isPresent()) {
-                Levels.conclude(context, test.spec().level().get(), test.request().file(), result);
-            }
-            if (input.values().has(TestOption.SEED) && !test.engine().isRepeatable()) {
-                printer.on(new TestEvent.Note(
-                        "--seed cannot replay a run on live, which uses real time; use --engine sim"));
-            }
-            input.flags().output.publish(context, result);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        TestPrinter printer = new TestPrinter(context, preface);
+        TestResult result = printer.print(service, spec);
+        spec.level().ifPresent(level ->
+                Levels.conclude(context, level, Program.parse(spec.bin(), context).file(), result));
+        if (input.values().has(TestOption.SEED) && result.ranOn(EngineKind.LIVE)) {
+            new Summary(context).note("--seed cannot replay a run on live, which uses real time; use --engine sim");
         }
+        input.flags().output.publish(context, result); // before shrinking, which somebody may not wait for
+        expected.ifPresent(verdict ->
+                new CounterexamplePrinter(context).expectation(verdict, result.run().orElseThrow().reason()));
+        if (spec.shrinkTime().isPresent() && !result.isValid()) {
+            new FailingRun(cli.engines, service.prepare(spec.withOptions(result.run().orElseThrow().test())))
+                    .shrink(result.store().orElseThrow());
+        } else {
+            printer.printNextStep(result, wordsOfOneRun("--seed", "--watch", "--junit", "--json", "--test-count")
+                    .startingWith("maelstrom", "why"));
+        }
+        return result;
     }
 
     private void announce(TestInput input) {
@@ -156,8 +160,9 @@ final class TestInvocation {
 
     /** Many runs are not printed one by one, so this prints what the first would say about fallbacks. */
     private ManyRuns manyRuns(HuntOptions hunt, Prepared test) {
-        cli.engines.sim().printFallback(test.request(), hunt.isShard() ? context.err() : context.out());
-        return new ManyRuns(cli, test, hunt, wordsOfOneRun().startingWith("test"), printer);
+        new FindingPrinter(hunt.isShard() ? context.err() : context.out())
+                .printAlone(cli.engines.sim().fallbacks(test.request()));
+        return new ManyRuns(cli, test, hunt, wordsOfOneRun().startingWith("test"));
     }
 
     /** Runs the test again and again; its status is the last run's. */
@@ -168,7 +173,7 @@ final class TestInvocation {
         long firstSeed = spec(input, input.simOnly()).options().seed();
         return new RerunSession(context, Program.parse(input.bin(), context), firstSeed, seed -> {
             TestSpec spec = grading.apply(spec(input, input.simOnly()));
-            return runOne(input, service.prepare(spec.withOptions(spec.options().withSeed(seed))));
+            return runOne(input, spec.withOptions(spec.options().withSeed(seed)), "");
         }).run().status();
     }
 

@@ -7,6 +7,7 @@ import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.Lesson;
 import bench.course.Progress;
+import bench.finding.Finding;
 import bench.run.result.Figures;
 import bench.verify.TestResult;
 
@@ -27,7 +28,7 @@ record CoursePrinter(TerminalStream out) {
 
     /** The short form of a test whose output was not shown. */
     void summary(TestResult result) {
-        result.notes().forEach(note -> out.println(Printable.lines(note)));
+        result.findings().with(Finding.Kind.FALLBACK).forEach(note -> out.println(note.asNote()));
         if (!result.isValid()) {
             out.println(out.fitted(Printable.text(result.story().getFirst()) + " (Press r for the details.)", 2));
         } else if (result.figures().msgsPerOp() != null) {

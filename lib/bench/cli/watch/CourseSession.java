@@ -75,7 +75,7 @@ final class CourseSession implements WatchLoop.Session {
         progress.update(before -> before.withLast(entered.level()));
         printer.statement(entered);
         printer.testing(entered.fileName());
-        TestService quiet = new TestService(context.printingTo(OutputStream.nullOutputStream()));
+        TestService quiet = new TestService(context);
         loop.submit(() -> quiet.run(entered.spec(seed, flags), TestListener.NONE), result -> {
             printer.summary(result);
             conclude(entered, result);
@@ -87,8 +87,12 @@ final class CourseSession implements WatchLoop.Session {
     public void onRerun() {
         Exercise tested = exercise;
         loop.cancelTasks();
-        loop.submit(() -> new TestService(context).run(tested.spec(seed, flags),
-                new TestPrinter(context, tested.fileName(), tested.whyCommand())), result -> conclude(tested, result));
+        loop.submit(() -> {
+            TestPrinter details = new TestPrinter(context, "");
+            TestResult result = details.print(new TestService(context), tested.spec(seed, flags));
+            details.printNextStep(result, tested.whyCommand());
+            return result;
+        }, result -> conclude(tested, result));
     }
 
     private void conclude(Exercise tested, TestResult result) {
@@ -141,7 +145,7 @@ final class CourseSession implements WatchLoop.Session {
         } else {
             HintPrinter hints = new HintPrinter(context);
             last.filter(result -> !result.isValid())
-                    .flatMap(result -> result.findings().explanations().stream().findFirst()).ifPresent(hints::advice);
+                    .flatMap(result -> result.findings().errors().stream().findFirst()).ifPresent(hints::advice);
             hints.next(exercise.level(), progress);
         }
         printKeys();

@@ -15,7 +15,7 @@ import bench.program.discover.NodeRecognizer;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.PythonPath;
 import bench.program.java.Build;
-import bench.report.explain.log.SourceLocation;
+import bench.run.log.SourceLocation;
 
 /**
  * Finds a command with which a program answers {@code init}. A repository has libraries that are named like programs,

@@ -6,9 +6,9 @@ import bench.history.FaultTarget;
 import bench.history.History;
 import bench.history.Journal;
 import bench.history.Op;
+import bench.history.Partition;
 import bench.net.Message;
 import bench.net.StdoutLine;
-import bench.report.explain.FaultHistory;
 import bench.scenario.Steps;
 import bench.workload.Workload.Settings;
 import org.fressian.FressianReader;
@@ -38,7 +38,8 @@ public final class JepsenJournal {
     /** When the history's clock began. */
     private final long historyNanos;
     private final Steps events = new Steps();
-    private final FaultHistory faults = new FaultHistory();
+    /** From each moment on, the partition of the network, if it has one. */
+    private final NavigableMap<Long, FaultTarget> partitions = new TreeMap<>(Map.of(Long.MIN_VALUE, FaultTarget.ALL));
 
     private JepsenJournal(History history, List<NetJournal.Entry> network, Settings settings) {
         this.history = history;
@@ -89,13 +90,14 @@ public final class JepsenJournal {
                 Event.Fault fault = new Event.Fault(name, begins, begins ? FaultTarget.read(op.value())
                         : FaultTarget.ALL);
                 events.record(op.time() + historyNanos, fault);
-                faults.note(op.time() + historyNanos, fault);
+                if (name.equals("partition")) {
+                    partitions.put(op.time() + historyNanos, fault.target());
+                }
                 if (begins) {
                     begun.add(name);
                 }
             }
         }
-        faults.close(Long.MAX_VALUE);
     }
 
     private void messages() {
@@ -110,8 +112,9 @@ public final class JepsenJournal {
             }
             events.record(nanos, message);
             if (!received.contains(message.id())) {
-                boolean isCut = faults.cuts.stream().anyMatch(cut -> cut.overlaps(nanos, nanos + UNDER_WAY_NANOS)
-                        && cut.cut().drops(message.src(), message.dest()));
+                boolean isCut = partitions.subMap(partitions.lowerKey(nanos), true, nanos + UNDER_WAY_NANOS, true)
+                        .values().stream()
+                        .anyMatch(each -> each instanceof Partition cut && cut.drops(message.src(), message.dest()));
                 events.record(nanos, new Event.Lost(message.id(), message.src(), message.dest(),
                         isCut ? Event.Cause.CUT : Event.Cause.DEAD));
             }

@@ -3,12 +3,12 @@ package bench.engine.replay;
 import module java.base;
 import bench.engine.CostModel;
 import bench.engine.replay.NodeTrace.Step;
+import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.net.Message;
-import bench.report.explain.Story;
 
 /**
  * Chooses which nodes of a run to replay, and how far. All nodes run the same program, so a few of them show the
@@ -40,13 +40,13 @@ public final class ReplayPlan {
     private double millisLeft;
 
     /** @param culprit the node that has broken the run, if one has */
-    public ReplayPlan(Consumer<Journal> events, List<Story> stories, Optional<String> culprit, CostModel costs) {
+    public ReplayPlan(Consumer<Journal> events, List<Finding> findings, Optional<String> culprit, CostModel costs) {
         this.events = events;
         this.costs = costs;
         this.millisLeft = costs.replayMillis();
-        for (Story story : stories) {
-            story.clues().messages().forEach(id -> messages.put(id, List.of()));
-            story.operations().forEach(index -> operations.put(index, List.of()));
+        for (Finding finding : findings) {
+            finding.messages().forEach(id -> messages.put(id, List.of()));
+            finding.operations().forEach(index -> operations.put(index, List.of()));
         }
         events.accept(this::read);
         culprit.filter(traces::containsKey).ifPresentOrElse(this::extendToEnd, this::choose);

@@ -10,7 +10,6 @@ import bench.history.Skew;
 import bench.node.NodeDisks;
 import bench.node.NodeFactory;
 import bench.node.NodeFailure;
-import bench.report.explain.source.RecordedStacks;
 import bench.run.SimulatedLauncher;
 import bench.run.Simulator;
 import bench.run.TestOptions;

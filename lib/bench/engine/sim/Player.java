@@ -25,8 +25,7 @@ public record Player(NodeFactory nodes, Duration patience) {
 
     public RunResult play(TestOptions options, Journal journal) {
         try (NodeDisks disks = NodeDisks.temporary()) {
-            return RunResult.of(options,
-                    Simulator.run(options, nodes, disks::of, journal, TestRun.Observer.NOBODY, patience));
+            return Simulator.run(options, nodes, disks::of, journal, TestRun.Observer.NOBODY, patience).checked();
         }
     }
 }

@@ -1,7 +1,6 @@
 package bench.engine.sim;
 
 import module java.base;
-import bench.base.term.TerminalStream;
 import bench.engine.Engine.Request;
 import bench.history.Event;
 import bench.history.Journal;
@@ -14,9 +13,11 @@ import bench.node.live.ProcessNode;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.java.Build;
-import bench.report.explain.log.LoggedMistakes;
 import bench.run.TestOptions;
 import bench.run.TestRun;
+import bench.run.log.HelperLine;
+import bench.run.log.LoggedMistakes;
+import bench.run.result.RunResult;
 import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
 
@@ -89,11 +90,11 @@ public final class ProcessParityCheck implements AutoCloseable {
         try (NodeDisks disks = NodeDisks.temporary()) {
             Node.Launcher launcher = ProcessNode.launcher(loop, launch, disks::of, (node, line) ->
                     real.record(0, new Event.Log(node, line)));
-            NodeFailure broken = new TestRun(options, loop, launcher, false, journal, TestRun.Observer.NOBODY)
-                    .run().broken();
+            Optional<NodeFailure> broken = new TestRun(options, loop, launcher, false, journal, TestRun.Observer.NOBODY)
+                    .run().failure();
             boolean isSilent = loop.now() > WORK_NANOS; // otherwise it may not have started at all
-            if (broken != null && isSilent && slowness() < MOST_SLOWNESS) {
-                real.mistakes.putIfAbsent(Behaviour.STATE, broken.reason());
+            if (broken.isPresent() && isSilent && slowness() < MOST_SLOWNESS) {
+                real.mistakes.putIfAbsent(Behaviour.STATE, broken.get().reason());
             }
         } catch (BuildException | CancellationException e) {
             // It has not been checked, and will be in the next run.
@@ -107,23 +108,16 @@ public final class ProcessParityCheck implements AutoCloseable {
     }
 
     /** The outcome of the simulation, or a broken one if the process behaves differently. */
-    public TestRun.Outcome confirm(TestRun.Outcome outcome) {
+    public RunResult confirm(RunResult outcome) {
         Optional<NodeFailure> difference = difference();
-        Optional<NodeFailure> confirmed = Optional.ofNullable(outcome.broken())
+        Optional<NodeFailure> confirmed = outcome.failure()
                 .filter(broken -> broken.kind() != NodeFailure.Kind.OVERLOAD) // one process says nothing about load
                 .map(NodeFailure::confirmed);
         return difference.or(() -> confirmed).map(outcome::brokenBy).orElse(outcome);
     }
 
-    /** Whether the process behaves differently, and prints how: for a verdict that has not waited for the process. */
-    public boolean objects(TerminalStream out) {
-        Optional<NodeFailure> difference = difference();
-        difference.ifPresent(found -> out.println("\n" + out.bad("The test broke: ") + "node " + found.node() + " "
-                + found.reason()));
-        return difference.isPresent();
-    }
-
-    private Optional<NodeFailure> difference() {
+    /** Waits for the process, and returns how it behaves differently. */
+    public Optional<NodeFailure> difference() {
         try {
             thread.join();
         } catch (InterruptedException e) {
@@ -132,7 +126,7 @@ public final class ProcessParityCheck implements AutoCloseable {
         Map<String, String> differences = real.unlike(simulated);
         if (!differences.isEmpty()) { // the same operations with as few nodes may fail in a simulation, too
             Behaviour twin = new Behaviour();
-            Optional.ofNullable(player.play(options, twin).outcome().broken())
+            player.play(options, twin).failure()
                     .ifPresent(broken -> twin.mistakes.putIfAbsent(Behaviour.STATE, broken.reason()));
             differences.keySet().retainAll(real.unlike(twin).keySet());
         }
@@ -166,9 +160,8 @@ public final class ProcessParityCheck implements AutoCloseable {
 
         private static final String STATE = "state";
 
-        /** What the helper or Java logs of an exception. Whether others answer in time differs from run to run. */
-        private static final Pattern FAILURE = Pattern.compile(
-                "(?:(\\S+\\.java:\\d+): .* failed:|Exception in thread .*?\") (?!RpcError)([\\w.$]+).*");
+        /** What Java logs of an exception. */
+        private static final Pattern UNCAUGHT = Pattern.compile("Exception in thread .*?\" (?!RpcError)([\\w.$]+).*");
 
         /** What Java says if this machine has no room for another process. */
         private static final Pattern NO_ROOM = Pattern.compile("initialization of VM|insufficient memory");
@@ -185,10 +178,13 @@ public final class ProcessParityCheck implements AutoCloseable {
                 case Event.NodeChange(_, _, String why) when why != null -> mistakes.putIfAbsent(STATE, why);
                 case Event.Log(_, String line) -> {
                     hasNoRoom |= NO_ROOM.matcher(line).find();
-                    Matcher failure = FAILURE.matcher(line);
-                    if (failure.matches()) {
-                        mistakes.putIfAbsent(failure.group(1) + " " + failure.group(2), "logs: " + line);
+                    Matcher uncaught = UNCAUGHT.matcher(line);
+                    if (uncaught.matches()) {
+                        mistakes.putIfAbsent(uncaught.group(1), "logs: " + line);
                     }
+                    // An uncaught error is left out: whether others answer in time differs from run to run.
+                    HelperLine.parse(line).filter(logged -> logged.code().equals("exception")).ifPresent(logged ->
+                            mistakes.putIfAbsent(logged.place() + logged.arguments(), "logs: " + logged.sentence()));
                 }
                 case Event.Operation(var op, _, _) -> {
                     asked.add(op.f());

@@ -33,6 +33,7 @@ import bench.run.Plan;
 import bench.run.Simulator;
 import bench.run.TestOptions;
 import bench.run.TestRun;
+import bench.run.result.RunResult;
 
 /**
  * Simulates programs in any language. Before the first test of a program, a trial starts one node, and sees whether it
@@ -89,7 +90,7 @@ public final class SimulationProbe {
         }
 
         private Unpatched(NodeFailure silence) {
-            this("with that runtime, it " + silence.headline(),
+            this("with that runtime, it " + silence.firstClause(),
                     silence.kind() == NodeFailure.Kind.LOOP || silence.kind() == NodeFailure.Kind.OVERLOAD);
         }
     }
@@ -185,7 +186,7 @@ public final class SimulationProbe {
             Optional<NodeFailure> broken = trial.failure(1);
             if (broken.isEmpty()) {
                 return fastest(launch, trial.answering.orElse(launch), library, options, whyUnpatched);
-            } else if (!broken.get().isSimulators()) {
+            } else if (!broken.get().isUnproven()) {
                 return new Preloaded(launch, library, launch, whyUnpatched,
                         broken.filter(trial::persistsWithNeighbours));
             } else if (broken.get().reader().isEmpty()) {
@@ -322,7 +323,7 @@ public final class SimulationProbe {
 
         private boolean persistsWithNeighbours(NodeFailure alone) {
             int nodes = options.settings().nodes().size();
-            return nodes == 1 || alone.isSimulators() || failure(nodes).isPresent();
+            return nodes == 1 || alone.isUnproven() || failure(nodes).isPresent();
         }
 
         /**
@@ -331,17 +332,17 @@ public final class SimulationProbe {
          */
         private Optional<NodeFailure> failure(int nodes) {
             Set<String> requestTypes = ConcurrentHashMap.newKeySet();
-            NodeFailure broken = run(nodes, (_, event) -> {
+            Optional<NodeFailure> broken = run(nodes, (_, event) -> {
                 if (event instanceof Event.Send send && Message.isClient(send.src())) {
                     requestTypes.add(Json.tree(send.body()).path("type").asString(""));
                 }
-            }).broken();
+            }).failure();
             boolean gotSetup = Optional.ofNullable(options.newWorkload().setup())
                     .filter(setup -> requestTypes.contains(setup.path("type").asString())).isPresent();
-            return Optional.ofNullable(broken).filter(failure -> failure.isSimulators() || !gotSetup);
+            return broken.filter(failure -> failure.isUnproven() || !gotSetup);
         }
 
-        private TestRun.Outcome run(int nodes, Journal journal) {
+        private RunResult run(int nodes, Journal journal) {
             TestOptions idle = options.withNodes(options.settings().nodes().subList(0, nodes)).withPlan(NOTHING);
             try (NodeDisks disks = NodeDisks.temporary();
                     var _ = builder.context().activities().begin(activity)) {

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.os.CpuActivityProbe;
 import bench.base.os.CpuAffinity;
 import bench.base.text.Printable;
+import bench.finding.Frame;
 import bench.net.Message;
 import bench.node.LaunchSpec;
 import bench.node.NodeContext;
@@ -11,11 +12,9 @@ import bench.node.NodeFactory;
 import bench.node.SimulatedNode;
 import bench.node.SimulationAbortedException;
 import bench.node.go.GoRuntimeProcess;
-import bench.node.live.ProcessNode;
 import bench.node.preload.PreloadProcess;
 import bench.node.preload.PreloadProcess.Question;
 import bench.node.preload.hook.StackHook;
-import bench.node.stack.Frame;
 
 /** A node that is a process in virtual time: any program in any language. */
 public final class ExternalSimNode extends SimulatedNode {
@@ -135,7 +134,7 @@ public final class ExternalSimNode extends SimulatedNode {
             }
             boolean hasMore = output.hear(question == null) || peek() != null || input.hasRest();
             if (question == null) {
-                crash(ProcessNode.ending(process.exitValue(), output.hasSpoken()));
+                crash(process.exitValue(), output.hasSpoken(), Optional.empty());
                 return Long.MAX_VALUE;
             }
             turnsAtOnce = hasMore ? turnsAtOnce + 1 : 0;

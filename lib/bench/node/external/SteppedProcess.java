@@ -1,10 +1,10 @@
 package bench.node.external;
 
 import module java.base;
+import bench.finding.Frame;
 import bench.node.LaunchSpec;
-import bench.node.preload.PreloadProcess.Question;
 import bench.node.preload.PreloadProcess;
-import bench.node.stack.Frame;
+import bench.node.preload.PreloadProcess.Question;
 
 /** A process that lives in the simulation's time. Whenever it waits, it asks what time it is, and until then waits. */
 public interface SteppedProcess {

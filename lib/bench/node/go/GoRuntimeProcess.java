@@ -2,6 +2,7 @@ package bench.node.go;
 
 import module java.base;
 import bench.base.os.Children;
+import bench.finding.Frame;
 import bench.node.LaunchSpec;
 import bench.node.NodeClock;
 import bench.node.NodeContext;
@@ -9,7 +10,6 @@ import bench.node.SimulationAbortedException;
 import bench.node.external.ByteQueue;
 import bench.node.external.SteppedProcess;
 import bench.node.preload.PreloadProcess;
-import bench.node.stack.Frame;
 
 /**
  * A program in Go with the simulator's clock inside: {@code virtual_time.go} is the other side. What we write

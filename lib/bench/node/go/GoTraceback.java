@@ -1,7 +1,7 @@
 package bench.node.go;
 
 import module java.base;
-import bench.node.stack.Frame;
+import bench.finding.Frame;
 
 /** Reads the stacks that a Go program prints when it gets SIGQUIT. */
 public final class GoTraceback {

@@ -66,7 +66,7 @@ final class ScriptNode extends SimulatedNode {
             try {
                 Machine machine = new NodeMachine();
                 Machine.call(() -> machine, () -> host().call(script::run));
-                end("exited with status 0: its main returned without a call of Maelstrom.serve");
+                end(0, "its main returned without a call of Maelstrom.serve");
             } catch (Throwable e) {
                 fail(e);
             }
@@ -265,11 +265,11 @@ final class ScriptNode extends SimulatedNode {
     private void fail(Throwable cause) {
         Script.withoutBench(cause).printStackTrace();
         String place = script.place(cause.getStackTrace()).map(line -> " at " + line).orElse("");
-        end("exited with status 1: " + cause + place);
+        end(1, cause + place);
     }
 
-    private void end(String how) {
-        crash(how);
+    private void end(int status, String cause) {
+        crash(status, true, Optional.of(cause));
         isScriptsTurn = false;
         simulatorsTurn.release();
     }
@@ -323,7 +323,8 @@ final class ScriptNode extends SimulatedNode {
             if (nanos > 0 && canPark()) { // otherwise the node's next call of its host finishes the sleep
                 finishSleep();
                 blockedReplies.noteSleep(nanos, unread()).ifPresent(mistake -> script
-                        .place(new Throwable().getStackTrace()).ifPresent(at -> log(at + ": mistake: " + mistake)));
+                        .place(new Throwable().getStackTrace())
+                        .ifPresent(at -> log("[misuse] " + at + ": " + mistake)));
             }
         }
 

@@ -1,7 +1,7 @@
 package bench.node.jvm;
 
 import module java.base;
-import bench.node.stack.Frame;
+import bench.finding.Frame;
 import bench.node.stack.StackListener;
 import bench.node.stack.ThreadState;
 import bench.node.stack.ThreadState.Kind;

@@ -3,6 +3,7 @@ package bench.node.live;
 import module java.base;
 import bench.base.os.Children;
 import bench.net.EventLoop;
+import bench.net.Exit;
 import bench.net.Message;
 import bench.net.Node;
 import bench.net.StdoutLine;
@@ -13,10 +14,6 @@ import bench.node.LineReader;
 public final class ProcessNode implements Node {
 
     private static final long LAST_WORDS_MILLIS = 500;
-
-    /** What a status says that a program did not choose: 128 and the number of a signal. */
-    private static final Map<Integer, String> SIGNALS = Map.of(134, ", because it aborted", 137,
-            ", because something killed it, such as a lack of memory", 139, ", a segmentation fault");
 
     private final Process process;
     private final LineReader stdout;
@@ -133,19 +130,9 @@ public final class ProcessNode implements Node {
     }
 
     @Override
-    public OptionalLong crashNanos() {
-        return crash() == null ? OptionalLong.empty() : OptionalLong.of(loop.now());
-    }
-
-    @Override
-    public String crash() {
-        return process.isAlive() || Children.ending() ? null : ending(process.exitValue(), hasSpoken);
-    }
-
-    /** How a node ended that nobody has killed. */
-    public static String ending(int status, boolean hasSpoken) {
-        return status != 0 ? "exited with status " + status + SIGNALS.getOrDefault(status, "") : "ended by itself "
-                + (hasSpoken ? "after" : "without") + " answering init; a node reads stdin until it is killed";
+    public Optional<Exit> exit() {
+        return process.isAlive() || Children.ending() ? Optional.empty()
+                : Optional.of(new Exit(loop.now(), process.exitValue(), hasSpoken, Optional.empty()));
     }
 
     private void writeInput() {
@@ -163,7 +150,7 @@ public final class ProcessNode implements Node {
                 }
             }
         } catch (IOException | InterruptedException e) {
-            // The process has ended; the caller of crash() reports it.
+            // The process has ended; the caller of exit() reports it.
         }
     }
 

@@ -1,6 +1,7 @@
 package bench.node.stack;
 
 import module java.base;
+import bench.finding.Frame;
 
 /**
  * Receives the stacks of one node. Recording them must not change what the node does: the bench names a line only if

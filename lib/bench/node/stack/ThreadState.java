@@ -1,6 +1,7 @@
 package bench.node.stack;
 
 import module java.base;
+import bench.finding.Frame;
 
 /**
  * What one thread, goroutine or waiting handler of a node is doing when the node is killed.

@@ -15,14 +15,14 @@ public final class Hints {
 
     private static final double EXACT = 1L << 53;
 
-    /** What the helper says of a store that has no such key. */
-    private static final String LACKS_KEY = "RpcError: key does not exist";
+    private static final int TIMEOUT = 0;
+    static final int KEY_DOES_NOT_EXIST = 20;
 
     private Hints() {
     }
 
     /** Whether an explanation has traced its violation to a store that answered with an old value. */
-    public static boolean blamesStaleRead(Story story) {
+    public static boolean blamesStaleRead(Explanation story) {
         return story.advice().is("stale") || story.advice().is("two-replicas");
     }
 
@@ -45,7 +45,7 @@ public final class Hints {
             return Hint.named("deaf", deafness.get());
         }
         return switch (end.error()) {
-            case OpError.Reply(int code, String text) -> ofError(code, text, workload, !run.usesNoService());
+            case OpError.Reply(int code, _) -> ofError(code, end, run, workload);
             case OpError.Malformed _ -> Hint.named("messages", workload);
             case null, default -> run.droppedReply(end)
                     .map(age -> Hint.named("too-late", run.nodeOf(end), Times.seconds(age.toNanos())))
@@ -53,20 +53,15 @@ public final class Hints {
         };
     }
 
-    private static Hint ofError(int code, String text, String workload, boolean usesStore) {
+    private static Hint ofError(int code, Op end, Run run, String workload) {
         return switch (code) {
             case 10 -> Hint.named("no-handler");
             case 12 -> Hint.named("misfit", workload);
-            case 13 -> Hint.named(text.contains(" has not answered within ") ? "unanswered"
-                    : text.endsWith(LACKS_KEY) ? "no-key" : "exception");
-            case 20 -> Hint.named(workload.equals("lin-kv") || !usesStore ? "own-error" : "no-key");
+            case 13 -> Hint.named(run.hasUncaught(end, TIMEOUT) ? "unanswered"
+                    : run.hasUncaught(end, KEY_DOES_NOT_EXIST) ? "no-key" : "exception");
+            case 20 -> Hint.named(workload.equals("lin-kv") || run.usesNoService() ? "own-error" : "no-key");
             default -> Hint.named("own-error");
         };
-    }
-
-    /** Whether a request failed because a store had no such key. */
-    static boolean lacksKey(Op end) {
-        return end.error() instanceof OpError.Reply(_, String text) && text.endsWith(LACKS_KEY);
     }
 
     /** Why a request got no answer in time. */

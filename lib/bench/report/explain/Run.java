@@ -4,8 +4,8 @@ import module java.base;
 import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.DurabilityChecker;
-import bench.check.Violation.Clients;
 import bench.check.Violation;
+import bench.check.Violation.Clients;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
@@ -13,11 +13,10 @@ import bench.history.Op;
 import bench.history.OpError;
 import bench.net.Message;
 import bench.net.Service;
-import bench.report.explain.log.DroppedReplies;
-import bench.report.explain.log.LoggedMistakes;
 import bench.report.explain.trace.Carriers;
 import bench.report.explain.trace.LastSends;
 import bench.report.explain.trace.VersionTrace;
+import bench.run.log.LoggedMistakes;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -38,7 +37,6 @@ public final class Run {
     final Map<String, Deafness> deafness = new LinkedHashMap<>();
     public final VersionTrace copies = new VersionTrace(this);
     public final LoggedMistakes log = new LoggedMistakes();
-    private final DroppedReplies droppedReplies = new DroppedReplies();
     public final LastSends lastSends = new LastSends();
     /** The body of the topology request; empty if there was none. */
     private String topologyRequest = "";
@@ -101,10 +99,7 @@ public final class Run {
                 }
             }
             case Event.Fault fault -> faults.note(nanos, fault);
-            case Event.Log(_, String line) -> {
-                log.record(nanos, event);
-                droppedReplies.note(nanos, line);
-            }
+            case Event.Log _ -> log.record(nanos, event);
             default -> { }
         }
     }
@@ -216,14 +211,25 @@ public final class Run {
         return isStuck ? OptionalLong.of(nanos) : OptionalLong.empty();
     }
 
-    private static boolean timedOut(Op op) {
+    /** Whether an operation got no answer because its node had stopped working, for no reason that the run shows. */
+    boolean wasStuck(Op end) {
+        return hungSince(end).isPresent() && deafness(end).isEmpty() && droppedReply(end).isEmpty()
+                && !lastAnswers.containsKey(nodeOf(end)) && exchange(end).size() == 1;
+    }
+
+    /** Whether an operation failed because its handler did not catch this error of a request of its own. */
+    boolean hasUncaught(Op end, int error) {
+        return end.error() instanceof OpError.Reply(_, String text) && log.isUncaught(text, error);
+    }
+
+    static boolean timedOut(Op op) {
         return op.error() instanceof OpError.Timeout;
     }
 
     /** How old the request of an operation was when the helper dropped it; empty if it did not. */
     Optional<Duration> droppedReply(Op end) {
         return Optional.ofNullable(lastOfProcess.get(end.process()))
-                .flatMap(last -> droppedReplies.age(last.client(), history.invocationOf(end).time(), end.time()));
+                .flatMap(last -> log.droppedReply(last.client(), history.invocationOf(end).time(), end.time()));
     }
 
     public Clients clients() {

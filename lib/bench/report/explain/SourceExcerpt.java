@@ -1,6 +1,7 @@
 package bench.report.explain;
 
 import module java.base;
+import bench.finding.Frame;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
 
@@ -14,6 +15,10 @@ import bench.history.format.Keyword;
  */
 public record SourceExcerpt(String text, String file, int line, int firstLine, List<String> code, List<Long> messages,
                             List<Integer> operations) {
+
+    public Frame frame() {
+        return new Frame(file, line);
+    }
 
     /** The code with line numbers, and with {@code >} in front of the line that is meant. */
     public List<String> listing() {

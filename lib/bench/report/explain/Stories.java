@@ -2,23 +2,22 @@ package bench.report.explain;
 
 import module java.base;
 import bench.base.text.Times;
-import bench.check.Anomaly.Trait;
 import bench.check.Anomaly;
+import bench.check.Anomaly.Trait;
+import bench.check.Phrases;
 import bench.check.Verdict;
 import bench.check.Violation;
+import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.history.format.Json;
-import bench.node.NodeFailure;
 import bench.report.explain.broadcast.LostValue;
 import bench.report.explain.broadcast.SlowValueExplainer;
 import bench.report.explain.counter.WrongTotal;
 import bench.report.explain.kafka.SlowPollExplainer;
 import bench.report.explain.kafka.UnseenExplainer;
-import bench.report.explain.log.CrashExplainer;
-import bench.report.explain.log.LogExcerpt;
 import bench.report.explain.register.CasExplainer;
 import bench.report.explain.register.FailedWriteExplainer;
 import bench.report.explain.trace.Carriers;
@@ -27,6 +26,7 @@ import bench.report.explain.trace.ReorderingExplainer;
 import bench.report.explain.trace.VersionTrace;
 import bench.report.explain.txn.DivergedReplicasExplainer;
 import bench.report.explain.txn.TxnAnomalyExplainer;
+import bench.run.log.LogExcerpt;
 import bench.run.result.Judge;
 
 /** Explains what went wrong in a run, based on its history and its journal. */
@@ -51,20 +51,11 @@ public final class Stories {
         this.run = new Run(history, events);
     }
 
-    /** A violation with its explanation. */
-    public record Explained(Violation violation, Story story) {
-    }
-
-    /** The explanations of {@link #explain} alone. */
-    public List<Story> tell(Map<String, Verdict> verdicts) {
-        return explain(verdicts).stream().map(Explained::story).toList();
-    }
-
     /**
-     * An explanation for each violation: first those of a node that hangs, then the others in the order of the
+     * A finding for each violation: first those of a node that hangs, then the others in the order of the
      * verdicts. That there is nothing to judge is told only alone.
      */
-    public List<Explained> explain(Map<String, Verdict> verdicts) {
+    public List<Finding> findings(Map<String, Verdict> verdicts) {
         List<Violation> violations = verdicts.values().stream()
                 .flatMap(verdict -> verdict.violations().stream().sorted(CAUSES_FIRST)).toList();
         Set<String> found = violations.stream().map(Violation::anomaly).collect(Collectors.toSet());
@@ -76,12 +67,38 @@ public final class Stories {
                 .filter(violation -> Collections.disjoint(Anomaly.named(violation.anomaly()).causes(), found))
                 .sorted(Comparator.comparing(violation -> !isHang(violation))).toList();
         Violation slowest = explained.reversed().stream().filter(Stories::isLatencyLimit).findFirst().orElse(null);
-        return explained.stream().map(violation -> {
-            Story story = tell(violation, violation == explained.getFirst());
-            return new Explained(violation, violation == slowest && run.isKnown && verdicts.containsKey("workload")
-                    ? SlowValueExplainer.explain(story, verdicts.get("workload"), run)
-                    : UnsupportedOpNote.in(story, violation, verdicts, run.history));
-        }).toList();
+        return explained.stream().map(violation -> finding(violation).with("workload", verdicts.get("workload"))
+                .with("first", violation == explained.getFirst()).with("slowest", violation == slowest)).toList();
+    }
+
+    private Finding finding(Violation violation) {
+        List<Op> proof = violation.operations();
+        Finding.Kind kind = followsFromStuckNode(violation) ? Finding.Kind.HANG : Finding.Kind.VIOLATION;
+        return Finding.of(violation.anomaly(), kind, Finding.Severity.ERROR).with("violation", violation)
+                .at(proof.stream().map(run::nodeOf).filter(Objects::nonNull).distinct().toList(),
+                        proof.stream().mapToLong(Op::time).max())
+                .provenBy(proof.stream().map(Op::index).toList(), List.of());
+    }
+
+    private boolean followsFromStuckNode(Violation violation) {
+        if (isOfFailedRequests(violation)) {
+            return run.wasStuck(violation.operations().getFirst());
+        }
+        return violation.anomaly().equals("unseen") && run.history.clientOps().anyMatch(Run::timedOut)
+                && new UnseenExplainer(violation.operations().getFirst(), run).lastPoll().filter(run::wasStuck)
+                        .isPresent();
+    }
+
+    /** Renders one of the {@link #findings}. */
+    public Explanation explain(Finding finding) {
+        Violation violation = finding.fact("violation", Violation.class).orElseThrow();
+        Explanation story = tell(finding, violation);
+        Optional<Verdict> verdict = finding.fact("workload", Verdict.class);
+        story = finding.has("slowest") && run.isKnown && verdict.isPresent()
+                ? SlowValueExplainer.explain(story, verdict.get(), run)
+                : UnsupportedOpNote.in(story, violation, run.history);
+        // Advice assumes that the node's code ran as written, and was heard. Otherwise only the broken rule is certain.
+        return finding.has("caused") ? story.withHint(Hint.of(Anomaly.named(finding.code()).hint())) : story;
     }
 
     /** Whether the violation is that requests failed. Failed operations can also be part of a wrong order. */
@@ -112,15 +129,6 @@ public final class Stories {
                 && neverSucceeded.containsAll(violation.operations());
     }
 
-    /**
-     * The story of a run that a node has broken.
-     *
-     * @param log the last lines of the node's log
-     */
-    public Story tell(NodeFailure broken, List<String> log) {
-        return CrashExplainer.tell(broken, run, log);
-    }
-
     /** All faults of a run with their times, one line each, such as {@code partition: n2 | n0 n1, 0 to 9.94 s}. */
     public List<String> faults() {
         return run.faults.lines(run.nodes());
@@ -137,16 +145,22 @@ public final class Stories {
     }
 
     /** Tells no more than the most lines; the circumstances yield first, and never how much else is wrong. */
-    private Story tell(Violation violation, boolean quotesLog) {
-        Story story = told(violation);
+    private Explanation tell(Finding finding, Violation violation) {
+        Explanation story = told(finding, violation);
         List<String> last = new ArrayList<>(violation.others().lines());
-        if (quotesLog && !violation.anomaly().equals(Judge.LIMITS) && run.log.all().isEmpty()) {
+        if (finding.has("first") && !violation.anomaly().equals(Judge.LIMITS) && run.log.all().isEmpty()) {
             List<LogExcerpt.Line> errors = run.log.rest.errors();
-            (errors.isEmpty() && story.clues().messages().isEmpty() ? logOfSmallRun() : errors)
-                    .forEach(line -> last.add(line.quote()));
-            story = story.withLoggedErrors(errors.stream().map(LogExcerpt.Line::text).toList());
+            (errors.isEmpty() && story.finding().messages().isEmpty() ? logOfSmallRun() : errors)
+                    .forEach(line -> last.add(quote(line)));
+            story = story.with(story.finding().with("logged-errors",
+                    errors.stream().map(LogExcerpt.Line::text).collect(Collectors.joining("\n"))));
         }
-        return story.shortened(Story.MOST_LINES - last.size()).and(last);
+        return story.shortened(Explanation.MAX_LINES - last.size()).and(last);
+    }
+
+    private static String quote(LogExcerpt.Line line) {
+        return "%s logged at %s%s: %s".formatted(line.node(), Times.seconds(line.nanos()),
+                line.isRelated() ? "" : " (possibly unrelated)", Phrases.plain(line.text().strip()));
     }
 
     /** What nodes logged once clients had begun, if the run is small. */
@@ -156,20 +170,19 @@ public final class Stories {
                 : run.log.rest.since(begun.getFirst().time());
     }
 
-    private Story told(Violation violation) {
+    private Explanation told(Finding finding, Violation violation) {
         Hint hint = isPlaceholder(violation) ? Hint.named("placeholder")
                 : Hint.of(Anomaly.named(violation.anomaly()).hint());
-        Story usual = new Story(violation.proof().lines(run.clients()), hint,
-                violation.operations().stream().map(Op::index).toList(),
-                new Story.Clues(subject(violation), List.of(), List.of()));
+        Explanation usual = new Explanation(finding, Anomaly.named(violation.anomaly()).noun(),
+                violation.proof().lines(run.clients()), hint).withValue(subject(violation));
         if (run.leftOver().isPresent() && !isPlaceholder(run.leftOver().get())
                 && !isOfFailedRequests(violation) && !Trait.OWN_CAUSE.holdsFor(violation)) {
             Violation cause = run.leftOver().get();
             return usual.shortened(MOST_LINES_OF_AN_EFFECT).and(cause.proof().lines(run.clients()))
                     .withHint(Hint.of(Anomaly.named(cause.anomaly()).hint()));
         }
-        Story story = run.isKnown ? withRun(usual, violation) : usual;
-        boolean isExplained = !run.isKnown || !story.clues().messages().isEmpty();
+        Explanation story = run.isKnown ? withRun(usual, violation) : usual;
+        boolean isExplained = !run.isKnown || !story.finding().messages().isEmpty();
         return isExplained ? story : withOrder(story, violation).and(circumstances(violation));
     }
 
@@ -187,14 +200,14 @@ public final class Stories {
     }
 
     /** Adds which change overtook another one, if that explains the violation. */
-    private Story withOrder(Story told, Violation violation) {
+    private Explanation withOrder(Explanation told, Violation violation) {
         return !Trait.ORDERING.holdsFor(violation) ? told : ReorderingExplainer.of(violation, run)
                 .map(cause -> told.and(cause.lines()).withHint(Hint.named(cause.hint()))
-                        .withClues(new Story.Clues(told.clues().value(), cause.messages(), List.of()))).orElse(told);
+                        .withMessages(cause.messages())).orElse(told);
     }
 
     /** Adds what the run tells beyond the words of the checker and of {@link Anomaly}, which are the usual ones. */
-    private Story withRun(Story usual, Violation violation) {
+    private Explanation withRun(Explanation usual, Violation violation) {
         if (isOfFailedRequests(violation)) {
             Hint how = Hints.ofFailure(violation.operations().getFirst(), run, workload);
             boolean hasNoRemedy = how.is("own-error") || how.is("silence"); // then the broken rule says what to do
@@ -224,7 +237,7 @@ public final class Stories {
         };
     }
 
-    private Story withHintOfRun(Story usual, Violation violation) {
+    private Explanation withHintOfRun(Explanation usual, Violation violation) {
         return hintOfRun(violation).map(Hint::named).map(usual::withHint).orElse(usual);
     }
 
@@ -264,7 +277,7 @@ public final class Stories {
     }
 
     /** How an id could be given out twice: what happened to its node in between, or who told another node. */
-    private Story repeatedId(Story usual, Violation violation) {
+    private Explanation repeatedId(Explanation usual, Violation violation) {
         List<Long> messages = new ArrayList<>();
         List<String> lines = new ArrayList<>();
         Op first = violation.operations().get(0);
@@ -287,7 +300,7 @@ public final class Stories {
                             carrier.src(), carrier.type(), Times.seconds(carrier.received())));
                     messages.add(carrier.id());
                 }));
-        return usual.and(lines).withClues(new Story.Clues(usual.clues().value(), messages, List.of()));
+        return usual.and(lines).withMessages(messages);
     }
 
     /** How the wall clock was set back between the first two times that one node gave out an id. */
@@ -336,8 +349,9 @@ public final class Stories {
     }
 
     /** Whether a node has no handler for the request, or no such key: the network has no part in that. */
-    private static boolean isRefusal(Op op) {
-        return Hints.lacksKey(op) || op.error() instanceof OpError.Reply(int code, _) && REFUSALS.contains(code);
+    private boolean isRefusal(Op op) {
+        return run.hasUncaught(op, Hints.KEY_DOES_NOT_EXIST)
+                || op.error() instanceof OpError.Reply(int code, _) && REFUSALS.contains(code);
     }
 
     /** Whether transactions got in each other's way that succeeded on one node; the network has no part in that. */

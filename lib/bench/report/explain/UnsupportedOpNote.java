@@ -17,8 +17,8 @@ final class UnsupportedOpNote {
     }
 
     /** The same story, with what is right in front. */
-    static Story in(Story told, Violation violation, Map<String, Verdict> verdicts, History history) {
-        Verdict workload = verdicts.get("workload");
+    static Explanation in(Explanation told, Violation violation, History history) {
+        Verdict workload = told.finding().fact("workload", Verdict.class).orElse(null);
         List<String> succeeded = history.clientOps().filter(Op::isOk).map(Op::f).distinct().sorted().toList();
         if (!violation.anomaly().equals("never-succeeded") || workload == null || workload.valid() != Status.VALID
                 || succeeded.isEmpty()) {

@@ -7,8 +7,7 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.history.format.Json;
 import bench.net.Message;
-import bench.report.FinishedRun;
-import bench.report.finding.Finding;
+import bench.report.explain.Explanations;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -65,12 +64,12 @@ public final class Excerpt {
      *
      * @param events replays all events of the run to a journal
      */
-    Excerpt(Consumer<Journal> events, FinishedRun run, long maxBytes) {
+    Excerpt(Consumer<Journal> events, Explanations findings, long maxBytes) {
         this.events = events;
         this.mostLogBytes = maxBytes / SHARE_OF_LOGS;
-        run.findings().problems().stream().map(Finding::evidence).forEach(story -> {
-            marks.addAll(story.operations());
-            kept.addAll(story.clues().messages());
+        findings.problems().forEach(story -> {
+            marks.addAll(story.finding().operations());
+            kept.addAll(story.finding().messages());
         });
         events.accept(this::measure);
         long forMessages = maxBytes - operationBytes - Math.min(allLogBytes, mostLogBytes);

@@ -5,14 +5,21 @@ import bench.base.Version;
 import bench.base.io.AtomicFile;
 import bench.base.io.FastGzip;
 import bench.base.io.Resource;
+import bench.check.Status;
+import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Recording;
+import bench.history.format.EdnMap;
 import bench.history.format.JournalFile;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
-import bench.report.FinishedRun;
+import bench.report.RunReport;
+import bench.report.explain.ExplanationFile;
+import bench.report.explain.Explanations;
 import bench.report.explain.Run;
-import bench.report.finding.Finding;
+import bench.run.result.Figures;
+import bench.run.result.Judge;
+import bench.run.storage.Store.StoredCommand;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -20,14 +27,56 @@ import tools.jackson.databind.json.JsonMapper;
  * Writes {@code report.html}, the page that shows a run: the verdict, the stories, and a diagram of all messages. The
  * page is one file and needs no network. It contains the compressed journal and draws everything from it. Data of a run
  * can never become markup: the journal is base64, and the headline is JSON without any {@code <}.
+ *
+ * @param command what was run; empty if that is not known
+ * @param results the entries of the run's {@code results.edn}; none if it broke
  */
-public final class Report {
+public record Report(String workload, Optional<StoredCommand> command, EdnMap results, Explanations findings) {
 
     private static final String REPORT = "report.html";
     private static final Pattern STYLE = Pattern.compile("<link rel=\"stylesheet\" href=\"([^\"]+)\">");
     private static final Pattern SCRIPT = Pattern.compile("<script src=\"([^\"]+)\"></script>");
 
-    private Report() {
+    private static final double MILLIS_PER_SECOND = 1000;
+
+    /** A metric in the head of the page. */
+    public record Fact(String name, String value) { }
+
+    public Status ending() {
+        return results.isEmpty() ? Status.BROKEN : Status.of(results);
+    }
+
+    /** The figures, in reading order. */
+    public List<Fact> facts() {
+        List<Fact> facts = new ArrayList<>();
+        if (!results.child("stats").isEmpty()) {
+            facts.add(new Fact("operations", Figures.OperationCounts.of(results.child("stats")).describe()));
+        }
+        results.get(RunReport.WARNING, String.class).ifPresent(warning -> facts.add(new Fact("warning", warning)));
+        Figures figures = Figures.of(results);
+        if (figures.msgsPerOp() != null) {
+            facts.add(new Fact("messages",
+                    Figures.digits(figures.msgsPerOp()) + " server messages per operation"));
+        }
+        if (figures.medianMillis() != null && figures.maxMillis() != null) {
+            facts.add(new Fact("reads could be stale for", "median " + span(figures.medianMillis()) + ", at most "
+                    + span(figures.maxMillis())));
+        }
+        EdnMap limits = results.child(Judge.LIMITS);
+        for (String name : limits.names()) {
+            EdnMap limit = limits.child(name);
+            if (!limit.isEmpty()) {
+                facts.add(new Fact("limit of " + name, Figures.digits(limit, "limit") + ", reached "
+                        + Figures.digits(limit, "reached")));
+            }
+        }
+        findings.with(Finding.Severity.NOTE).forEach(note -> facts.add(new Fact("note", note.title())));
+        return facts;
+    }
+
+    private static String span(double millis) {
+        return millis < MILLIS_PER_SECOND ? Figures.digits(millis) + " ms"
+                : Figures.digits(millis / MILLIS_PER_SECOND) + " s";
     }
 
     /**
@@ -35,12 +84,12 @@ public final class Report {
      *
      * @param build the folder of the compiled bench, which keeps the page's template
      */
-    public static Path write(Optional<Path> build, Path folder, FinishedRun run) throws IOException {
-        return write(build, folder, run, Recording.MAX_TEXT_BYTES);
+    public Path write(Optional<Path> build, Path folder) throws IOException {
+        return write(build, folder, Recording.MAX_TEXT_BYTES);
     }
 
     /** @param maxBytes the most bytes of the journal in the page; the rest is left out */
-    public static Path write(Optional<Path> build, Path folder, FinishedRun run, long maxBytes) throws IOException {
+    public Path write(Optional<Path> build, Path folder, long maxBytes) throws IOException {
         Path file = folder.resolve("journal.jsonl");
         Optional<byte[]> whole = Optional.empty();
         if (Files.size(file) <= maxBytes) {
@@ -50,7 +99,7 @@ public final class Report {
             }
             whole = Optional.of(compressed.toByteArray());
         }
-        return write(build, folder, run, new Run(new History(List.of()), journal -> JournalFile.read(file, journal)),
+        return write(build, folder, new Run(new History(List.of()), journal -> JournalFile.read(file, journal)),
                 whole, maxBytes);
     }
 
@@ -59,23 +108,22 @@ public final class Report {
      *
      * @param known what has been found out already
      */
-    public static Path write(Optional<Path> build, Path folder, FinishedRun run, Run known, Recording recording)
-            throws IOException {
-        return recording.failure().isPresent() ? write(build, folder, run) // the page shows as much as the file has
-                : write(build, folder, run, known, recording.compressed(), Recording.MAX_TEXT_BYTES);
+    public Path write(Optional<Path> build, Path folder, Run known, Recording recording) throws IOException {
+        return recording.failure().isPresent() ? write(build, folder) // the page shows as much as the file has
+                : write(build, folder, known, recording.compressed(), Recording.MAX_TEXT_BYTES);
     }
 
     /** @param whole the journal in gzip format; empty if it is too long */
-    private static Path write(Optional<Path> build, Path folder, FinishedRun run, Run known, Optional<byte[]> whole,
-                              long maxBytes) throws IOException {
+    private Path write(Optional<Path> build, Path folder, Run known, Optional<byte[]> whole, long maxBytes)
+            throws IOException {
         Excerpt.Omission omission = Excerpt.Omission.NONE;
         ByteArrayOutputStream excerpt = new ByteArrayOutputStream();
         if (whole.isEmpty()) {
             try (JournalFile.Writer writer = new JournalFile.Writer(new FastGzip(excerpt))) {
-                omission = new Excerpt(known::replay, run, maxBytes).copy(writer);
+                omission = new Excerpt(known::replay, findings, maxBytes).copy(writer);
             }
         }
-        String head = head(run, omission, why(folder), SuggestedCommands.after(folder, run), known);
+        String head = head(omission, why(folder), SuggestedCommands.after(folder, this), known);
         Path report = folder.resolve(REPORT);
         try (OutputStream out = Files.newOutputStream(report)) {
             String[] around = template(build).split(Pattern.quote("{{journal}}"), 2);
@@ -90,14 +138,13 @@ public final class Report {
      * The headline and what else the page cannot tell from the journal, as JSON for a script element. It contains no
      * {@code <}, so no text in it can end the element.
      */
-    private static String head(FinishedRun run, Excerpt.Omission omission, Object why, Object steps,
-                               Run known) {
+    private String head(Excerpt.Omission omission, Object why, Object steps, Run known) {
         List<Map<Keyword, Object>> omitted = new ArrayList<>();
         omission.messages().forEach((kind, count) -> omitted.add(Keyword.map("second", kind.second(),
                 "type", kind.type(), "src", kind.src(), "count", count)));
-        return Json.write(Keyword.map("title", run.workload(), "ending", run.ending().toString(),
-                "facts", run.facts().stream().map(fact -> List.of(fact.name(), fact.value())).toList(),
-                "stories", run.findings().problems().stream().map(Finding::toMap).toList(), "why", why, "steps", steps,
+        return Json.write(Keyword.map("title", workload(), "ending", ending().toString(),
+                "facts", facts().stream().map(fact -> List.of(fact.name(), fact.value())).toList(),
+                "stories", ExplanationFile.toMaps(findings.problems()), "why", why, "steps", steps,
                 "leftOut", omission.words(), "nodesHearAll", omission.nodesHearAll(), "omitted", omitted,
                 "valueFields", omission.nodesHearAll() ? known.valueFields().all() : List.of(),
                 "faults", known.faults.shown(known.nodes())))

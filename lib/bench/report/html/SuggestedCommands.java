@@ -4,7 +4,7 @@ import module java.base;
 import bench.base.shell.ShellQuoting;
 import bench.check.Status;
 import bench.history.format.Keyword;
-import bench.report.FinishedRun;
+import bench.run.result.Judge;
 import bench.run.storage.Store.StoredCommand;
 
 /**
@@ -18,13 +18,13 @@ final class SuggestedCommands {
     /** A file name that can be taken neither for an option nor for anything else. */
     private static final Pattern CLEAR = Pattern.compile("\\w.*", Pattern.DOTALL);
 
-    private final FinishedRun run;
+    private final Report run;
     private final StoredCommand test;
     private final String here;
     /** Whether {@code maelstrom why} has already answered. */
     private final boolean isExplained;
 
-    private SuggestedCommands(Path folder, FinishedRun run, StoredCommand test) {
+    private SuggestedCommands(Path folder, Report run, StoredCommand test) {
         this.run = run;
         this.test = test;
         this.isExplained = Files.exists(folder.resolve("why.json"));
@@ -33,7 +33,7 @@ final class SuggestedCommands {
     }
 
     /** What to do after a run in this folder, each with its command; nothing if it is not known what was run. */
-    static List<Map<Keyword, Object>> after(Path folder, FinishedRun run) {
+    static List<Map<Keyword, Object>> after(Path folder, Report run) {
         return run.command().map(test -> new SuggestedCommands(folder, run, test).all()).orElse(List.of());
     }
 
@@ -44,7 +44,7 @@ final class SuggestedCommands {
             steps.add(step("A hint for this level", "maelstrom hint"));
         }
         boolean isSim = test.engine().equals("sim");
-        if (run.ending() == Status.INVALID && isSim && !run.onlyLimits() && !isExplained) {
+        if (run.ending() == Status.INVALID && isSim && !Judge.exceedsOnlyLimits(run.results()) && !isExplained) {
             steps.add(step("Find the step that caused it", "maelstrom why " + options));
         }
         steps.add(step(isSim ? "The same run again" : "The same test again",

@@ -1,6 +1,7 @@
 package bench.run.client;
 
 import module java.base;
+import bench.finding.Code;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
@@ -9,8 +10,8 @@ import bench.history.OpError;
 import bench.net.EventLoop;
 import bench.run.Plan;
 import bench.workload.ClientStep;
-import bench.workload.Workload.Invocation;
 import bench.workload.Workload;
+import bench.workload.Workload.Invocation;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -234,7 +235,7 @@ public final class Interpreter {
                     try {
                         next = ask.take(reply.body());
                     } catch (ClientStep.MalformedReply e) {
-                        note(Conduct.Offence.MALFORMED, ask.request(), loop.now(), e.getMessage());
+                        note(Code.MALFORMED_REPLY, ask.request(), loop.now(), e.getMessage());
                         info(new OpError.Malformed(e.getMessage()));
                         return;
                     }
@@ -244,14 +245,14 @@ public final class Interpreter {
                         new OpError.Reply(failure.code(), failure.text()));
                 case RpcClient.Silence(boolean isExcused, boolean isTotal) -> {
                     if (!isExcused && isTotal) {
-                        note(Conduct.Offence.SILENCE, ask.request(), askedNanos, ask.request().toString());
+                        note(Code.MISSING_REPLY, ask.request(), askedNanos, ask.request().toString());
                     }
                     fail(false, new OpError.Timeout());
                 }
             }
         }
 
-        private void note(Conduct.Offence offence, ObjectNode request, long nanos, String example) {
+        private void note(Code offence, ObjectNode request, long nanos, String example) {
             conduct.note(node, offence, request.path("type").asString(), nanos, example);
         }
 

@@ -1,6 +1,7 @@
 package bench.run.client;
 
 import module java.base;
+import bench.finding.Code;
 import bench.history.OpError;
 import bench.net.Cluster;
 import bench.net.EventLoop;
@@ -104,7 +105,7 @@ public final class RpcClient {
 
     private void receive(Message message) {
         ObjectNode body = message.body().json();
-        Conduct.Offence offence = offence(body);
+        Code offence = offence(body);
         if (offence == null) {
             answered.set(lastMsgId);
             answer(type(body).equals("error") ? new Failure(code(body.path("code")), body.path("text").asString(""))
@@ -116,25 +117,25 @@ public final class RpcClient {
     }
 
     /** What is wrong with this message as a reply, or null if it is the expected one. */
-    private Conduct.Offence offence(ObjectNode body) {
+    private Code offence(ObjectNode body) {
         if (!body.has("in_reply_to")) {
-            return Conduct.Offence.NO_REPLY;
+            return Code.NOT_A_REPLY;
         }
         JsonNode inReplyTo = body.get("in_reply_to");
         int msgId = inReplyTo.isIntegralNumber() ? inReplyTo.intValue(0) : 0; // 1.0 is not 1
         if (msgId < 1 || msgId > lastMsgId) {
-            return Conduct.Offence.STRAY;
+            return Code.STRAY_REPLY;
         } else if (answered.get(msgId)) {
-            return Conduct.Offence.TWICE;
+            return Code.SECOND_REPLY;
         }
-        return msgId < lastMsgId || waiting == null ? Conduct.Offence.LATE : null;
+        return msgId < lastMsgId || waiting == null ? Code.LATE_REPLY : null;
     }
 
     /** Why this client had left when a message for it came. */
     private String afterwards(ObjectNode body) {
         return switch (offence(body)) {
-            case TWICE -> "which has left because it already had a reply to this request";
-            case LATE -> "which has left because it had given up on this request (reply sooner, or not at all)";
+            case SECOND_REPLY -> "which has left because it already had a reply to this request";
+            case LATE_REPLY -> "which has left because it had given up on this request (reply sooner, or not at all)";
             case null, default -> "which has left and expects no reply";
         };
     }

@@ -4,6 +4,8 @@ import module java.base;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.liveness.FaultPeriod;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.history.History;
 import bench.run.TestOptions;
 
@@ -13,21 +15,21 @@ public final class Coverage {
     private Coverage() {
     }
 
-    /** What the run has left untested, as a clause. A run with another seed may close the gap. */
-    public static Optional<String> gap(TestOptions options, History history, Map<String, Verdict> verdicts) {
+    /** What the run has left untested. A run with another seed may close the gap. */
+    public static Optional<Finding> gap(TestOptions options, History history, Map<String, Verdict> verdicts) {
         if (history.invocations().findAny().isEmpty()) {
-            return Optional.of("clients sent no request");
+            return Optional.of(Finding.of(Code.NO_REQUESTS));
         }
         Set<String> missing = new LinkedHashSet<>(options.nemesis());
         FaultPeriod.in(history).stream()
                 .filter(period -> history.invocations().anyMatch(op -> period.overlaps(op.time(), op.time())))
                 .forEach(period -> missing.remove(period.fault()));
         if (!missing.isEmpty()) {
-            return Optional.of(missing.contains(FaultPeriod.PARTITION) ? "no partition separated the nodes"
-                    : "no request met the fault " + missing.iterator().next());
+            return Optional.of(missing.contains(FaultPeriod.PARTITION) ? Finding.of(Code.NO_PARTITION)
+                    : Finding.of(Code.FAULT_MISSED).with("fault", missing.iterator().next()));
         }
         return verdicts.values().stream().flatMap(verdict -> verdict.violations().stream())
                 .anyMatch(violation -> violation.anomaly().equals(Violation.NOTHING_TO_JUDGE))
-                ? Optional.of("no transaction depended on another") : Optional.empty();
+                ? Optional.of(Finding.of(Code.NO_DEPENDENCIES)) : Optional.empty();
     }
 }

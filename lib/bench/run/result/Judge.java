@@ -1,7 +1,6 @@
 package bench.run.result;
 
 import module java.base;
-import bench.check.Anomaly;
 import bench.check.Checker;
 import bench.check.DurabilityChecker;
 import bench.check.Requirement;
@@ -12,8 +11,8 @@ import bench.check.Violation;
 import bench.history.History;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
+import bench.net.Network;
 import bench.run.TestOptions;
-import bench.run.TestRun;
 import bench.workload.Workload;
 
 /** Runs all checkers on a finished test and combines their verdicts. */
@@ -42,20 +41,21 @@ public final class Judge {
     }
 
     /** The verdicts by their names in Maelstrom's results, and our own: the audit, requirements and limits. */
-    public static Map<String, Verdict> judge(TestOptions options, TestRun.Outcome outcome) {
-        long operations = outcome.history().invocations().count();
-        Map<String, Verdict> verdicts = judge(options, outcome.history());
-        verdicts.put("net", new Verdict(Status.VALID, outcome.stats().toMap(operations), List.of()));
-        verdicts.putAll(outcome.audit());
-        verdicts.putAll(outcome.remarks().requirements().verdicts());
+    public static Map<String, Verdict> judge(TestOptions options, History history, Network.Stats traffic,
+                                             Map<String, Verdict> audit, RequirementChecker requirements) {
+        long operations = history.invocations().count();
+        Map<String, Verdict> verdicts = judge(options, history);
+        verdicts.put("net", new Verdict(Status.VALID, traffic.toMap(operations), List.of()));
+        verdicts.putAll(audit);
+        verdicts.putAll(requirements.verdicts());
         if (!options.required().contains(Requirement.SAFETY) // which includes this check
-                && outcome.history().ops().stream().anyMatch(op -> op.f().equals("start-kill"))) {
+                && history.ops().stream().anyMatch(op -> op.f().equals("start-kill"))) {
             // Maelstrom takes a read that fails for no read at all, and so finds a store right that keeps nothing.
-            DurabilityChecker.forgotten(outcome.history()).ifPresent(found ->
+            DurabilityChecker.forgotten(history).ifPresent(found ->
                     verdicts.put("memory", Verdict.of(Map.of(), List.of(found))));
         }
         Map<?, ?> latencies = stableLatencies(verdicts.get("workload"));
-        verdicts.put(LIMITS, limits(options.limits(), outcome.stats().serverMessagesPerOp(operations),
+        verdicts.put(LIMITS, limits(options.limits(), traffic.serverMessagesPerOp(operations),
                 millis(latencies.get(0.5)), millis(latencies.get(1))));
         return verdicts;
     }
@@ -71,11 +71,10 @@ public final class Judge {
         return verdicts;
     }
 
-    /** What somebody must know who sees only that a run is valid, in a few words; empty if there is nothing. */
-    public static String warning(Map<String, Verdict> advice) {
-        return advice.values().stream().flatMap(verdict -> verdict.violations().stream())
-                .map(violation -> Anomaly.named(violation.anomaly()).noun()).distinct()
-                .collect(Collectors.joining(", "));
+    /** Whether a {@code results.edn} says that all is correct, but a limit is exceeded. */
+    public static boolean exceedsOnlyLimits(EdnMap results) {
+        return results.names().stream().filter(checker -> Status.of(results.child(checker)) == Status.INVALID).toList()
+                .equals(List.of(LIMITS));
     }
 
     public static Status overall(Map<String, Verdict> verdicts) {

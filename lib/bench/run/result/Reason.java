@@ -5,7 +5,6 @@ import bench.base.io.LenientText;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
-import bench.run.TestRun;
 
 /**
  * How a run ended and why, in a few words: {@code valid}, {@code invalid: lost} or {@code broken}. Two runs fail for
@@ -17,10 +16,7 @@ public record Reason(Status ending, List<String> anomalies) {
 
     private static final String SEPARATOR = ": ";
 
-    public static Reason of(TestRun.Outcome outcome, Map<String, Verdict> verdicts) {
-        if (outcome.broken() != null) {
-            return broken();
-        }
+    public static Reason of(Map<String, Verdict> verdicts) {
         Status overall = Judge.overall(verdicts);
         Set<String> anomalies = new LinkedHashSet<>();
         verdicts.values().stream().filter(verdict -> verdict.valid() == overall)

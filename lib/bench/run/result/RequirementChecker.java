@@ -8,10 +8,10 @@ import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.liveness.LivenessChecker;
 import bench.check.liveness.MajorityChecker;
+import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.OpError;
-import bench.net.Cluster;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.TestOptions;
 
@@ -25,7 +25,7 @@ public final class RequirementChecker {
 
     private final TestOptions options;
     private final History history;
-    private final List<Cluster.Warning> deafNodes;
+    private final List<Finding> deafNodes;
     private final SafetyChecker safety;
     private final List<Violation> audited;
     private final Map<Requirement, List<Violation>> violations = new ConcurrentHashMap<>();
@@ -35,7 +35,7 @@ public final class RequirementChecker {
      * @param safety    the workload's checker, which has read the run's journal
      * @param audited   the violations of safety that a closing audit has found; upstream Maelstrom has no audit
      */
-    public RequirementChecker(TestOptions options, History history, List<Cluster.Warning> deafNodes,
+    public RequirementChecker(TestOptions options, History history, List<Finding> deafNodes,
                               SafetyChecker safety, List<Violation> audited) {
         this.options = options;
         this.history = history;
@@ -52,8 +52,8 @@ public final class RequirementChecker {
         return verdicts;
     }
 
-    /** The violations of all other requirements, and the mistakes that never fail a test. */
-    public Map<String, Verdict> advice() {
+    /** The violations of all other requirements, the mistakes that never fail a test, and this further advice. */
+    public Map<String, Verdict> advice(Map<String, Verdict> further) {
         Map<String, Verdict> advice = new LinkedHashMap<>();
         Stream.of(Requirement.values()).filter(each -> !options.required().contains(each))
                 .forEach(each -> advice.put(each.toString(), Verdict.of(Map.of(), violations(each))));
@@ -64,6 +64,7 @@ public final class RequirementChecker {
             advice.put("answers", Verdict.of(Map.of(), liveness().map(LivenessChecker::warnings).orElse(List.of())));
         }
         advice.values().removeIf(verdict -> verdict.violations().isEmpty());
+        advice.putAll(further);
         return advice;
     }
 
@@ -107,9 +108,9 @@ public final class RequirementChecker {
         List<Op> unanswered = history.clientOps()
                 .filter(op -> op.error() instanceof OpError.Timeout)
                 .filter(op -> deafNodes.stream()
-                        .anyMatch(deaf -> deaf.node().equals(nodeOf(op)) && deaf.nanos() <= op.time()))
+                        .anyMatch(deaf -> deaf.nodes().contains(nodeOf(op)) && deaf.nanos().orElseThrow() <= op.time()))
                 .limit(1).toList();
-        List<String> names = deafNodes.stream().map(Cluster.Warning::node).distinct().toList();
+        List<String> names = deafNodes.stream().flatMap(deaf -> deaf.nodes().stream()).distinct().toList();
         return Optional.of(new Violation(DEAF_NODE, List.of(), unanswered,
                 _ -> List.of("Maelstrom stopped listening to " + Nouns.list(names) + ".")));
     }

@@ -1,43 +1,100 @@
 package bench.run.result;
 
 import module java.base;
+import bench.base.Lazy;
+import bench.check.Anomaly;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
+import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Op;
+import bench.history.format.EdnMap;
+import bench.net.Network;
+import bench.node.NodeFailure;
 import bench.run.TestOptions;
-import bench.run.TestRun;
+import bench.run.storage.Store;
 
 /**
- * The result of one run: what happened, and what the checkers say about it. Engines print and store it, and searches
- * compare it with others.
+ * The result of one run on any engine: what happened, and what the checkers say about it. They run on demand, because
+ * a probe needs no verdict, and nobody reads the advice for most runs of a search.
  *
- * @param verdicts by checker; none if the run broke
+ * @param findings what was noticed while it ran
+ * @param failure  how a node ended it early
+ * @param store    its folder and journal, if it has any
+ * @param upstream present if upstream Maelstrom ran it
  */
-public record RunResult(TestOptions test, TestRun.Outcome outcome, Map<String, Verdict> verdicts) {
+public record RunResult(TestOptions test, History history, Network.Stats stats, List<Finding> findings,
+                        Optional<NodeFailure> failure, Supplier<Map<String, Verdict>> checkers,
+                        Supplier<Map<String, Verdict>> advisers, Optional<Store> store, Optional<Upstream> upstream) {
 
-    /** Checks a run that has ended. */
-    public static RunResult of(TestOptions test, TestRun.Outcome outcome) {
-        return new RunResult(test, outcome, outcome.broken() != null ? Map.of() : Judge.judge(test, outcome));
+    /**
+     * What upstream Maelstrom's own checkers say.
+     *
+     * @param ending also invalid if it accepts a run that misses a limit or a requirement
+     */
+    public record Upstream(Status ending, EdnMap results, Verdict limits) { }
+
+    public RunResult(TestOptions test, History history, Network.Stats stats, List<Finding> findings,
+                     Optional<NodeFailure> failure, Supplier<Map<String, Verdict>> checkers,
+                     Supplier<Map<String, Verdict>> advisers) {
+        this(test, history, stats, findings, failure, new Lazy<>(checkers), new Lazy<>(advisers), Optional.empty(),
+                Optional.empty());
     }
 
-    public History history() {
-        return outcome.history();
+    public RunResult storedIn(Store folder) {
+        return new RunResult(test, history, stats, findings, failure, checkers, advisers, Optional.of(folder),
+                upstream);
     }
 
+    public RunResult brokenBy(NodeFailure other) {
+        return new RunResult(test, history, stats, findings, Optional.of(other), checkers, advisers, store, upstream);
+    }
+
+    /** Runs the checkers now, on this thread. */
+    public RunResult checked() {
+        verdicts();
+        return this;
+    }
+
+    /** By checker; none if the run broke. */
+    public Map<String, Verdict> verdicts() {
+        return failure.isPresent() ? Map.of() : checkers.get();
+    }
+
+    /** Mistakes that do not fail this test. */
+    public Map<String, Verdict> advice() {
+        return failure.isPresent() ? Map.of() : advisers.get();
+    }
+
+    /** The anomalies in the advice, in a few words; mostly empty. */
+    public String warning() {
+        return advice().values().stream().flatMap(verdict -> verdict.violations().stream())
+                .map(violation -> Anomaly.named(violation.anomaly()).noun()).distinct()
+                .collect(Collectors.joining(", "));
+    }
+
+    public List<Finding> findings(Finding.Kind kind) {
+        return findings.stream().filter(finding -> finding.kind() == kind).toList();
+    }
+
+    /** What the bench's own checkers say. */
     public Reason reason() {
-        return Reason.of(outcome, verdicts);
+        return failure.isPresent() ? Reason.broken() : Reason.of(verdicts());
+    }
+
+    public Status ending() {
+        return upstream.map(Upstream::ending).orElseGet(() -> reason().ending());
     }
 
     /** Whether the simulator could not go on. Such a run says nothing about the node. */
     public boolean gaveUp() {
-        return outcome.broken() != null && outcome.broken().isSimulators();
+        return failure.filter(NodeFailure::isUnproven).isPresent();
     }
 
     /** Whether the run was stopped because the nodes' work never ends. Each replay would use a whole work budget. */
     public boolean isRunaway() {
-        return outcome.broken() != null && outcome.broken().kind().isRunaway();
+        return failure.filter(broken -> broken.kind().isRunaway()).isPresent();
     }
 
     /**
@@ -47,7 +104,7 @@ public record RunResult(TestOptions test, TestRun.Outcome outcome, Map<String, V
     public boolean hasExhaustedMessageLimit() {
         Double limit = test.limits().maxMsgsPerOp();
         long expected = (long) (test.rate() * test.timeLimitSeconds()) + test.settings().concurrency();
-        return limit != null && outcome.stats().serverMessagesPerOp(2 * Math.max(expected, operations())) > limit;
+        return limit != null && stats.serverMessagesPerOp(2 * Math.max(expected, operations())) > limit;
     }
 
     /** Whether the checkers found nothing wrong, but no operation depends on another. */
@@ -67,9 +124,9 @@ public record RunResult(TestOptions test, TestRun.Outcome outcome, Map<String, V
 
     /** The result of a run that is known to be such a variant. */
     public RunResult asVariant() {
-        Map<String, Verdict> others = new LinkedHashMap<>(verdicts);
+        Map<String, Verdict> others = new LinkedHashMap<>(verdicts());
         others.remove(Judge.STATS);
-        return new RunResult(test, outcome, others);
+        return new RunResult(test, history, stats, findings, failure, () -> others, advisers, store, upstream);
     }
 
     /** The failure to shrink and explain. Variants of the run must show it too, so stats is the last choice. */
@@ -96,7 +153,7 @@ public record RunResult(TestOptions test, TestRun.Outcome outcome, Map<String, V
 
     /** How often each anomaly occurred, by its name. Exceeded limits are not among them. */
     public SortedMap<String, Integer> cases() {
-        return verdicts.values().stream().flatMap(verdict -> verdict.violations().stream())
+        return verdicts().values().stream().flatMap(verdict -> verdict.violations().stream())
                 .filter(violation -> !violation.anomaly().equals(Judge.LIMITS))
                 .collect(Collectors.toMap(Violation::anomaly, violation -> 1 + violation.others().count(),
                         Integer::sum, TreeMap::new));

@@ -1,10 +1,11 @@
 package bench.run.result;
 
 import module java.base;
-import bench.base.text.Nouns;
 import bench.check.linear.FailedCasChecker;
 import bench.check.liveness.LivenessChecker;
 import bench.check.liveness.MajorityChecker;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.workload.ReplicaAudit;
 
 /**
@@ -13,33 +14,25 @@ import bench.workload.ReplicaAudit;
  */
 public enum StricterCheck {
 
-    REPLICAS("does not compare what the nodes have at the end, so it would not report %s", ReplicaAudit.DIVERGED),
-    CAUSALITY("has a weaker check of causality for registers, so it would not report %s", "fractured-read",
-            "stale-initial-read", "stale-read", "cyclic-causality", "divergent-order", "thin-air-read"),
-    DURABILITY("ignores a read that finds no key, so it would not report %s", "forgotten-key"),
-    READ_AFTER_NIL("does not report %s where a transaction first reads nothing in a key, and then a value", "internal"),
-    LIMITS("does not check fly.io's %s", Judge.LIMITS),
-    REQUIREMENTS("would accept such a run: only a level's requirements forbid %s", LivenessChecker.NO_ANSWERS,
-            LivenessChecker.FAILED_REQUESTS, RequirementChecker.DEAF_NODE, MajorityChecker.STALLED_MAJORITY,
+    REPLICAS(ReplicaAudit.DIVERGED),
+    CAUSALITY("fractured-read", "stale-initial-read", "stale-read", "cyclic-causality", "divergent-order",
+            "thin-air-read"),
+    DURABILITY("forgotten-key"),
+    READ_AFTER_NIL("internal"),
+    LIMITS(Judge.LIMITS),
+    REQUIREMENTS(LivenessChecker.NO_ANSWERS, LivenessChecker.FAILED_REQUESTS, RequirementChecker.DEAF_NODE,
+            MajorityChecker.STALLED_MAJORITY,
             ReplicaAudit.INVISIBLE_WRITE, FailedCasChecker.WRONG_CAS_FAILURE, "left-over", "nothing-read",
             "impossible-total", "no-commit-listed", "lost-commit", "uncommitted-offset");
 
-    private final String difference;
     private final Set<String> anomalies;
 
-    /** @param difference what upstream Maelstrom does, with a place for the anomalies that were found */
-    StricterCheck(String difference, String... anomalies) {
-        this.difference = difference;
+    StricterCheck(String... anomalies) {
         this.anomalies = Set.of(anomalies);
     }
 
-    /** A note for each of these checks that has failed a run. */
-    public static List<String> notes(Reason run) {
-        return notes(List.of(run));
-    }
-
-    /** The notes for several failing runs. A note that concerns only some of them says how many. */
-    public static List<String> notes(List<Reason> runs) {
+    /** A note for each of these checks that has failed some of these runs. */
+    public static List<Finding> notes(List<Reason> runs) {
         return Stream.of(values()).flatMap(check -> check.note(runs).stream()).toList();
     }
 
@@ -49,15 +42,15 @@ public enum StricterCheck {
                 && (this != REQUIREMENTS || anomalies.containsAll(run.essential().anomalies()));
     }
 
-    private Optional<String> note(List<Reason> runs) {
+    private Optional<Finding> note(List<Reason> runs) {
         List<Reason> failed = runs.stream().filter(this::concerns).toList();
         if (failed.isEmpty()) {
             return Optional.empty();
         }
         List<String> found = failed.stream().flatMap(run -> run.anomalies().stream()).filter(anomalies::contains)
                 .distinct().toList();
-        return Optional.of("upstream Maelstrom " + difference.formatted(Nouns.list(found))
-                + (failed.size() == runs.size() ? "" : " (%d of the %d runs that are not valid)".formatted(
-                        failed.size(), runs.size())));
+        Finding note = Finding.of(Code.STRICTER_THAN_UPSTREAM).with(Finding.nameOf(this), found);
+        return Optional.of(failed.size() == runs.size() ? note
+                : note.with("failed", failed.size()).with("runs", runs.size()));
     }
 }

@@ -1,64 +1,20 @@
 package bench.run.storage;
 
 import module java.base;
-import bench.base.text.Printable;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.format.LineWriter;
 
-/** What a run writes down while it goes on: what nodes log, in files, and the messages, on the console. */
+/** What a run writes down while it goes on: what nodes log. */
 public final class RunLogs {
 
     private RunLogs() {
-    }
-
-    /** Prints messages as they are sent or received: {@code --log-net-send} and {@code --log-net-recv}. */
-    public static final class NetLog implements Journal {
-
-        private final PrintStream out;
-        private final boolean sends;
-        private final boolean receipts;
-        private final Map<Long, String> underWay = new HashMap<>();
-
-        public NetLog(PrintStream out, boolean sends, boolean receipts) {
-            this.out = out;
-            this.sends = sends;
-            this.receipts = receipts;
-        }
-
-        @Override
-        public void record(long nanos, Event event) {
-            switch (event) {
-                case Event.Send(long id, String src, String dest, String body) -> {
-                    underWay.put(id, body);
-                    print(sends, nanos, "send", src, dest, body);
-                }
-                case Event.Recv(long id, String src, String dest) ->
-                        print(receipts, nanos, "recv", src, dest, body(id));
-                case Event.Lost(long id, String src, String dest, Event.Cause why) ->
-                        print(receipts, nanos, "lost (" + why.name().toLowerCase() + ")", src, dest, body(id));
-                default -> { }
-            }
-        }
-
-        /** The body of a message, the first time that it arrives. Bodies of a whole run would fill the memory. */
-        private String body(long id) {
-            String body = underWay.remove(id);
-            return body == null ? "(for the second time)" : body;
-        }
-
-        private void print(boolean wanted, long nanos, String what, String src, String dest, String body) {
-            if (wanted) {
-                out.printf("%.3f s  %s %s -> %s %s%n", nanos / 1e9, what, src, dest, Printable.text(body));
-            }
-        }
     }
 
     /** Writes what nodes log to {@code node-logs/}, each line with its time in the history. */
     public static final class NodeLogs implements Journal, AutoCloseable {
 
         private final Store store;
-        private final PrintStream echo;
         private final Map<String, LineWriter> writers = new LinkedHashMap<>();
         private boolean closed;
 
@@ -66,10 +22,8 @@ public final class RunLogs {
         private long millis = -1;
         private String time;
 
-        /** @param echo also gets every line, with the node's name; may be null */
-        public NodeLogs(Store store, PrintStream echo) {
+        public NodeLogs(Store store) {
             this.store = store;
-            this.echo = echo;
         }
 
         @Override
@@ -79,9 +33,6 @@ public final class RunLogs {
                 if (rounded != millis) {
                     millis = rounded;
                     time = BigDecimal.valueOf(millis, 3) + " s  ";
-                }
-                if (echo != null) {
-                    echo.println(time + node + ": " + Printable.text(line));
                 }
                 write(node, line);
             }

@@ -1,11 +1,13 @@
 package bench.run.storage;
 
 import module java.base;
+import bench.base.Lazy;
 import bench.base.Version;
 import bench.base.io.AtomicFile;
 import bench.base.io.LenientText;
 import bench.history.History;
 import bench.history.Op;
+import bench.history.Recording;
 import bench.history.format.Edn;
 import bench.history.format.EdnMap;
 import bench.history.format.Json;
@@ -29,6 +31,7 @@ public final class Store {
     private static final String DISPOSABLE = ".disposable-";
 
     private final Path folder;
+    private final Supplier<Recording> recording = new Lazy<>(() -> new Recording(journal()));
     private volatile IOException trouble;
 
     private Store(Path folder) {
@@ -132,6 +135,11 @@ public final class Store {
         return folder.resolve("journal.jsonl");
     }
 
+    /** Writes the {@link #journal}, and replays it. */
+    public Recording recording() {
+        return recording.get();
+    }
+
     /** The log file of a node in the folder of a run. It is inside that folder even if the node has an odd name. */
     public static Path nodeLog(Path folder, String node) {
         return folder.resolve("node-logs").resolve(node.replaceAll("[/\\\\]", "_") + ".log");
@@ -179,12 +187,18 @@ public final class Store {
 
     /** Does so for the {@code results.edn} of the real Maelstrom, if there is one. */
     public void addJson() {
+        EdnMap results = readResults();
+        if (!results.isEmpty()) {
+            writeJson(results);
+        }
+    }
+
+    /** Nothing if {@code results.edn} is missing or damaged. */
+    public EdnMap readResults() {
         try {
-            if (Files.exists(folder.resolve(RESULTS))) {
-                writeJson(read(folder.resolve(RESULTS)));
-            }
+            return read(folder.resolve(RESULTS));
         } catch (IOException | LenientText.Unreadable e) {
-            // Its own file is there all the same.
+            return EdnMap.NONE;
         }
     }
 
@@ -223,8 +237,8 @@ public final class Store {
     }
 
     /** Why files are missing, such as a full disk or a read-only folder. The verdict does not depend on them. */
-    public Optional<String> trouble() {
-        return Optional.ofNullable(trouble).map(e -> "not all files could be written: " + reason(e));
+    public Optional<IOException> trouble() {
+        return Optional.ofNullable(trouble);
     }
 
     /** Why a file could not be read or written. Java's own message may be nothing but the file's name. */

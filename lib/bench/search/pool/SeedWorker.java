@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Plays tests of a program that another process asks for: a {@link Job} a line. It answers each with a line, which
  * is a {@link Tally}, or the folder of the stored run.
  */
-public record SeedWorker(SimEngine engine, Request program) {
+public record SeedWorker(SimEngine engine, Request program, Storer storer) {
 
     /** The line before the first run. It distinguishes a node that ends the JVM from a worker that cannot start. */
     public static final String READY = "ready";
@@ -41,8 +41,13 @@ public record SeedWorker(SimEngine engine, Request program) {
         }
     }
 
+    /** Runs a test, stores all its files, and returns their folder. */
+    public interface Storer {
+        Path store(TestOptions test) throws IOException, InterruptedException;
+    }
+
     /** Answers the jobs until their stream ends. */
-    public void serve(InputStream jobs, PrintStream out, Map<String, String> environment) throws IOException,
+    public void serve(InputStream jobs, Consumer<Object> out, Map<String, String> environment) throws IOException,
                       InterruptedException {
         BufferedReader in = new BufferedReader(new InputStreamReader(jobs));
         Player player = null;
@@ -56,16 +61,14 @@ public record SeedWorker(SimEngine engine, Request program) {
                 if (number != null && !(engine.runtime(request) instanceof NodeRuntime.SharedJvm)) {
                     CpuAffinity.stay(Integer.parseInt(number));
                 }
-                out.println(READY);
-                out.flush();
+                out.accept(READY);
             }
             if (job.isToBeStored()) {
-                out.println(engine.silently(request).store().orElseThrow());
+                out.accept(storer.store(test));
             } else {
                 RunResult run = player.play(test, Journal.NOBODY);
-                out.println(Tally.of(job.run(), job.isVariant() ? run.asVariant() : run).toLine());
+                out.accept(Tally.of(job.run(), job.isVariant() ? run.asVariant() : run).toLine());
             }
-            out.flush();
         }
     }
 }

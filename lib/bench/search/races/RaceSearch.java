@@ -83,14 +83,14 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
 
     private Run play(TestOptions test) {
         try (TemporaryFolder logs = TemporaryFolder.create("races-"); NodeDisks disks = NodeDisks.temporary()) {
-            NodeFailure broken = null;
+            Optional<NodeFailure> broken = Optional.empty();
             try {
                 broken = Simulator.run(test, nodes(logs.path()), disks::of, new MessageLimit(),
-                        TestRun.Observer.NOBODY, patience).broken();
+                        TestRun.Observer.NOBODY, patience).failure();
             } catch (MessageLimit.Reached e) {
                 // The reports so far count.
             }
-            return new Run(read(logs.path()), Optional.ofNullable(broken));
+            return new Run(read(logs.path()), broken);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -61,7 +61,7 @@ public final class SingleFaultMutations implements Journal {
     private static SingleFaultMutations overhear(TestOptions scenario, Player player) {
         for (int tries = 1; ; tries++) {
             SingleFaultMutations calm = new SingleFaultMutations();
-            if (player.play(scenario, calm).outcome().broken() == null || tries == MOST_TRIES) {
+            if (player.play(scenario, calm).failure().isEmpty() || tries == MOST_TRIES) {
                 return calm;
             }
         }

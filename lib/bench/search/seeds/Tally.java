@@ -7,8 +7,8 @@ import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.check.Anomaly;
 import bench.check.Status;
+import bench.finding.Finding;
 import bench.node.NodeFailure;
-import bench.run.TestRun;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
 import bench.run.result.StricterCheck;
@@ -80,7 +80,7 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
 
         public static final Counts NONE = new Counts(0, 0, 0);
 
-        static Counts of(TestRun.Outcome outcome) {
+        static Counts of(RunResult outcome) {
             long faults = outcome.history().ops().stream()
                     .filter(op -> !op.isClient() && op.f().startsWith("start-")).count();
             return new Counts(outcome.history().invocations().count(), outcome.stats().sent(), faults);
@@ -98,15 +98,15 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
     /** What one run has shown. */
     public static Tally of(long seed, RunResult run) {
         Reason reason = run.reason();
-        String warning = reason.isValid() ? run.outcome().warning() : "";
+        String warning = reason.isValid() ? run.warning() : "";
         return new Tally(List.of(), Seeds.only(seed), 1, reason.isValid() ? List.of() : List.of(new Failure(seed,
-                reason, null, cause(run))), Counts.of(run.outcome()),
+                reason, null, cause(run))), Counts.of(run),
                 new TreeMap<>(warning.isEmpty() ? Map.of() : Map.of(seed, warning)));
     }
 
     private static String cause(RunResult run) {
-        NodeFailure broken = run.outcome().broken();
-        if (broken != null) {
+        if (run.failure().isPresent()) {
+            NodeFailure broken = run.failure().get();
             return broken.node() + " " + broken.reason();
         }
         return run.reason().ending() != Status.UNKNOWN ? "" : run.verdicts().values().stream()
@@ -156,7 +156,7 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
     }
 
     /** A note for each check that has failed a run, and that is stricter than upstream Maelstrom. */
-    public List<String> stricterChecks() {
+    public List<Finding> stricterChecks() {
         return StricterCheck.notes(failures.stream().map(Failure::reason).toList());
     }
 

@@ -132,7 +132,7 @@ public final class CounterexampleSearch {
 
     /** The operations that prove the failure. If a node has broken the run, that is the last one. */
     private static List<Op> witnesses(RunResult run) {
-        return run.outcome().broken() != null ? run.history().invocations().reduce((_, later) -> later).stream()
+        return run.failure().isPresent() ? run.history().invocations().reduce((_, later) -> later).stream()
                 .toList()
                 : run.cause().shownBy(run.verdicts()).values().stream().flatMap(each -> each.violations().stream())
                         .findFirst().map(Violation::operations).orElse(List.of());

@@ -2,13 +2,12 @@ package bench.search.shrink;
 
 import module java.base;
 import bench.check.Phrases;
+import bench.finding.Finding;
 import bench.history.Op;
 import bench.history.OpError;
-import bench.net.Cluster;
+import bench.net.Message;
 import bench.node.NodeFailure;
-import bench.report.explain.log.LoggedMistakes;
-import bench.run.client.Conduct.Misconduct;
-import bench.run.client.Conduct.Offence;
+import bench.run.log.LoggedMistakes;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 
@@ -20,23 +19,21 @@ import bench.search.RecordedRun;
  * @param consequences how else they let clients down, as by silence
  * @param failure      how a node ended the run early, if one did
  */
-record Symptoms(Set<String> mistakes, Set<Offence> consequences, Optional<NodeFailure.Kind> failure) {
+record Symptoms(Set<String> mistakes, Set<String> consequences, Optional<NodeFailure.Kind> failure) {
 
     /** The error codes not-supported, malformed-request and crash, with which libraries report a failed handler. */
     private static final Set<Integer> HANDLER_ERRORS = Set.of(10, 12, 13);
-    /** Clients are numbered as they appear, so the same one has another name in a smaller run. */
-    private static final Pattern CLIENT = Pattern.compile("'c\\d+'.*");
 
     static Symptoms of(RecordedRun recorded) {
         RunResult run = recorded.result();
         LoggedMistakes log = new LoggedMistakes();
         recorded.log().forEach(line -> log.record(0, line));
-        Stream<String> deafness = run.outcome().warnings().stream().map(Symptoms::deafness);
+        Stream<String> deafness = run.findings(Finding.Kind.DEAF_NODE).stream().map(Symptoms::deafness);
         Stream<String> errors = run.history().clientOps().flatMap(op -> handlerError(op).stream());
         return new Symptoms(Stream.of(deafness, errors, log.exceptionKeys()).flatMap(each -> each)
                 .collect(Collectors.toSet()),
-                run.outcome().misconduct().stream().map(Misconduct::offence).collect(Collectors.toSet()),
-                Optional.ofNullable(run.outcome().broken()).map(NodeFailure::kind));
+                run.findings(Finding.Kind.PROTOCOL).stream().map(Finding::code).collect(Collectors.toSet()),
+                run.failure().map(NodeFailure::kind));
     }
 
     /** Whether a smaller run adds no symptom of its own, and keeps one of the mistakes if there are any. */
@@ -45,8 +42,10 @@ record Symptoms(Set<String> mistakes, Set<Offence> consequences, Optional<NodeFa
                 && (mistakes.isEmpty() ? consequences.containsAll(smaller.consequences) : !smaller.mistakes.isEmpty());
     }
 
-    private static String deafness(Cluster.Warning warning) {
-        return CLIENT.matcher(warning.mistake()).replaceFirst("a client");
+    /** Clients are numbered as they appear, so the same one has another name in a smaller run. */
+    private static String deafness(Finding deaf) {
+        return deaf.fact("address", String.class).filter(Message::isClient).isPresent() ? "client"
+                : deaf.fact("mistake", String.class).orElseThrow();
     }
 
     private static Optional<String> handlerError(Op op) {

@@ -49,7 +49,7 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
     /** About so many ids, from a run that is as long as the test: ids can begin with the time. */
     private static List<Object> ids(double count, TestOptions test, Player player) {
         TestOptions sample = test.stressed(test.timeLimitSeconds(), count / test.timeLimitSeconds(), 1);
-        return player.play(sample, Journal.NOBODY).outcome().history().clientOps().filter(Op::isOk).map(Op::value)
+        return player.play(sample, Journal.NOBODY).history().clientOps().filter(Op::isOk).map(Op::value)
                 .filter(Objects::nonNull).toList();
     }
 

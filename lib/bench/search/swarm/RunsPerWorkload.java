@@ -24,7 +24,7 @@ public record RunsPerWorkload(List<TestOptions> tests, int fewestFailures, Optio
 
     /** Whether a correct node can fail like this, however rarely. */
     static boolean canBeChance(RunResult run) {
-        return run.outcome().broken() == null && run.cause().anomalies().equals(List.of("duplicate-id"));
+        return run.failure().isEmpty() && run.cause().anomalies().equals(List.of("duplicate-id"));
     }
 
     /**

@@ -1,6 +1,8 @@
 package bench.search.swarm;
 
 import module java.base;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.search.RecordedRun;
 
 /**
@@ -36,5 +38,14 @@ public record SwarmResult(int played, int unjudged, int givenUp, List<Failure> f
     /** The failure that may be chance. */
     public Optional<Failure> suspect() {
         return failures.stream().findFirst().filter(_ -> isChance);
+    }
+
+    /** What speaks most against the node. It is an error if it {@linkplain #showsBug shows a bug}. */
+    public Optional<Finding> evidence() {
+        return failure().map(run -> Finding.of(Code.RANDOMIZED_RUN_FAILS).with("number", run.number))
+                .or(() -> suspect().map(run -> Finding.of(Code.SUSPECT_RUN).with("number", run.number)
+                        .with("cause", run.run.result().cause())))
+                .or(() -> shortIds.map(ids -> Finding.of(Code.SHORT_IDS).with("odds", ids.describe())))
+                .map(finding -> showsBug() ? finding.with(Finding.Severity.ERROR) : finding);
     }
 }

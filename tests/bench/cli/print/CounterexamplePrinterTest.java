@@ -18,8 +18,7 @@ class CounterexamplePrinterTest {
                 + "line --rate 100 --latency 100 --max-msgs-per-op 30 --max-median 50 --max-latency 200").split(" ")),
                 1);
         TestOptions shortened = official.shortened(2);
-        RunResult run = RunResult.of(shortened,
-                Specimen.compiled().run("broadcast_sent_once", shortened, Journal.NOBODY).outcome());
+        RunResult run = Specimen.compiled().run("broadcast_sent_once", shortened, Journal.NOBODY).outcome();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Context context = Contexts.in(folder).printingTo(out);
 

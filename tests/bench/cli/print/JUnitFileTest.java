@@ -3,8 +3,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import module java.base;
 import bench.check.Status;
 import bench.cli.print.JUnitFile;
-import bench.report.finding.Finding;
-import bench.report.finding.Findings;
+import bench.finding.Code;
+import bench.finding.Finding;
+import bench.report.explain.Explanations;
 import bench.verify.TestResult;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
@@ -20,8 +21,9 @@ class JUnitFileTest {
     private Path folder;
 
     private static TestResult result(String program, String level, Status ending, String... story) {
-        Findings findings = story.length == 0 ? Findings.NONE : Findings.of(Finding.of(Finding.Kind.VIOLATION,
-                ending == Status.VALID ? Finding.Severity.WARNING : Finding.Severity.ERROR, String.join("\n", story)));
+        Finding finding = Finding.of(Code.FAILED_TEST).with("reason", String.join("\n", story))
+                .with(ending == Status.VALID ? Finding.Severity.WARNING : Finding.Severity.ERROR);
+        Explanations findings = story.length == 0 ? Explanations.NONE : Explanations.of(List.of(finding));
         return new TestResult(level, program, "sim", ending, findings, Duration.ofMillis(1500));
     }
 

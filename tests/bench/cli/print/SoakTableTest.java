@@ -6,7 +6,6 @@ import bench.check.Status;
 import bench.cli.print.SoakTable;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
-import bench.run.result.RunResult;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Tally;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,7 @@ class SoakTableTest {
         String options = "-w kafka --node-count 1 --time-limit 1 --rate 100 --without poll";
         TestOptions test = Scripts.parse(List.of(options.split(" ")), 1);
         Scripts.Run run = FakeNode.run(options, FakeNode.answering("{'type': 'send_ok', 'offset': 2000000000000}"));
-        String line = Tally.of(1, RunResult.of(test, run.outcome()).asVariant()).toLine();
+        String line = Tally.of(1, run.outcome().asVariant()).toLine();
         assertTrue(line.contains("\"reason\":\"unknown: unknown\""), "earlier releases read this: " + line);
 
         SoakTable table = table(Tally.parse(line).failures());

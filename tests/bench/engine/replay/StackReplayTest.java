@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.engine.CostModel;
+import bench.engine.replay.RecordedStacks;
 import bench.engine.replay.ReplayPlan;
 import bench.engine.replay.StackReplay;
 import bench.engine.sim.Player;
-import bench.report.explain.source.RecordedStacks;
 import bench.run.TestOptions;
 import bench.scenario.Steps;
 import org.junit.jupiter.api.Test;

@@ -3,13 +3,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.os.CpuActivityProbe;
+import bench.finding.Frame;
 import bench.net.nemesis.Fates.Dice;
 import bench.node.LaunchSpec;
 import bench.node.NodeContext;
 import bench.node.go.GoRuntimeProcess;
 import bench.node.go.PatchedGoBuild;
 import bench.node.preload.PreloadProcess.Question;
-import bench.node.stack.Frame;
 import bench.node.stack.StackListener;
 import bench.node.stack.ThreadState;
 import bench.program.Program;

@@ -98,7 +98,7 @@ class ClassRewriterTest {
         "class Table { static long size; static { do { size++; } while (size > 0); } } Table.size++;"})
     void anEndlessLoopIsStoppedOnItsLine(String loop) throws IOException {
         NodeFailure failure = compile("", loop).runImpatiently("script", ECHO, Duration.ofSeconds(1)).outcome()
-                .broken();
+                .failure().orElseThrow();
         assertEquals(NodeFailure.Kind.LOOP, failure.kind());
         assertTrue(failure.reason().contains("at script.java:3"), failure.reason());
     }
@@ -117,7 +117,7 @@ class ClassRewriterTest {
             """)
     void aSleepIsAMistakeOnlyIfItBlocksAnAwaitedReply(String handler, boolean isMistake) throws IOException {
         List<String> log = log(compile("", "if (peer.equals(\"n1\")) { " + handler + " }"), 1, "n0");
-        assertEquals(isMistake ? List.of("script.java:3: mistake: Thread.sleep stops all handlers of the node, so the "
+        assertEquals(isMistake ? List.of("[misuse] script.java:3: Thread.sleep stops all handlers of the node, so the "
                 + "reply that it waits for is not handled. Use node.sleep or node.rpc.") : List.of(), log);
     }
 
@@ -131,9 +131,9 @@ class ClassRewriterTest {
         NodeFailure failure = compile("""
                 Lock lock = new ReentrantLock();
                 synchronized void lockedLoop(Runnable call) { while (true) { call.run(); } }""", handler)
-                .run("script", ECHO, 1).outcome().broken();
+                .run("script", ECHO, 1).outcome().failure().orElseThrow();
         assertTrue(failure.reason().matches("is deadlocked at script.java:(3|10): .*"), failure.reason());
         assertTrue(failure.reason().contains("waits in node.rpc at script.java:3. Remove " + lock), failure.reason());
-        assertFalse(failure.isSimulators());
+        assertFalse(failure.isUnproven());
     }
 }

@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import bench.net.Body;
-import bench.net.EventLoop.Clock;
 import bench.net.EventLoop;
+import bench.net.EventLoop.Clock;
+import bench.net.Exit;
 import bench.net.Message;
 import bench.net.Node;
 import bench.node.LaunchSpec;
@@ -88,7 +89,7 @@ class ProcessNodeTest {
     void aNodeThatEndsIsToldWhatANodeDoes(String program, String crash) throws Exception {
         start(program);
         node.expect(message(1, ""), loop.now());
-        await(() -> crash.equals(node.crash()));
+        await(() -> node.exit().map(Exit::describe).equals(Optional.of(crash)));
     }
 
     /** Nobody takes what it has read, because the loop does not run. */
@@ -138,7 +139,7 @@ class ProcessNodeTest {
     void whatANodeHasStartedDoesNotOutliveIt(String command, int children) throws Exception {
         assumeTrue(Files.exists(Path.of("/proc/self/environ")), "only Linux tells what has left a process's tree");
         start(command);
-        await(() -> logged.size() == children && (children > 1 || node.crash() != null));
+        await(() -> logged.size() == children && (children > 1 || node.exit().isPresent()));
         List<ProcessHandle> started = logged.stream().map(pid -> ProcessHandle.of(Long.parseLong(pid)).orElseThrow())
                 .toList();
         node.kill();

@@ -5,8 +5,7 @@ import module java.base;
 import bench.check.Verdict;
 import bench.history.Event;
 import bench.history.Journal;
-import bench.report.explain.Stories;
-import bench.report.explain.Story;
+import bench.report.explain.Explanation;
 import org.junit.jupiter.api.Test;
 
 /** A node that stops to answer may be valid for Maelstrom. Then a warning says so, with a hint that fits. */
@@ -30,7 +29,7 @@ class HangingTest {
                     }
                 });
         assertEquals("requests without an answer", run.outcome().warning());
-        Story story = new Stories("broadcast", run.outcome().history(), journal -> replay(events, journal))
+        Explanation story = new Explainer("broadcast", run.outcome().history(), journal -> replay(events, journal))
                 .tell(run.outcome().advice()).getFirst();
         assertTrue(story.text().toString().contains("which got no answer in time"), story.toString());
         assertTrue(story.hint().getFirst().startsWith("n0 sent its last reply at ")
@@ -38,7 +37,8 @@ class HangingTest {
 
         Map<String, Verdict> all = new LinkedHashMap<>(run.verdicts());
         all.putAll(run.outcome().advice());
-        List<Story> ranked = new Stories("broadcast", run.outcome().history(), journal -> replay(events, journal))
+        List<Explanation> ranked = new Explainer("broadcast", run.outcome().history(),
+                journal -> replay(events, journal))
                 .tell(all);
         assertTrue(ranked.getFirst().advice().is("locked") && ranked.stream().anyMatch(each ->
                 each.title().endsWith(" is lost.")), ranked.toString());

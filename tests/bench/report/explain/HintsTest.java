@@ -3,8 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.history.Journal;
-import bench.report.explain.Stories;
-import bench.report.explain.Story;
+import bench.report.explain.Explanation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -125,7 +124,7 @@ class HintsTest {
 
     private List<List<String>> hintsOfEcho(String handler) throws IOException {
         return tell(ECHO.formatted(handler), "-w", "echo", "--node-count", "1", "--time-limit", "5").stream()
-                .map(Story::hint).toList();
+                .map(Explanation::hint).toList();
     }
 
     @ParameterizedTest
@@ -299,8 +298,8 @@ class HintsTest {
             """)
     void whatToDoAboutALogOnOneNodeDependsOnWhatItDoes(String method, String body, String anomaly, String hint)
             throws IOException {
-        List<Story> stories = tellOfLogs(method, body);
-        Story story = stories.stream().filter(each -> each.title().contains(", " + anomaly + ":")).findFirst()
+        List<Explanation> stories = tellOfLogs(method, body);
+        Explanation story = stories.stream().filter(each -> each.title().contains(", " + anomaly + ":")).findFirst()
                 .orElseThrow(() -> new AssertionError(stories));
         assertTrue(story.hint().getFirst().contains(hint), stories.toString());
     }
@@ -326,7 +325,7 @@ class HintsTest {
                                 : "{'type': '" + type + "_ok'}");
                     }
                 });
-        List<Story> stories = tell("lin-kv", run, events);
+        List<Explanation> stories = tell("lin-kv", run, events);
         assertTrue(stories.getLast().hint().getFirst().startsWith("A cas must "),
                 stories.toString());
     }
@@ -347,7 +346,7 @@ class HintsTest {
     }
 
     /** The stories of one node with logs, of which one method is wrong. */
-    private List<Story> tellOfLogs(String method, String body) throws IOException {
+    private List<Explanation> tellOfLogs(String method, String body) throws IOException {
         Files.copy(Shell.home().resolve("tests/broken/Logs.java"), folder.resolve("Logs.java"));
         return tell("""
                 void main() {
@@ -377,12 +376,12 @@ class HintsTest {
     }
 
     private void assertHint(String hint, String script, String... options) throws IOException {
-        List<Story> stories = tell(script, options);
+        List<Explanation> stories = tell(script, options);
         assertTrue(!stories.isEmpty() && String.join(" ", stories.getFirst().hint()).contains(hint),
                 stories.toString());
     }
 
-    private List<Story> tell(String script, String... options) throws IOException {
+    private List<Explanation> tell(String script, String... options) throws IOException {
         List<Consumer<Journal>> events = new ArrayList<>();
         Scripts.Run run = Scripts.compile("hinted", script, folder).run("hinted", List.of(options), List.of(), 1,
                 record(events));
@@ -393,8 +392,8 @@ class HintsTest {
         return (nanos, event) -> events.add(journal -> journal.record(nanos, event));
     }
 
-    private static List<Story> tell(String workload, Scripts.Run run, List<Consumer<Journal>> events) {
-        return new Stories(workload, run.outcome().history(),
+    private static List<Explanation> tell(String workload, Scripts.Run run, List<Consumer<Journal>> events) {
+        return new Explainer(workload, run.outcome().history(),
                 journal -> events.forEach(event -> event.accept(journal))).tell(run.verdicts());
     }
 }

@@ -6,7 +6,7 @@ import bench.base.text.Times;
 import bench.history.Event;
 import bench.history.Op;
 import bench.history.Partition;
-import bench.report.explain.Story;
+import bench.report.explain.Explanation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -61,8 +61,8 @@ final class JournalClaims {
         events.stream().mapToLong(Specimen.Timed::nanos).distinct().forEach(nanos -> times.add(Times.seconds(nanos)));
     }
 
-    void check(Story story) {
-        assertTrue(messages.keySet().containsAll(story.clues().messages()), story::toString);
+    void check(Explanation story) {
+        assertTrue(messages.keySet().containsAll(story.finding().messages()), story::toString);
         Map<String, Predicate<Matcher>> sentences = sentences(story);
         for (String line : story.text()) {
             TIME.matcher(line).results().forEach(time -> assertTrue(times.contains(time.group(1)), line));
@@ -74,8 +74,8 @@ final class JournalClaims {
         story.advice().name().ifPresent(name -> assertTrue(premiseHolds(name, story), () -> name + " in " + story));
     }
 
-    private Map<String, Predicate<Matcher>> sentences(Story story) {
-        String value = story.clues().value();
+    private Map<String, Predicate<Matcher>> sentences(Explanation story) {
+        String value = story.value();
         Map<String, Predicate<Matcher>> claims = new HashMap<>();
         claims.put("never sent each other a message", _ -> between("n\\d+", "n\\d+").findAny().isEmpty());
         claims.put("No node sent (.*) a message with (.*) in it", said -> nodes(said.group(1)).allMatch(node ->
@@ -103,17 +103,17 @@ final class JournalClaims {
                 .filter(Objects::nonNull).distinct().map(node -> node + " read " + said.group(1))
                 .allMatch(finalReadsBeside(story)::contains));
         claims.put("^The counter is .*: at the end", _ -> operations.values().stream().noneMatch(each ->
-                each.op().f().equals("add") && each.op().index() > story.operations().getFirst()));
+                each.op().f().equals("add") && each.op().index() > story.finding().operations().getFirst()));
         claims.put("(n\\d+) logged at [\\d.]+ s .possibly unrelated.: ", said -> events.stream().anyMatch(each ->
                 each.event() instanceof Event.Log log && log.node().equals(said.group(1))));
         return claims;
     }
 
-    private boolean premiseHolds(String advice, Story story) {
+    private boolean premiseHolds(String advice, Explanation story) {
         List<Message> clues = clues(story).toList();
-        List<Event.Operation> shown = story.operations().stream().map(operations::get).toList();
+        List<Event.Operation> shown = story.finding().operations().stream().map(operations::get).toList();
         long nodesShown = shown.stream().map(Event.Operation::node).distinct().count();
-        String value = story.clues().value();
+        String value = story.value();
         return switch (advice) {
             case "untold" -> between("n\\d+", "[^c].*").findAny().isEmpty();
             case "not-passed-on", "not-told", "late" -> clues.stream().allMatch(each -> each.loss == null);
@@ -158,8 +158,8 @@ final class JournalClaims {
         };
     }
 
-    private Stream<Message> clues(Story story) {
-        return story.clues().messages().stream().map(messages::get);
+    private Stream<Message> clues(Explanation story) {
+        return story.finding().messages().stream().map(messages::get);
     }
 
     private Stream<Message> between(String src, String dest) {
@@ -219,11 +219,11 @@ final class JournalClaims {
     }
 
     /** The final reads that no addition separates from the explained one, such as {@code n0 read 7}. */
-    private Set<String> finalReadsBeside(Story story) {
+    private Set<String> finalReadsBeside(Explanation story) {
         Set<String> reads = new HashSet<>();
         for (Event.Operation each : operations.values()) {
             if (each.op().f().equals("add") && each.op().isInvoke()) {
-                if (each.op().index() > story.operations().getFirst()) {
+                if (each.op().index() > story.finding().operations().getFirst()) {
                     break;
                 }
                 reads.clear();

@@ -1,7 +1,6 @@
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.report.explain.Stories;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -19,7 +18,7 @@ class ReplaysTest {
     void allStoriesOfARunTakeThreeReplaysAtMost(Specimen broken) {
         Specimen.Conviction told = broken.conviction();
         AtomicInteger replays = new AtomicInteger();
-        new Stories(broken.options().get(1), told.run().outcome().history(), journal -> {
+        new Explainer(broken.options().get(1), told.run().outcome().history(), journal -> {
             replays.incrementAndGet();
             told.replay(journal);
         }).tell(told.run().verdicts());

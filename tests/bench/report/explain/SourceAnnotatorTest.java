@@ -1,16 +1,16 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
+import bench.engine.replay.RecordedStacks;
+import bench.finding.Frame;
 import bench.history.Event;
 import bench.history.Op;
 import bench.net.Cluster;
-import bench.node.stack.Frame;
+import bench.node.stack.ThreadState;
 import bench.node.stack.ThreadState.Kind;
 import bench.node.stack.ThreadState.LockHolder;
-import bench.node.stack.ThreadState;
+import bench.report.explain.Explanation;
 import bench.report.explain.SourceExcerpt;
-import bench.report.explain.Story;
-import bench.report.explain.source.RecordedStacks;
 import bench.report.explain.source.SourceAnnotator;
 import bench.report.explain.source.SourceFiles;
 import org.junit.jupiter.api.Test;
@@ -51,13 +51,12 @@ class SourceAnnotatorTest {
 
     /** The excerpts of an explanation whose decisive message is the first. */
     private List<SourceExcerpt> excerpts() {
-        return excerpts(new Story(List.of("Wrong."), List.of(), List.of(),
-                new Story.Clues("", List.of(0L), List.of())));
+        return excerpts(Explainer.madeUp(List.of("Wrong."), List.of(), List.of()).withMessages(List.of(0L)));
     }
 
-    private List<SourceExcerpt> excerpts(Story story) {
+    private List<SourceExcerpt> excerpts(Explanation story) {
         return new SourceAnnotator(journal -> events.forEach(event -> journal.record(0, event)), stacks,
-                new SourceFiles(List.of(file), folder)).annotate(List.of(story)).getFirst().clues().source();
+                new SourceFiles(List.of(file), folder)).annotate(List.of(story)).getFirst().source();
     }
 
     private List<String> sentences() {
@@ -94,7 +93,7 @@ class SourceAnnotatorTest {
         send("c1", "n0", "commit_offsets", List.of());
         events.add(poll(1, Op.Type.OK));
         assertEquals(List.of("n0 handled \"poll\" at main.go:2."),
-                excerpts(new Story(List.of("Wrong."), List.of(), List.of(1))).stream().map(SourceExcerpt::text)
+                excerpts(Explainer.madeUp(List.of("Wrong."), List.of(), List.of(1))).stream().map(SourceExcerpt::text)
                         .toList());
     }
 

@@ -5,9 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.check.Status;
 import bench.history.History;
+import bench.report.explain.Explanation;
 import bench.report.explain.Hints;
-import bench.report.explain.Stories;
-import bench.report.explain.Story;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,15 +81,15 @@ class StoriesTest {
     void everyBugHasAShortStoryThatNamesItAndThatTheRunProves(Specimen broken) {
         Specimen.Conviction told = broken.conviction();
         History history = told.run().outcome().history();
-        Stories all = new Stories(broken.options().get(1), history, told::replay);
-        List<Story> stories = all.tell(told.run().verdicts());
+        Explainer all = new Explainer(broken.options().get(1), history, told::replay);
+        List<Explanation> stories = all.tell(told.run().verdicts());
         assertFalse(stories.isEmpty());
         JournalClaims claims = new JournalClaims(told.events());
-        for (Story story : stories) {
+        for (Explanation story : stories) {
             assertTrue(story.text().size() <= MOST_LINES, () -> story.text().toString());
             assertTrue(story.hint().size() <= MOST_HINTS, () -> story.hint().toString());
             assertFalse(String.join("\n", story.text()).contains("process "), () -> story.text().toString());
-            story.operations().forEach(index -> assertEquals(index, history.ops().get(index).index()));
+            story.finding().operations().forEach(index -> assertEquals(index, history.ops().get(index).index()));
             claims.check(story);
         }
         Pattern culprit = CULPRITS.get(broken.name());
@@ -104,7 +103,7 @@ class StoriesTest {
     void aStaleReadIsToldApartFromOtherCauses(String script, boolean isStale) {
         Specimen.Conviction told = broken().stream().filter(each -> each.name().equals(script)).findFirst()
                 .orElseThrow().conviction();
-        assertEquals(isStale, new Stories("g-counter", told.run().outcome().history(), told::replay)
+        assertEquals(isStale, new Explainer("g-counter", told.run().outcome().history(), told::replay)
                 .tell(told.run().verdicts()).stream().anyMatch(Hints::blamesStaleRead));
     }
 
@@ -120,7 +119,8 @@ class StoriesTest {
         for (int i = 1; failures < MORE_SEEDS && i <= MORE_SEEDS * MAX_SEEDS_PER_FAILURE; i++) {
             long seed = broken.conviction().options().seed() + i;
             Specimen.Conviction other = broken.run(seed);
-            List<Story> stories = new Stories(broken.options().get(1), other.run().outcome().history(), other::replay)
+            List<Explanation> stories = new Explainer(broken.options().get(1), other.run().outcome().history(),
+                    other::replay)
                     .tell(other.run().verdicts());
             stories.forEach(new JournalClaims(other.events())::check);
             if (other.run().ending() == Status.INVALID) {

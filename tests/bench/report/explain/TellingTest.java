@@ -11,7 +11,6 @@ import bench.history.History;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.format.Edn;
-import bench.report.explain.Stories;
 import bench.workload.Counter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -101,9 +100,9 @@ class TellingTest {
     private List<String> answer(Matcher question) {
         History history = Histories.of(operations.toArray(String[]::new));
         boolean isKnown = !question.group(1).equals("history");
-        Stories stories = new Stories("any", history, journal -> replay(isKnown ? history : null, journal));
+        Explainer stories = new Explainer("any", history, journal -> replay(isKnown ? history : null, journal));
         if (question.group(2) == null) {
-            return stories.faults();
+            return stories.stories().faults();
         }
         Checker checker = switch (question.group(2)) {
             case "lost" -> new SetFull("broadcast");
@@ -115,8 +114,8 @@ class TellingTest {
         return stories.tell(Map.of("workload", checker.check(history))).stream()
                 .flatMap(story -> (switch (question.group(1)) {
                     case "hint" -> story.hint();
-                    case "clues" -> List.of("value %s, messages %s".formatted(story.clues().value(),
-                            story.clues().messages()));
+                    case "clues" -> List.of("value %s, messages %s".formatted(story.value(),
+                            story.finding().messages()));
                     default -> story.text();
                 }).stream()).toList();
     }

@@ -6,7 +6,6 @@ import bench.check.Verdict;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
-import bench.report.explain.Stories;
 import bench.report.explain.Traffic;
 import bench.run.TestOptions;
 import bench.run.result.Judge;
@@ -21,7 +20,7 @@ class TrafficTest {
 
     private static List<String> tell(Verdict limits, List<Event> events) {
         History history = new HistoryBuilder().done(0, "broadcast", 7L).history();
-        return new Stories("broadcast", history, journal -> events.forEach(event -> journal.record(0, event)))
+        return new Explainer("broadcast", history, journal -> events.forEach(event -> journal.record(0, event)))
                 .tell(Map.of(Judge.LIMITS, limits)).getFirst().text();
     }
 

@@ -2,12 +2,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.report.FinishedRun;
 import bench.report.StoredRun;
+import bench.report.explain.Explanation;
+import bench.report.explain.Explanations;
 import bench.report.explain.SourceExcerpt;
-import bench.report.explain.Story;
-import bench.report.finding.Finding;
-import bench.report.finding.Findings;
 import bench.report.html.Report;
 import bench.run.storage.Store.StoredCommand;
 import java.awt.Color;
@@ -72,9 +70,9 @@ class ReportBrowserTest {
         open(text, ReportSample.run(title));
     }
 
-    private void open(String text, FinishedRun run) throws IOException {
+    private void open(String text, Report run) throws IOException {
         ReportSample.write(folder, text);
-        Path page = Report.write(Optional.empty(), folder, run);
+        Path page = run.write(Optional.empty(), folder);
         logs(LogType.BROWSER);
         logs(LogType.PERFORMANCE);
         open(page);
@@ -124,11 +122,11 @@ class ReportBrowserTest {
     @Test
     void theSourceStandsBesideTheMarkedMessageAndStaysText() throws IOException {
         String code = "send(peer, \"</script><img src=x onerror=document.title='taken'>\")";
-        Story story = new Story(List.of("7 is lost", "n0 sent it once."), List.of(), List.of(),
-                new Story.Clues("", List.of(1L), List.of(), List.of(new SourceExcerpt("n0 sent it at a.py:10.", "a.py",
-                        10, 9, List.of("for peer in peers:", code), List.of(1L), List.of()))));
-        open("hello", new FinishedRun("broadcast", ReportSample.results(),
-                Findings.of(Finding.error(Finding.Kind.VIOLATION, story))));
+        Explanation story = Explainer.madeUp(List.of("7 is lost", "n0 sent it once."), List.of(), List.of())
+                .withMessages(List.of(1L)).withSource(List.of(new SourceExcerpt("n0 sent it at a.py:10.", "a.py",
+                        10, 9, List.of("for peer in peers:", code), List.of(1L), List.of())));
+        open("hello", new Report("broadcast", Optional.empty(), ReportSample.results(),
+                new Explanations(List.of(story))));
         assertEquals("n0 sent it at a.py:10.", text(".story .source figcaption span"));
         assertEquals("10" + code, text(".story .source mark").replaceFirst("\\s*send", "send").strip());
         element(".story .source button.mark").click();
@@ -194,7 +192,7 @@ class ReportBrowserTest {
     @Test
     void whatIsCopiedIsTheCommandEvenIfItIsShownOtherwise() throws IOException {
         StoredCommand test = new StoredCommand("live", List.of("test", "--bin", "/a b/\u202eyp.java"));
-        open("hello", new FinishedRun("broadcast", Optional.of(test), ReportSample.results(), Findings.NONE));
+        open("hello", new Report("broadcast", Optional.of(test), ReportSample.results(), Explanations.NONE));
         assertTrue(text("#steps").contains("'/a b/\\u202eyp.java'"), text("#steps"));
         browser.findElements(By.cssSelector(".copy")).getLast().click();
         press("v");

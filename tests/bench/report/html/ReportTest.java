@@ -12,8 +12,7 @@ import bench.history.Skew;
 import bench.history.format.Edn;
 import bench.history.format.EdnMap;
 import bench.history.format.JournalFile;
-import bench.report.FinishedRun;
-import bench.report.finding.Findings;
+import bench.report.explain.Explanations;
 import bench.report.html.Report;
 import bench.run.storage.Store.StoredCommand;
 import org.junit.jupiter.api.Test;
@@ -32,24 +31,24 @@ class ReportTest {
     @Test
     void theSameRunGivesTheSamePageByteForByte() throws IOException {
         ReportSample.write(folder, "7");
-        byte[] first = Files.readAllBytes(Report.write(Optional.empty(), folder, ReportSample.run("0 is lost")));
-        byte[] second = Files.readAllBytes(Report.write(Optional.empty(), folder, ReportSample.run("0 is lost")));
+        byte[] first = Files.readAllBytes(ReportSample.run("0 is lost").write(Optional.empty(), folder));
+        byte[] second = Files.readAllBytes(ReportSample.run("0 is lost").write(Optional.empty(), folder));
         assertEquals(new String(first, StandardCharsets.UTF_8), new String(second, StandardCharsets.UTF_8));
     }
 
     @Test
     void theJournalIsInThePageAsItIs() throws IOException {
         ReportSample.write(folder, HOSTILE);
-        String page = page(Report.write(Optional.empty(), folder, ReportSample.run("0 is lost")));
+        String page = page(ReportSample.run("0 is lost").write(Optional.empty(), folder));
         assertEquals(Files.readString(folder.resolve("journal.jsonl")), journalOf(page));
     }
 
     @Test
     void noTextOfARunAddsAnElement() throws IOException {
         ReportSample.write(folder, "7");
-        String harmless = page(Report.write(Optional.empty(), folder, ReportSample.run("0 is lost")));
+        String harmless = page(ReportSample.run("0 is lost").write(Optional.empty(), folder));
         ReportSample.write(folder, HOSTILE);
-        String hostile = page(Report.write(Optional.empty(), folder, ReportSample.run(HOSTILE)));
+        String hostile = page(ReportSample.run(HOSTILE).write(Optional.empty(), folder));
         assertEquals(count("<", harmless), count("<", hostile));
         assertEquals(HOSTILE, headOf(hostile).path("stories").path(0).path("title").asString());
     }
@@ -60,8 +59,8 @@ class ReportTest {
         ReportSample.write(run, "7");
         StoredCommand test =
                 new StoredCommand("sim", List.of("test", "--seed", "1", "--bin", folder + "/my_node.java"));
-        String page = page(Report.write(Optional.empty(), run,
-                new FinishedRun("broadcast", Optional.of(test), ReportSample.results(), Findings.NONE)));
+        String page = page(new Report("broadcast", Optional.of(test), ReportSample.results(), Explanations.NONE)
+                .write(Optional.empty(), run));
         String outside = "\\b(src|href)=\"(?!data:)|@import|url\\((?!data:)";
         assertFalse(Pattern.compile(outside).matcher(page).find());
         assertFalse(page.contains(folder.toString()));
@@ -92,7 +91,7 @@ class ReportTest {
             journal.record(1000, new Event.Send(1000, "n0", "c0",
                     "{\"type\":\"read_ok\",\"messages\":[" + "1,".repeat(500) + "1]}"));
         }
-        String page = page(Report.write(Optional.empty(), folder, ReportSample.run("7 is lost"), 20_000));
+        String page = page(ReportSample.run("7 is lost").write(Optional.empty(), folder, 20_000));
         JsonNode head = headOf(page);
         assertEquals("the content of 1 long message to clients", head.path("leftOut").path(0).asString());
         assertTrue(head.path("leftOut").path(1).asString().contains("messages between servers"), head.toString());
@@ -118,7 +117,7 @@ class ReportTest {
                 journal.record(1000 + i, new Event.Operation(poll, "n0", "c0"));
             }
         }
-        String page = page(Report.write(Optional.empty(), folder, ReportSample.run("0 is lost"), 50_000));
+        String page = page(ReportSample.run("0 is lost").write(Optional.empty(), folder, 50_000));
         String journal = journalOf(page);
         assertTrue(journal.length() < 50_000, journal.length() + " characters");
         long lines = count("\"event\":\"log\"", journal);
@@ -151,7 +150,7 @@ class ReportTest {
                 }
             }
         }
-        JsonNode head = headOf(page(Report.write(Optional.empty(), folder, ReportSample.run("0 is lost"))));
+        JsonNode head = headOf(page(ReportSample.run("0 is lost").write(Optional.empty(), folder)));
         assertEquals("[\"message\",\"value\"]", head.path("valueFields").toString());
         assertEquals(List.of("partition: n0 | n1 n2 [\"n0\"]", "partition: ring (each node hears only some others) []",
                 "clock of n2 leaps 300 ms ahead and runs at 107 % [\"n2\"]", "kill n1 [\"n1\"]"),
@@ -161,21 +160,21 @@ class ReportTest {
 
     @Test
     void aFigureHasThreeDigitsAndAVerdictIsOneWord() {
-        FinishedRun run = new FinishedRun("broadcast", ReportSample.results(), Findings.NONE);
+        Report run = new Report("broadcast", Optional.empty(), ReportSample.results(), Explanations.NONE);
         assertEquals(Status.INVALID, run.ending());
-        assertEquals(List.of(new FinishedRun.Fact("operations", "all 4 answered"),
-                new FinishedRun.Fact("messages", "0.873 server messages per operation"),
-                new FinishedRun.Fact("reads could be stale for", "median 12 ms, at most 400 ms")), run.facts());
+        assertEquals(List.of(new Report.Fact("operations", "all 4 answered"),
+                new Report.Fact("messages", "0.873 server messages per operation"),
+                new Report.Fact("reads could be stale for", "median 12 ms, at most 400 ms")), run.facts());
     }
 
     @Test
     void whatACrashOnPurposeLeavesOpenIsNoOperationOfUnknownOutcome() {
-        FinishedRun run = new FinishedRun("kafka", EdnMap.of(Edn.read("""
+        Report run = new Report("kafka", Optional.empty(), EdnMap.of(Edn.read("""
                 {:stats {:valid? true, :count 12, :ok-count 8, :fail-count 1, :info-count 3,
                          :by-f {:crash {:valid? false, :count 2, :ok-count 0, :fail-count 0, :info-count 2},
                                 :send {:valid? true, :count 10, :ok-count 8, :fail-count 1, :info-count 1}}}}""")),
-                Findings.NONE);
-        assertEquals(List.of(new FinishedRun.Fact("operations",
+                Explanations.NONE);
+        assertEquals(List.of(new Report.Fact("operations",
                 "10: 8 succeeded, 1 failed, 1 with an unknown outcome; 2 clients crashed on purpose")),
                 run.facts());
     }

@@ -3,8 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import module java.base;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
-import bench.report.FinishedRun;
-import bench.report.finding.Findings;
+import bench.report.explain.Explanations;
 import bench.report.html.Report;
 import bench.run.storage.Store.StoredCommand;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,9 +27,9 @@ class SuggestedCommandsTest {
         maelstrom.toFile().setExecutable(true);
     }
 
-    private List<String> commands(String engine, List<String> words, FinishedRun run) throws IOException {
-        String page = Files.readString(Report.write(Optional.empty(), folder, new FinishedRun(run.workload(),
-                Optional.of(new StoredCommand(engine, words)), run.results(), run.findings())));
+    private List<String> commands(String engine, List<String> words, Report run) throws IOException {
+        String page = Files.readString(new Report(run.workload(), Optional.of(new StoredCommand(engine, words)),
+                run.results(), run.findings()).write(Optional.empty(), folder));
         int from = page.indexOf("id=\"head\">") + "id=\"head\">".length();
         JsonNode head = JsonMapper.shared().readTree(page.substring(from, page.indexOf("</script>", from)));
         return head.path("steps").valueStream().map(step -> step.path("command").asString()).toList();
@@ -85,9 +84,10 @@ class SuggestedCommandsTest {
                 commands("sim", test, ReportSample.run("lost")));
         EdnMap tooMany = new EdnMap(Keyword.map("valid?", false, "limits", Keyword.map("valid?", false)));
         assertEquals(List.of("maelstrom hint", again),
-                commands("sim", test, new FinishedRun("broadcast", tooMany, Findings.NONE)));
+                commands("sim", test, new Report("broadcast", Optional.empty(), tooMany, Explanations.NONE)));
         assertEquals(List.of(again),
-                commands("sim", test, new FinishedRun("broadcast", EdnMap.NONE.with("valid?", true), Findings.NONE)));
+                commands("sim", test, new Report("broadcast", Optional.empty(), EdnMap.NONE.with("valid?", true),
+                        Explanations.NONE)));
         Files.copy(Shell.home().resolve("tests/released/cb090b7/stored/broadcast/20261218T182506.049/why.json"),
                 folder.resolve("why.json"));
         assertEquals(List.of("maelstrom hint", again), commands("sim", test, ReportSample.run("lost")),

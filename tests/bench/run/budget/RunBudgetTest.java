@@ -3,9 +3,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.report.explain.Explanation;
+import bench.report.explain.ExplanationFile;
 import bench.report.explain.SourceExcerpt;
-import bench.report.explain.Story;
-import bench.report.finding.Findings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -25,15 +25,15 @@ class RunBudgetTest {
                 Stream.of("--seed", "1", "--bin", node.toString(), "--", mode)).toArray(String[]::new));
     }
 
-    private Story story() throws IOException {
-        return Findings.read(folder.resolve("store/latest")).explanations().getFirst();
+    private Explanation story() throws IOException {
+        return ExplanationFile.read(folder.resolve("store/latest")).errors().getFirst();
     }
 
     private void assertFails(Shell.Result result, String hint, String comment) throws IOException {
         assertEquals(1, result.status(), result::toString);
         assertFalse(result.out().contains("real time"), result::out);
         assertTrue(story().hint().getFirst().startsWith(hint), story().toString());
-        SourceExcerpt source = story().clues().source().getFirst();
+        SourceExcerpt source = story().source().getFirst();
         assertTrue(source.code().get(source.line() - source.firstLine()).endsWith(comment), result::out);
     }
 
@@ -81,7 +81,7 @@ class RunBudgetTest {
     @Test
     void aSeedStopsAtTheSameEvent() throws IOException {
         run("challenge 3b", "java", "storm");
-        Story first = story();
+        Explanation first = story();
         run("challenge 3b", "java", "storm");
         assertEquals(first, story());
     }

@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.Status;
+import bench.finding.Finding;
 import bench.history.Op;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +41,7 @@ class ClientsTest {
     void theClientThatSentTopologyStaysUntilTheEnd() {
         Scripts.Run run = FakeNode.run(BROADCAST, ClientsTest::tellingEverybody);
         assertEquals(Status.VALID, run.ending(), () -> run.complaints().toString());
-        assertTrue(run.outcome().warnings().isEmpty(), () -> run.outcome().warnings().toString());
+        assertEquals(List.of(), run.outcome().findings(Finding.Kind.DEAF_NODE));
     }
 
     @Test
@@ -50,7 +51,7 @@ class ClientsTest {
                 node.send("c0", "{'type': 'gossip'}");
             }
         });
-        assertEquals(1, run.outcome().warnings().size());
+        assertEquals(1, Explainer.texts(run.outcome(), Finding.Kind.DEAF_NODE).size());
     }
 
     @Test

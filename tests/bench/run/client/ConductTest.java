@@ -2,7 +2,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.run.client.Conduct;
+import bench.finding.Finding;
+import bench.report.explain.FindingText;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +17,8 @@ class ConductTest {
     private static final String IDS = "-w unique-ids --time-limit 20 --rate 5 --node-count ";
 
     private static String told(String options, Supplier<FakeNode.Behaviour> behaviours) {
-        return FakeNode.run(options, behaviours).outcome().misconduct().stream().map(fault -> fault.describe())
+        return FakeNode.run(options, behaviours).outcome().findings(Finding.Kind.PROTOCOL).stream()
+                .map(fault -> FindingText.of(fault).title())
                 .collect(Collectors.joining("\n"));
     }
 
@@ -50,13 +52,14 @@ class ConductTest {
 
     @Test
     void typesThatANodeMakesUpAreToldTogetherWhenThereAreTooMany() {
-        List<Conduct.Misconduct> faults = FakeNode.run(IDS + 1, onGenerate((node, message) -> {
+        List<Finding> faults = FakeNode.run(IDS + 1, onGenerate((node, message) -> {
             node.send("lin-kv", "{'type': 'type " + message.get("id") + "'}");
             node.reply(message, "{'type': 'generate_ok', 'id': " + message.get("id") + "}");
-        })).outcome().misconduct();
+        })).outcome().findings(Finding.Kind.PROTOCOL);
         assertEquals(21, faults.size());
         assertTrue(faults.stream().anyMatch(fault -> fault.count() > 30
-                && fault.describe().startsWith("Node n0 sent a service an unknown request, ")), faults.toString());
+                && FindingText.of(fault).title().startsWith("Node n0 sent a service an unknown request, ")),
+                        faults.toString());
     }
 
     @Test
@@ -88,7 +91,7 @@ class ConductTest {
             }
         });
         assertTrue(run.complaints().toString().contains("The steps of a reply differ from those of its request."));
-        assertEquals(List.of(), run.outcome().misconduct());
+        assertEquals(List.of(), run.outcome().findings(Finding.Kind.PROTOCOL));
     }
 
     @Test
@@ -114,7 +117,7 @@ class ConductTest {
                 "{'type': 'gossip'}", "'c0', which has left and expects no reply");
         reasons.forEach((body, reason) -> {
             Scripts.Run run = FakeNode.run(IDS + 1, onGenerate((node, _) -> node.send("c0", body)));
-            String warning = run.outcome().warnings().getFirst().text();
+            String warning = Explainer.texts(run.outcome(), Finding.Kind.DEAF_NODE).getFirst();
             assertTrue(warning.contains(reason), warning);
         });
     }
@@ -130,9 +133,9 @@ class ConductTest {
                                 "{'type': 'broadcast', 'message': '" + values + values + "'}"));
                     }
                 });
-        assertTrue(run.outcome().broken().reason().matches(
+        assertTrue(run.outcome().failure().orElseThrow().reason().matches(
                 "has \\d+ MB of messages in flight: .*, or add to a list what the list has already\\?"),
-                run.outcome().broken().reason());
+                run.outcome().failure().orElseThrow().reason());
     }
 
     /** Each message is forwarded to all nodes for ever. The history up to then is kept. */
@@ -145,9 +148,9 @@ class ConductTest {
                                 node.send(peer, "{'type': 'broadcast', 'message': 1}"));
                     }
                 });
-        assertTrue(run.outcome().broken().reason().matches(
+        assertTrue(run.outcome().failure().orElseThrow().reason().matches(
                 "has [\\d,]+ messages in flight: does it forward messages that it has already forwarded, .*"),
-                run.outcome().broken().reason());
+                run.outcome().failure().orElseThrow().reason());
         assertTrue(run.outcome().history().invocations().findAny().isPresent());
     }
 }

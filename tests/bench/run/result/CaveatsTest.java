@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.finding.Finding;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -12,7 +13,7 @@ class CaveatsTest {
             "-w txn-rw-register --consistency-models read-committed --time-limit 20 --rate 20 ";
 
     private static List<String> notes(String options, FakeNode.Behaviour behaviour) {
-        return FakeNode.run(options, () -> behaviour).outcome().notes();
+        return Explainer.texts(FakeNode.run(options, () -> behaviour).outcome(), Finding.Kind.CAVEAT);
     }
 
     private static void echo(FakeNode node, ObjectNode message) {
@@ -27,9 +28,9 @@ class CaveatsTest {
         Scripts.Run run = FakeNode.run("-w kafka --node-count 1 --rate 50 --time-limit 2 --stress",
                 () -> (node, message) -> kafka(node, message, logs));
         assertEquals(List.of(), run.complaints());
-        assertTrue(run.outcome().notes().stream().anyMatch(note -> note.matches(
+        assertTrue(Explainer.texts(run.outcome(), Finding.Kind.CAVEAT).stream().anyMatch(note -> note.matches(
                 "polls named key .*, but never with a message. Upstream Maelstrom gives no verdict .*")),
-                run.outcome().notes()::toString);
+                Explainer.texts(run.outcome(), Finding.Kind.CAVEAT)::toString);
     }
 
     /** Names every key in every poll, with an empty list if it has nothing new or was not asked for. */

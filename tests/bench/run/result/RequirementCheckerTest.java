@@ -195,7 +195,7 @@ class RequirementCheckerTest {
         atLevel.verdicts().values().stream().flatMap(verdict -> verdict.violations().stream())
                 .filter(found -> found.anomaly().equals(anomaly))
                 .forEach(found -> assertFalse(found.operations().isEmpty()));
-        assertEquals(1, StricterCheck.notes(Reason.of(atLevel.outcome(), atLevel.verdicts())).size());
+        assertEquals(1, StricterCheck.notes(List.of(atLevel.outcome().reason())).size());
 
         Scripts.Run plain = run(level, habit, false);
         assertEquals(Status.VALID, plain.ending());
@@ -231,7 +231,7 @@ class RequirementCheckerTest {
 
     @Test
     void upstreamIsNotSaidToAcceptARunThatItsCheckersFail() {
-        assertEquals(List.of(), StricterCheck.notes(Reason.parse("invalid: lost, no-answers")));
+        assertEquals(List.of(), StricterCheck.notes(List.of(Reason.parse("invalid: lost, no-answers"))));
     }
 
     @Test

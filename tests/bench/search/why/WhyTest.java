@@ -172,7 +172,7 @@ class WhyTest {
 
     private Reason play(String script, TestOptions scenario, Journal journal) {
         Scripts.Run run = scripts.run(script, scenario, journal);
-        return Reason.of(run.outcome(), run.verdicts());
+        return run.outcome().reason();
     }
 
     /** A step in few words; clients have no numbers here. */

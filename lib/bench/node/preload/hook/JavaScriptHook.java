@@ -2,9 +2,9 @@ package bench.node.preload.hook;
 
 import module java.base;
 import bench.base.io.Resource;
+import bench.finding.Frame;
 import bench.history.format.Json;
 import bench.node.LaunchSpec;
-import bench.node.stack.Frame;
 
 /** Records the stacks of a program on Node.js. {@code stack_hook.cjs} is the other side. */
 final class JavaScriptHook extends StackHook {

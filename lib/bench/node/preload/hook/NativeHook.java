@@ -4,9 +4,9 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.Resource;
 import bench.base.os.Children;
+import bench.finding.Frame;
 import bench.node.LaunchSpec;
 import bench.node.preload.ShimBuild;
-import bench.node.stack.Frame;
 import bench.program.Cache;
 
 /**

@@ -3,8 +3,8 @@ package bench.node.preload.hook;
 import module java.base;
 import bench.base.io.Resource;
 import bench.base.os.Children;
+import bench.finding.Frame;
 import bench.node.LaunchSpec;
-import bench.node.stack.Frame;
 import bench.node.stack.ThreadState;
 import bench.node.stack.ThreadState.Kind;
 

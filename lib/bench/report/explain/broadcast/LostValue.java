@@ -5,14 +5,14 @@ import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Phrases;
 import bench.check.Violation;
+import bench.finding.Code;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
+import bench.report.explain.Explanation;
 import bench.report.explain.Hint;
 import bench.report.explain.RootCause;
 import bench.report.explain.Run;
-import bench.report.explain.Story;
-import bench.report.explain.log.LoggedMistake;
 import bench.report.explain.trace.Carriers;
 import bench.report.explain.trace.Delivery;
 import bench.report.explain.trace.Retries;
@@ -45,7 +45,7 @@ public final class LostValue {
     }
 
     /** Takes the usual words, of which the first line stays. */
-    public Story tell(Story usual) {
+    public Explanation tell(Explanation usual) {
         List<String> lines = new ArrayList<>(List.of(usual.title(), promise()));
         if (changed) {
             return usual.withText(lines).withHint(Hint.named("changed"));
@@ -67,11 +67,11 @@ public final class LostValue {
         if (!untold.isEmpty()) {
             lines.add(run.silence().orElseGet(() -> whyUntold(untold)));
         }
-        Optional<String> hint = run.log.has(LoggedMistake.Kind.UNCAUGHT_TIMEOUT) ? Optional.of("unanswered")
+        Optional<String> hint = run.log.has(Code.UNCAUGHT_TIMEOUT) ? Optional.of("unanswered")
                 : hintOfReceivers().or(() -> sending.map(RootCause::hint))
                         .or(() -> hasDeafNode() ? Optional.empty() : hintOfUntold(untold));
         return usual.withText(lines).withHint(hint.map(Hint::named).orElse(usual.advice()))
-                .withClues(new Story.Clues(usual.clues().value(), decisive, List.of()));
+                .withMessages(decisive);
     }
 
     /** The message of which a line tells, if the node got or should have got the value by one. */

@@ -7,9 +7,9 @@ import bench.check.Verdict;
 import bench.history.Op;
 import bench.history.format.EdnMap;
 import bench.history.format.Json;
+import bench.report.explain.Explanation;
 import bench.report.explain.Hint;
 import bench.report.explain.Run;
-import bench.report.explain.Story;
 import bench.report.explain.trace.Carriers;
 import bench.report.explain.trace.Delivery;
 import tools.jackson.databind.JsonNode;
@@ -33,12 +33,12 @@ public final class SlowValueExplainer {
     }
 
     /** Adds the route to the explanation of a limit, if the journal shows all of it. */
-    public static Story explain(Story limit, Verdict workload, Run run) {
+    public static Explanation explain(Explanation limit, Verdict workload, Run run) {
         return workload.fields().get("worst-stale") instanceof List<?> stale && !stale.isEmpty()
                 ? new SlowValueExplainer(run, EdnMap.of(stale.getFirst())).explain(limit) : limit;
     }
 
-    private Story explain(Story limit) {
+    private Explanation explain(Explanation limit) {
         Op addition = run.history.invocations()
                 .filter(op -> Carriers.ADDITIONS.contains(op.f()) && value.equals(op.value()))
                 .findFirst().orElseThrow();
@@ -57,8 +57,8 @@ public final class SlowValueExplainer {
                         route.stream().map(Delivery::dest).collect(Collectors.joining(" → "))),
                 "It arrived at %s, after %d ms in the network and %d ms in nodes.".formatted(
                         Times.seconds(route.getLast().received()), millis(inNetwork), millis(inNodes)));
-        Story story = limit.and(lines).withClues(
-                new Story.Clues(Json.write(value), route.stream().map(Delivery::id).toList(), List.of()));
+        Explanation story = limit.and(lines).withValue(Json.write(value))
+                .withMessages(route.stream().map(Delivery::id).toList());
         if (inNetwork > inNodes && route.size() > FEW_HOPS) {
             return story.withHint(Hint.named(isSuggested ? "suggested-topology" : "long-route"));
         }

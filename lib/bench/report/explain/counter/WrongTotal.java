@@ -6,10 +6,10 @@ import bench.base.text.Times;
 import bench.check.Violation;
 import bench.history.Journal;
 import bench.history.Op;
+import bench.report.explain.Explanation;
 import bench.report.explain.Hint;
 import bench.report.explain.RootCause;
 import bench.report.explain.Run;
-import bench.report.explain.Story;
 import bench.report.explain.trace.Retries;
 
 /** Tells of a final read that is not the sum: where an addition went missing, or what explains the number. */
@@ -45,7 +45,7 @@ public final class WrongTotal {
         this.finalReads = finalReads();
     }
 
-    public Story tell(Story usual) {
+    public Explanation tell(Explanation usual) {
         String off = "The counter is %d too %s".formatted(Math.abs(difference), difference < 0 ? "low" : "high");
         List<String> lines = new ArrayList<>(usual.text());
         lines.set(0, "%s: %s %s read %d instead of %d.".formatted(off, isLastRound() ? "at the end"
@@ -55,10 +55,11 @@ public final class WrongTotal {
         if (finalReads.size() > 1) {
             lines.add(cause.isPresent() ? lines.size() : 1, end());
         }
-        List<Integer> operations = new ArrayList<>(usual.operations());
+        List<Integer> operations = new ArrayList<>(usual.finding().operations());
         operations.addAll(cause.map(RootCause::operations).orElse(suspects));
-        return new Story(lines, cause.map(RootCause::hint).or(this::hint).map(Hint::named).orElse(usual.advice()),
-                operations, new Story.Clues("", cause.map(RootCause::messages).orElse(List.of()), List.of()));
+        return usual.with(usual.finding().provenBy(operations, cause.map(RootCause::messages).orElse(List.of())))
+                .withText(lines).withValue("")
+                .withHint(cause.map(RootCause::hint).or(this::hint).map(Hint::named).orElse(usual.advice()));
     }
 
     /** What the journal proves. Of nodes that share a store, it is the store that tells. */

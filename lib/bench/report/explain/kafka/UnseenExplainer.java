@@ -7,9 +7,9 @@ import bench.history.Event;
 import bench.history.Op;
 import bench.history.format.Json;
 import bench.net.Message;
+import bench.report.explain.Explanation;
 import bench.report.explain.Hint;
 import bench.report.explain.Run;
-import bench.report.explain.Story;
 import tools.jackson.databind.JsonNode;
 
 /** Shows the poll that ought to have returned a message which no poll returned, and its answer. */
@@ -56,15 +56,20 @@ public final class UnseenExplainer {
         return op.f().equals("poll") && !op.isInvoke() && run.history.invocationOf(op).index() > send.index();
     }
 
-    /** @param ofFailure gives the advice for a poll that failed */
-    public Story tell(Story usual, Function<Op, Hint> ofFailure) {
-        Optional<Op> last = polls.isEmpty() ? run.history.clientOps().filter(this::isLaterPoll).reduce((_, op) -> op)
+    /** The last poll that should have returned the message. */
+    public Optional<Op> lastPoll() {
+        return polls.isEmpty() ? run.history.clientOps().filter(this::isLaterPoll).reduce((_, op) -> op)
                 : Optional.of(polls.getLast().end);
+    }
+
+    /** @param ofFailure gives the advice for a poll that failed */
+    public Explanation tell(Explanation usual, Function<Op, Hint> ofFailure) {
+        Optional<Op> last = lastPoll();
         if (last.isEmpty()) {
             return usual;
         }
         Op poll = last.get();
-        Story story = usual.withOperations(List.of(poll, send));
+        Explanation story = usual.withOperations(List.of(poll, send));
         if (!poll.isOk()) {
             return story.and(List.of("Messages in a failed poll do not count. One such poll was that of %s%s."
                     .formatted(run.clients().at(poll), Phrases.because(poll)))).withHint(ofFailure.apply(poll));

@@ -4,19 +4,19 @@ import module java.base;
 import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Phrases;
+import bench.finding.Frame;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.net.Exit;
 import bench.node.NodeFailure;
-import bench.node.stack.Frame;
+import bench.report.explain.Explanation;
 import bench.report.explain.Hint;
 import bench.report.explain.Run;
-import bench.report.explain.Story;
+import bench.run.log.LoggedMistakes;
+import bench.run.log.SourceLocation;
 
 /** Tells why a node broke the test: the exception in its log, and the last message that it got before. */
 public final class CrashExplainer implements Journal {
-
-    /** What the simulator says of a script that threw an exception. */
-    private static final Pattern WITH_CAUSE = Pattern.compile("exited with status \\d+: (.+)", Pattern.DOTALL);
 
     /** How a program reports an error that is no exception, as Rust does when main returns one. */
     private static final Pattern ERROR = Pattern.compile("\\S+ s {2}((?i:error|fatal): .*)");
@@ -39,14 +39,14 @@ public final class CrashExplainer implements Journal {
     }
 
     /** @param log the last lines of the node's log */
-    public static Story tell(NodeFailure broken, Run run, List<String> log) {
+    public static Explanation tell(NodeFailure broken, Run run, List<String> log) {
         return broken.kind().isRunaway() ? RunawayExplainer.explain(broken, run)
                 : new CrashExplainer(broken, run).tell(log);
     }
 
     /** The stack trace at the end of a crashed node's log, innermost first; empty if the node did not crash. */
-    public static List<Frame> loggedStack(Story story, NodeFailure broken) {
-        return hasExited(broken) ? SourceLocation.stackIn(String.join("\n", story.clues().log())) : List.of();
+    public static List<Frame> loggedStack(Explanation story, NodeFailure broken) {
+        return hasExited(broken) ? SourceLocation.stackIn(String.join("\n", story.log())) : List.of();
     }
 
     /** Whether the node has ended by itself. */
@@ -75,17 +75,13 @@ public final class CrashExplainer implements Journal {
 
     /** A node that has ended, or logged its exception, still gets messages until its end is noticed. */
     private boolean isBefore(long nanos) {
-        return ended.isEmpty() && nanos <= broken.exitNanos().orElse(Long.MAX_VALUE)
+        return ended.isEmpty() && nanos <= broken.exit().map(Exit::nanos).orElse(Long.MAX_VALUE)
                 && (thrown.isEmpty() || nanos <= thrown.get().nanos());
     }
 
     private static Optional<String> errorIn(List<String> log) {
         return log.reversed().stream().map(ERROR::matcher).filter(Matcher::matches).findFirst()
                 .map(error -> Phrases.plain(error.group(1)));
-    }
-
-    private boolean hasOnlyStatus() {
-        return broken.reason().matches("exited with status \\d+");
     }
 
     /** What Go's {@code log.Fatal} and a shell print before they exit looks like any other line. */
@@ -95,19 +91,19 @@ public final class CrashExplainer implements Journal {
                 .map(Phrases::plain);
     }
 
-    private Story tell(List<String> log) {
-        Matcher withCause = WITH_CAUSE.matcher(broken.reason());
-        Optional<String> cause = withCause.matches() ? Optional.of(withCause.group(1))
-                : thrown.map(exception -> Phrases.plain(exception.text())).or(() -> errorIn(log));
+    private Explanation tell(List<String> log) {
+        Optional<String> cause = broken.exit().flatMap(Exit::cause)
+                .or(() -> thrown.map(exception -> Phrases.plain(exception.text()))).or(() -> errorIn(log));
         List<String> lines = new ArrayList<>();
         boolean hasCrashed = ended.isPresent() && hasExited(broken);
         if (hasCrashed && cause.isPresent()) {
             lines.add("%s crashed: %s".formatted(broken.node(), cause.get()));
-            lines.add("It %s at %s.".formatted(broken.reason().replaceFirst("(?s): .*", ""),
+            lines.add("It %s at %s.".formatted(broken.exit().orElseThrow().how(),
                     Times.seconds(thrown.map(LoggedMistakes.Thrown::nanos).orElse(ended.getAsLong()))));
         } else {
-            lines.add(broken.node() + " " + broken.reason() + lastLine(log).filter(_ -> hasOnlyStatus())
-                    .map(" after it logged: "::concat).orElse(""));
+            Optional<String> said = broken.exit().filter(Exit::isUnexplained).isPresent() ? lastLine(log)
+                    : Optional.empty();
+            lines.add(broken.node() + " " + broken.reason() + said.map(" after it logged: "::concat).orElse(""));
             cause.ifPresent(exception -> lines.add("It had logged: " + exception));
         }
         if (last != null) {
@@ -122,7 +118,7 @@ public final class CrashExplainer implements Journal {
         List<String> hint = new ArrayList<>(LoggedMistakes.cause(whole).stream().toList());
         SourceLocation.in(whole).or(() -> SourceLocation.in(broken.reason()))
                 .ifPresent(place -> hint.addAll(Hint.named("place", place.line(), place.file()).lines()));
-        return new Story(lines, hint, List.of(),
-                new Story.Clues("", last == null ? List.of() : List.of(last.id()), log));
+        return new Explanation(broken.toFinding(), lines.getFirst(), lines, Hint.of(hint), "", log, List.of())
+                .withMessages(last == null ? List.of() : List.of(last.id()));
     }
 }

@@ -7,8 +7,9 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.net.Message;
 import bench.node.NodeFailure;
+import bench.report.explain.Explanation;
+import bench.report.explain.Hint;
 import bench.report.explain.Run;
-import bench.report.explain.Story;
 import bench.report.explain.Traffic;
 
 /** Explains a run that has exhausted its work budget, by what the busiest node sent most. */
@@ -38,7 +39,7 @@ final class RunawayExplainer implements Journal {
         this.failure = failure;
     }
 
-    static Story explain(NodeFailure failure, Run run) {
+    static Explanation explain(NodeFailure failure, Run run) {
         RunawayExplainer explainer = new RunawayExplainer(failure);
         run.replay(explainer);
         return explainer.story();
@@ -76,7 +77,7 @@ final class RunawayExplainer implements Journal {
         }
     }
 
-    private Story story() {
+    private Explanation story() {
         Optional<String> type = mostFrequent(countsByType);
         Optional<Forward> circulating = mostFrequent(forwards).filter(each -> forwards.get(each) > MAX_FORWARDS);
         List<String> lines = new ArrayList<>(List.of(failure.node() + " " + failure.reason(),
@@ -88,8 +89,8 @@ final class RunawayExplainer implements Journal {
                 "It received the same body and passed it on to %s %,d times: %s", each.dest, forwards.get(each),
                 Printable.brief(each.body))));
         List<Long> example = type.map(examplesByType::get).map(Event.Send::id).stream().toList();
-        return new Story(lines, List.of(hint(circulating.isPresent())), List.of(),
-                new Story.Clues("", example, List.of()));
+        return new Explanation(failure.toFinding(), lines.getFirst(), lines,
+                Hint.of(List.of(hint(circulating.isPresent())))).withMessages(example);
     }
 
     private static <T> Optional<T> mostFrequent(Map<T, Integer> counts) {

@@ -7,9 +7,9 @@ import bench.check.linear.RegisterCall;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.history.format.Json;
+import bench.report.explain.Explanation;
 import bench.report.explain.Hint;
 import bench.report.explain.Run;
-import bench.report.explain.Story;
 
 /** Explains a cas that succeeded although the register cannot have held the value that it expected. */
 public final class CasExplainer {
@@ -21,7 +21,7 @@ public final class CasExplainer {
     }
 
     /** Tells an outdated value from one that no client wrote. Empty if the violation does not end with a cas. */
-    public static Optional<Story> explain(Story usual, Violation violation, Run run) {
+    public static Optional<Explanation> explain(Explanation usual, Violation violation, Run run) {
         Op cas = violation.operations().getLast();
         if (!cas.f().equals("cas") || !cas.isOk()) {
             return Optional.empty();

@@ -13,9 +13,9 @@ import bench.history.Op;
 import bench.history.OpError;
 import bench.history.format.EdnMap;
 import bench.history.format.Json;
+import bench.report.explain.Explanation;
 import bench.report.explain.Hint;
 import bench.report.explain.Run;
-import bench.report.explain.Story;
 import bench.report.explain.trace.Delivery;
 import bench.report.explain.trace.VersionTrace.Version;
 
@@ -64,7 +64,7 @@ public final class FailedWriteExplainer {
     }
 
     /** The story of the broken promise; empty if there is none, or if nobody can tell. */
-    public Optional<Story> tell(Story usual) {
+    public Optional<Explanation> tell(Explanation usual) {
         List<Op> failed = events.reversed().stream().filter(op -> op.isInvoke() && !op.f().equals("read"))
                 .map(run.history::completionOf).filter(op -> op.isFail()
                         && op.error() instanceof OpError.Reply(int code, _) && !ABOUT_VALUES.contains(code)).toList();
@@ -73,7 +73,7 @@ public final class FailedWriteExplainer {
                         .map(op -> tell(usual, op));
     }
 
-    private Story tell(Story usual, Op failed) {
+    private Explanation tell(Explanation usual, Op failed) {
         Op stuck = events.getLast();
         Object value = RegisterCall.of(failed).left();
         OpError.Reply error = (OpError.Reply) failed.error();
@@ -90,8 +90,8 @@ public final class FailedWriteExplainer {
                         stuck.f().equals("read") ? "read" : "found", Times.seconds(stuck.time())),
                 "But at %s %s answered with error %s (%s), which promises that nothing has changed.".formatted(
                         Times.seconds(failed.time()), node, error.code(), Phrases.plain(error.text())));
-        return new Story(text, Hint.named("wrong-promise"), List.of(failed.index(), stuck.index()),
-                new Story.Clues(usual.clues().value(), passedOn.map(Delivery::id).stream().toList(), List.of()));
+        return usual.withText(text).withHint(Hint.named("wrong-promise")).withOperations(List.of(failed, stuck))
+                .withMessages(passedOn.map(Delivery::id).stream().toList());
     }
 
     /** The message by which a node told another one of a request that it then refused. */

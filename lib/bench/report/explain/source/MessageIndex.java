@@ -1,6 +1,7 @@
 package bench.report.explain.source;
 
 import module java.base;
+import bench.engine.replay.RecordedStacks;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;

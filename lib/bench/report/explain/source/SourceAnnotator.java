@@ -2,11 +2,12 @@ package bench.report.explain.source;
 
 import module java.base;
 import bench.base.text.Printable;
+import bench.engine.replay.RecordedStacks;
+import bench.finding.Frame;
 import bench.history.Journal;
 import bench.net.Service;
-import bench.node.stack.Frame;
+import bench.report.explain.Explanation;
 import bench.report.explain.SourceExcerpt;
-import bench.report.explain.Story;
 import bench.report.explain.source.HandlerFinder.Block;
 import bench.report.explain.source.MessageIndex.Sent;
 import bench.report.explain.source.SourceFiles.Line;
@@ -60,10 +61,10 @@ public final class SourceAnnotator {
     }
 
     /** Returns the explanations with their excerpts. None points to a line that is already shown. */
-    public List<Story> annotate(List<Story> stories) {
+    public List<Explanation> annotate(List<Explanation> stories) {
         List<SourceExcerpt> quoted = new ArrayList<>();
-        List<Story> annotated = new ArrayList<>();
-        for (Story story : stories) {
+        List<Explanation> annotated = new ArrayList<>();
+        for (Explanation story : stories) {
             List<SourceExcerpt> excerpts = new ArrayList<>();
             for (SourceExcerpt excerpt : Stream.of(causes, loggedErrors(story), candidates(story))
                     .flatMap(List::stream).toList()) {
@@ -78,7 +79,7 @@ public final class SourceAnnotator {
     }
 
     /** Each excerpt takes an empty line and its sentence besides its code. */
-    private static boolean fits(Story story, List<SourceExcerpt> shown, SourceExcerpt next) {
+    private static boolean fits(Explanation story, List<SourceExcerpt> shown, SourceExcerpt next) {
         int lines = Stream.concat(shown.stream(), Stream.of(next)).mapToInt(each -> 2 + each.code().size()).sum();
         return shown.size() < MIN_EXCERPTS || story.text().size() + story.hint().size() + lines <= MAX_LINES;
     }
@@ -102,17 +103,19 @@ public final class SourceAnnotator {
                 busiest.getKey(), 2, 1, List.of(), List.of())).stream().toList();
     }
 
-    private List<SourceExcerpt> candidates(Story story) {
-        List<SourceExcerpt> ofMessages = story.clues().messages().stream().flatMap(id -> messages.message(id).stream())
+    private List<SourceExcerpt> candidates(Explanation story) {
+        List<SourceExcerpt> ofMessages = story.finding().messages().stream()
+                .flatMap(id -> messages.message(id).stream())
                 .flatMap(this::senderAndReceiver).toList();
         // A message to or from a service has a line on one side only, which may be in a general client function.
         return ofMessages.stream().map(SourceExcerpt::text).distinct().count() > 1 ? ofMessages
-                : Stream.concat(ofMessages.stream(), story.operations().stream().flatMap(this::ofOperation)).toList();
+                : Stream.concat(ofMessages.stream(), story.finding().operations().stream().flatMap(this::ofOperation))
+                        .toList();
     }
 
     /** The line with the wording of each error that the explanation quotes from a log, if only one line has it. */
-    private List<SourceExcerpt> loggedErrors(Story story) {
-        return story.clues().errors().stream()
+    private List<SourceExcerpt> loggedErrors(Explanation story) {
+        return story.finding().fact("logged-errors", String.class).orElse("").lines()
                 .map(error -> files.lines().filter(line -> WORDING.matcher(files.text(line)).results()
                         .anyMatch(literal -> error.contains(literal.group(1)))).toList())
                 .filter(lines -> lines.size() == 1).map(List::getFirst)

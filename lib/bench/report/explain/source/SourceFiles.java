@@ -1,8 +1,11 @@
 package bench.report.explain.source;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.text.Printable;
-import bench.node.stack.Frame;
+import bench.finding.Frame;
+import bench.program.Program;
+import bench.program.java.Sources;
 import bench.report.explain.SourceExcerpt;
 
 /** The source files of the program under test. It tells them from those of libraries, and quotes from them. */
@@ -148,5 +151,11 @@ public final class SourceFiles {
                 .map(text -> text.length() <= MAX_COLUMNS ? text : text.substring(0, MAX_COLUMNS) + "…")
                 .map(Printable::text).toList();
         return new SourceExcerpt(sentence, name(line.file), line.number, first, code, messages, operations);
+    }
+
+    /** The files of a program in the working directory. */
+    public static SourceFiles of(Program program, Context context) {
+        return new SourceFiles(program instanceof Program.JavaFile ? Sources.mentionedBy(program.file(), context)
+                : program.files(), context.absoluteFolder());
     }
 }

@@ -9,10 +9,10 @@ import bench.history.Event;
 import bench.history.Op;
 import bench.history.format.Json;
 import bench.net.Message;
+import bench.report.explain.Explanation;
 import bench.report.explain.Hint;
 import bench.report.explain.RootCause;
 import bench.report.explain.Run;
-import bench.report.explain.Story;
 import bench.report.explain.trace.Delivery;
 import bench.report.explain.trace.Retries;
 import bench.report.explain.trace.VersionTrace.Version;
@@ -70,7 +70,7 @@ public final class DivergedReplicasExplainer {
         }
     }
 
-    public Story tell(Story usual) {
+    public Explanation tell(Explanation usual) {
         Map<String, List<String>> nodes = values.keySet().stream()
                 .collect(Collectors.groupingBy(values::get, LinkedHashMap::new, Collectors.toList()));
         if (nodes.size() < 2) {
@@ -88,11 +88,11 @@ public final class DivergedReplicasExplainer {
         TxnFormatter words = new TxnFormatter(run, txns, step -> !step.isRead() && step.key().equals(key)
                 && List.of(most, other).contains(Json.write(step.value())));
         nodes.keySet().retainAll(List.of(most, other)); // the story is about these
-        Story story = usual.withText(List.of(title(nodes))).withOperations(txns).and(words.sentences());
+        Explanation story = usual.withText(List.of(title(nodes))).withOperations(txns).and(words.sentences());
         return cause(nodes.get(most).getFirst(), most, nodes.get(other).getFirst(), other)
                 .map(cause -> story.and(cause.lines())
                         .withHint(cause.hint() == null ? usual.advice() : Hint.named(cause.hint()))
-                        .withClues(new Story.Clues(usual.clues().value(), cause.messages(), List.of())))
+                        .withMessages(cause.messages()))
                 .orElse(story);
     }
 

@@ -6,10 +6,10 @@ import bench.check.Anomaly;
 import bench.check.Violation;
 import bench.check.elle.Mop;
 import bench.history.Op;
+import bench.report.explain.Explanation;
 import bench.report.explain.Hint;
 import bench.report.explain.RootCause;
 import bench.report.explain.Run;
-import bench.report.explain.Story;
 import bench.report.explain.register.FailedWriteExplainer;
 import bench.report.explain.trace.VersionTrace.Version;
 
@@ -46,7 +46,7 @@ public final class TxnAnomalyExplainer {
                 txns.stream().filter(Op::isFail).flatMap(TxnAnomalyExplainer::firstWrite));
     }
 
-    public Story tell(Story usual) {
+    public Explanation tell(Explanation usual) {
         Anomaly anomaly = Anomaly.named(violation.anomaly());
         String[] claims = usual.title().replace(anomaly.describe(), "").split(": ", 2);
         if (anomaly.meaning() == null || claims.length < 2) {
@@ -70,11 +70,11 @@ public final class TxnAnomalyExplainer {
             usual.lines().stream().filter(line -> cause.isEmpty() && !DESCRIPTION.matcher(line).matches())
                     .map(this::renamed).forEach(text::add);
         }
-        Story story = missed.filter(MissedWrite::isInPart).map(each -> List.of(each.writer(), each.reader()))
+        Explanation story = missed.filter(MissedWrite::isInPart).map(each -> List.of(each.writer(), each.reader()))
                 .map(usual::withOperations).orElse(usual).withText(text);
         return cause.map(found -> story.and(found.lines())
                 .withHint(found.hint() == null ? usual.advice() : Hint.named(found.hint()))
-                .withClues(new Story.Clues("", found.messages(), List.of()))).orElse(story);
+                .withValue("").withMessages(found.messages())).orElse(story);
     }
 
     /** A node failed a transaction that another node had got, and so could not know whether it would happen. */

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.net.Exit;
 import bench.node.NodeFailure;
 import bench.node.NodeFailure.Kind;
-import bench.report.explain.Stories;
-import bench.report.explain.Story;
+import bench.report.explain.Explanation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,9 +19,14 @@ class CrashExplainerTest {
     private static final List<String> LOG = List.of("0.002 s  KeyError: 'value'");
 
     /** n1 gets a message at 1 ms, and another one before anybody sees that it has ended. */
-    private static Story story(Kind kind, String reason, String... logged) {
-        return new Stories("broadcast", Histories.of(), journal -> play(journal, logged))
-                .tell(new NodeFailure(kind, "n1", reason), LOG);
+    private static Explanation story(NodeFailure failure, String... logged) {
+        return new Explainer("broadcast", Histories.of(), journal -> play(journal, logged))
+                .tell(failure, LOG);
+    }
+
+    private static NodeFailure exit(int status, String... cause) {
+        Exit exit = new Exit(5 * MILLI, status, true, Stream.of(cause).findFirst());
+        return new NodeFailure("n1", exit.describe(), Optional.of(exit));
     }
 
     private static void play(Journal journal, String... logged) {
@@ -41,26 +46,27 @@ class CrashExplainerTest {
 
     @Test
     void theExceptionIsTheTitleAndTheLastMessageBeforeItIsMarked() {
-        Story story = story(Kind.CRASH, "exited with status 1", "Traceback (most recent call last):",
+        Explanation story = story(exit(1), "Traceback (most recent call last):",
                 "  File \"node.py\", line 20, in <module>", "KeyError: 'value'");
         assertEquals(List.of("n1 crashed: KeyError: 'value'", "It exited with status 1 at 0.002 s.",
                 "The last message before the crash came from n0 at 0.001 s: {\"type\":\"news\"}",
                 "n2 crashed, too."), story.text());
-        assertEquals(new Story.Clues("", List.of(0L), LOG), story.clues());
+        assertEquals(List.of(0L), story.finding().messages());
+        assertEquals(LOG, story.log());
     }
 
     @Test
     void aReasonThatHasTheExceptionIsToldInTheSameWay() {
         assertEquals(List.of("n1 crashed: IllegalStateException: boom at node.java:9",
                 "It exited with status 1 at 0.005 s."),
-                story(Kind.CRASH, "exited with status 1: IllegalStateException: boom at node.java:9")
+                story(exit(1, "IllegalStateException: boom at node.java:9"))
                         .text().subList(0, 2));
     }
 
     @Test
     void withoutAnExceptionTheLastLineOfTheLogIsInTheTitle() {
-        Stories stories = new Stories("kafka", Histories.of(), CrashExplainerTest::play);
-        NodeFailure exit = new NodeFailure(Kind.CRASH, "n1", "exited with status 1");
+        Explainer stories = new Explainer("kafka", Histories.of(), CrashExplainerTest::play);
+        NodeFailure exit = exit(1);
         assertEquals("n1 exited with status 1 after it logged: token too long",
                 stories.tell(exit, List.of("0.002 s  2033/05/18 03:33:50 token too long")).title());
         assertEquals("n1 exited with status 1",
@@ -69,7 +75,7 @@ class CrashExplainerTest {
 
     @Test
     void aNodeThatWasKilledForAFloodDidNotCrash() {
-        Story story = story(Kind.OVERLOAD, "got too many messages",
+        Explanation story = story(new NodeFailure(Kind.OVERLOAD, "n1", "got too many messages"),
                 "Traceback (most recent call last):", "KeyError: 'value'");
         assertEquals(List.of("n1 got too many messages", "It had logged: KeyError: 'value'",
                 "The last message that it received came from n0 at 0.001 s: {\"type\":\"news\"}"), story.text());
@@ -90,22 +96,23 @@ class CrashExplainerTest {
         "Unhandled exception. System.Exception: no\n   at Node.Handle() in /home/me/node.cs:line 20",
         "no at node.pl line 20."})
     void theNextStepIsTheLineThatTheLogNames(String log) {
-        Story story = new Stories("broadcast", Histories.of(), journal -> play(journal))
-                .tell(new NodeFailure(Kind.CRASH, "n1", "exited with status 1"), log.lines().toList());
+        Explanation story = new Explainer("broadcast", Histories.of(), journal -> play(journal))
+                .tell(exit(1), log.lines().toList());
         assertTrue(story.hint().getLast().matches("Begin with line 20 of node\\.\\S+: that is where it failed\\."),
                 story.hint().toString());
     }
 
     @Test
     void anErrorThatIsNoExceptionIsTheTitleToo() {
-        assertEquals("n1 crashed: Error: bad input", new Stories("broadcast", Histories.of(), journal -> play(journal))
-                .tell(new NodeFailure(Kind.CRASH, "n1", "exited with status 1"),
+        assertEquals("n1 crashed: Error: bad input",
+                new Explainer("broadcast", Histories.of(), journal -> play(journal))
+                .tell(exit(1),
                         List.of("0.002 s  Error: bad input")).title());
     }
 
     @Test
     void aNodeThatSaysNothingIsToldByItsEnd() {
-        assertEquals("n1 exited with status 3", new Stories("broadcast", Histories.of(), CrashExplainerTest::play)
-                .tell(new NodeFailure(Kind.CRASH, "n1", "exited with status 3"), List.of()).brief());
+        assertEquals("n1 exited with status 3", new Explainer("broadcast", Histories.of(), CrashExplainerTest::play)
+                .tell(exit(3), List.of()).brief());
     }
 }

@@ -1,0 +1,71 @@
+package bench.cli.print;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.term.StatusLine;
+import bench.base.term.StatusLine.ProgressBar;
+import bench.base.term.TerminalStream;
+import bench.base.term.WaitNotice;
+import bench.base.text.Nouns;
+import bench.verify.TestEvent;
+import bench.verify.TestListener;
+
+/** Shows the step of a test that is under way: in a status line, or now and then in a pipe. */
+public final class ProgressPrinter implements TestListener {
+
+    private static final long SECOND_NANOS = 1_000_000_000;
+    private static final int QUIET_SECONDS_IN_A_PIPE = 10;
+
+    private final Context context;
+    private final TerminalStream out;
+    private final StatusLine line;
+    private OptionalLong nextLineNanos = OptionalLong.empty();
+    private Optional<Search> search = Optional.empty();
+
+    /** The notice stands in for the bar while no run ends, and in a pipe. */
+    private record Search(ProgressBar bar, WaitNotice notice) { }
+
+    public ProgressPrinter(Context context) {
+        this.context = context;
+        this.out = context.out();
+        this.line = new StatusLine(out);
+    }
+
+    @Override
+    public void on(TestEvent event) {
+        switch (event) {
+            case TestEvent.Running running -> running(running);
+            case TestEvent.Searching(long runs, int maxRuns, int failures) -> search.ifPresentOrElse(begun -> {
+                begun.notice.postpone();
+                begun.bar.update(runs, failures);
+            }, () -> search = Optional.of(new Search(new ProgressBar(out, maxRuns, "runs"),
+                    WaitNotice.of(context.err(), "searching with randomized runs"))));
+            case TestEvent.Shrinking(long operations, int runs) -> line.show(() ->
+                    "Shrinking: %s, %s".formatted(Nouns.count(operations, "operation"), Nouns.count(runs, "run")));
+            case TestEvent.Idle _ -> clear();
+            default -> { }
+        }
+    }
+
+    private void running(TestEvent.Running running) {
+        long now = System.nanoTime();
+        if (nextLineNanos.isEmpty()) {
+            nextLineNanos = OptionalLong.of(now + SECOND_NANOS); // a short run needs no progress
+        } else if (now >= nextLineNanos.getAsLong()) {
+            nextLineNanos = OptionalLong.of(now + (out.isTerminal() ? 1 : QUIET_SECONDS_IN_A_PIPE) * SECOND_NANOS);
+            String text = "%4d s  %s".formatted(running.seconds(), running.phase());
+            if (out.isTerminal()) {
+                line.show(() -> text);
+            } else {
+                out.println(text);
+            }
+        }
+    }
+
+    void clear() {
+        search.ifPresent(begun -> begun.notice.close());
+        search = Optional.empty();
+        nextLineNanos = OptionalLong.empty();
+        line.clear();
+    }
+}

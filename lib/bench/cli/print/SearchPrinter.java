@@ -1,0 +1,101 @@
+package bench.cli.print;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.term.TerminalStream;
+import bench.base.text.Nouns;
+import bench.finding.Code;
+import bench.finding.Finding;
+import bench.program.ShellWords;
+import bench.report.explain.FindingText;
+import bench.run.TestOptions;
+import bench.run.result.RunResult;
+import bench.scenario.CommandWriter;
+import bench.search.swarm.SwarmResult;
+import bench.verify.Counterexample;
+import bench.verify.SearchResult;
+import bench.verify.TestEvent;
+import bench.verify.TestSpec;
+
+/** Prints what the search of a test has found. */
+record SearchPrinter(Context context, TestSpec spec) {
+
+    void print(SearchResult result, boolean afterOfficialRun) {
+        TerminalStream out = context.out();
+        if (result.swarm().isPresent()) {
+            out.println("Search      %s; --search-seed %d repeats it".formatted(
+                    Nouns.count(result.runs(), "randomized run"), result.seed()));
+            result.error().ifPresentOrElse(error -> out.println(out.bad((afterOfficialRun
+                    ? "✗ Passed the official run, but not the search: " : "✗ Before the official run: ")
+                    + FindingText.of(error).label())), () -> passed(result.swarm().get(), afterOfficialRun));
+        }
+        RacePrinter races = new RacePrinter(context);
+        boolean areHarmful = result.error().filter(error -> error.is(Code.HARMFUL_RACE)).isPresent();
+        result.races().ifPresent(areHarmful ? races::printHarmful : races::print);
+        result.remembered().ifPresent(this::remembered);
+    }
+
+    private void passed(SwarmResult result, boolean afterOfficialRun) {
+        TerminalStream out = context.out();
+        result.suspect().ifPresent(suspect -> out.println("Repeat      " + command(suspect.run().test())));
+        result.evidence().map(warning -> FindingText.of(warning).label()).ifPresentOrElse(
+                why -> out.println(out.doubtful(
+                        (afterOfficialRun ? "! Passed the official run, but may have a bug: " : "! ") + why)),
+                () -> out.println(out.good(afterOfficialRun
+                        ? "✓ Valid, also in " + Nouns.count(result.valid(), "randomized run")
+                        : "✓ Valid in " + Nouns.count(result.valid(), "simulated run"))));
+        if (result.unjudged() > result.givenUp()) {
+            out.println("Note        %s had no verdict, because the history gave the checker too little to check"
+                    .formatted(Nouns.count(result.unjudged() - result.givenUp(), "more run")));
+        }
+        if (result.givenUp() > 0) {
+            out.println("Note        %s had no verdict, because the simulator gave up"
+                    .formatted(Nouns.count(result.givenUp(), "more run")));
+        }
+    }
+
+    private void remembered(Finding finding) {
+        TerminalStream out = context.out();
+        String label = FindingText.of(finding).label();
+        Optional<Path> file = finding.fact("file", Path.class).map(context::shown);
+        if (finding.is(Code.REMEMBERED_RUN_FAILS)) {
+            out.println(out.bad("✗ " + label + ": ") + file.orElseThrow());
+        } else if (finding.is(Code.REMEMBERED_SCENARIO_FAILS)) {
+            out.println(out.doubtful("! Passed the official run, but may have a bug: " + label));
+            new CounterexamplePrinter(context).stored(file.orElseThrow(), spec.bin());
+        } else if (finding.is(Code.REMEMBERED_RUN_UNDECIDED)) {
+            out.println(out.doubtful("! Maybe not fixed: " + label) + ". It stays in " + file.orElseThrow());
+        } else {
+            out.println(out.good("✓ " + label));
+        }
+    }
+
+    void print(TestEvent.Shrunk event) {
+        CounterexamplePrinter printer = new CounterexamplePrinter(context);
+        Counterexample small = event.counterexample();
+        RunResult original = small.original();
+        boolean isRepeated = small.isShownBy(event.replay().run());
+        small.shrunk().ifPresent(printer::shrunk);
+        if (!isRepeated) {
+            printer.notRepeated(original.cause(), "different");
+        }
+        new Summary(context).print(event.replay());
+        if (original.cause().isOnlyLimits() && !original.test().limits().equals(spec.options().limits())) {
+            printer.metrics(original, spec.options().limits());
+        }
+        if (event.isRace()) {
+            printer.race();
+        }
+        context.out().println((small.test().hasPlan() ? "Before it was shrunk:  " : "Repeat      ")
+                + command(original.test()));
+        if (isRepeated && small.mayBeSmaller()) {
+            context.out().println("With --shrink, that command takes more time to make it smaller.");
+        }
+    }
+
+    /** The command that repeats a randomized run. */
+    private String command(TestOptions test) {
+        return "maelstrom "
+                + ShellWords.join(CommandWriter.write(test, true, List.of("--bin", spec.bin()), spec.args()));
+    }
+}

@@ -1,0 +1,187 @@
+package bench.cli.print;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.term.TerminalStream;
+import bench.base.text.Nouns;
+import bench.base.text.Printable;
+import bench.check.Status;
+import bench.check.Verdict;
+import bench.engine.jepsen.JepsenEngine;
+import bench.finding.Finding;
+import bench.history.format.EdnMap;
+import bench.report.RunReport;
+import bench.report.RunSummary;
+import bench.report.StoredRun;
+import bench.report.explain.Explanations;
+import bench.run.result.Figures;
+import bench.run.result.Judge;
+import bench.run.result.Reason;
+import bench.run.result.RunResult;
+
+/** Prints the result of a test for somebody who may have to fix a node: verdict, explanations, metrics, files. */
+public final class Summary {
+
+    /** The report lists all faults. */
+    private static final int MAX_FAULTS = 3;
+
+    /** The names of figures and their blanks. */
+    private static final int LABEL = 12;
+
+    private final Context context;
+    private final TerminalStream out;
+
+    public Summary(Context context) {
+        this.context = context;
+        this.out = context.out();
+    }
+
+    /** Prints a run, without the closing line. */
+    public void print(RunReport report) {
+        RunResult run = report.run();
+        if (run.upstream().isPresent()) {
+            addToUpstream(report, run.upstream().get());
+            return;
+        }
+        out.println("\n" + (run.isRunaway() ? out.bad("✗ The nodes never come to rest") : verdict(run.reason())));
+        findings(report);
+        if (run.failure().isEmpty()) {
+            figures(run, run.verdicts(), report);
+        }
+        notesAndFiles(report);
+    }
+
+    /** Prints what the bench adds to upstream Maelstrom's output. */
+    private void addToUpstream(RunReport report, RunResult.Upstream upstream) {
+        if (upstream.ending() == Status.REFUSED) {
+            out.println("The installed Maelstrom refuses this test; --engine sim has all faults.");
+        }
+        if (report.run().store().isEmpty()) {
+            report.findings().errors().forEach(error -> out.println(error.title()));
+            return;
+        }
+        if (JepsenEngine.isQuiet(report.run().test())) {
+            file("Log", report.folder().resolve(JepsenEngine.LOG));
+        }
+        if (RunReport.hasJournal(report.run())) {
+            findings(report);
+            Optional.ofNullable(Figures.of(upstream.results()).msgsPerOp())
+                    .ifPresent(perOperation -> messages(perOperation, "", report));
+            notesAndFiles(report);
+        } else if (upstream.ending() == Status.BROKEN) {
+            broken(report.findings(), report.folder());
+        } else {
+            report.findings().with(Finding.Severity.NOTE).forEach(note -> note(note.title()));
+        }
+        limits(upstream.limits());
+    }
+
+    /** Prints why upstream Maelstrom has given up: it buries that under a stack trace. */
+    private void broken(Explanations findings, Path folder) {
+        out.println("\n" + verdict(Reason.broken()));
+        new FindingPrinter(out).print(findings);
+        out.println();
+        file("Results", folder);
+        file("Logs", folder.resolve("node-logs"));
+    }
+
+    /** Prints all warnings of a test in one line, where scripts find them, too. */
+    public void warning(Explanations findings) {
+        if (!findings.warning().isEmpty()) {
+            out.println(out.doubtful(out.fitted("Warning     " + Printable.text(findings.warning()), LABEL)));
+        }
+    }
+
+    private void findings(RunReport report) {
+        new FindingPrinter(out).print(report.findings());
+        out.println();
+        List<String> faults = report.stories().faults();
+        int room = report.run().ending() == Status.VALID ? 1 : MAX_FAULTS;
+        List<String> lines = new ArrayList<>(faults.stream().limit(room).toList());
+        if (faults.size() > room) {
+            lines.add("%s; %d more in the report".formatted(lines.removeLast(), faults.size() - room));
+        }
+        figure("Faults", lines);
+    }
+
+    private void notesAndFiles(RunReport report) {
+        report.findings().with(Finding.Severity.NOTE).forEach(note -> note(note.title()));
+        if (Files.notExists(report.folder())) {
+            return;
+        }
+        long lines = report.stories().run.log.lineCount();
+        if (lines > 0) {
+            figure("Logs", List.of("the nodes printed %s: see %s, or add --log-stderr".formatted(
+                    Nouns.count(lines, "line"), context.shown(report.folder().resolve("node-logs")))));
+        }
+        file("Report", report.folder().resolve("report.html"));
+        file("Results", report.folder());
+    }
+
+    private void file(String name, Path file) {
+        out.printf("%-11s %s%n", name, context.shown(file));
+    }
+
+    /** Fly.io's limits and what was reached. */
+    private void limits(Verdict limits) {
+        limits.details().forEach((name, pair) -> figure("Limit", List.of("%s %s%s".formatted(name.name(),
+                Figures.digits(EdnMap.of(pair), "reached"), limit(limits, name.name(), "")))));
+        limits.complaints().forEach(complaint -> out.println(out.bad("✗ " + complaint)));
+    }
+
+    /** Such as {@code ✗ Invalid: lost}, in the names of the anomalies. */
+    private String verdict(Reason reason) {
+        return switch (reason.ending()) {
+            case VALID -> out.good("✓ Valid");
+            case UNKNOWN -> out.doubtful("? No verdict");
+            case BROKEN -> out.bad("✗ The test broke");
+            default -> out.bad("✗ " + reason.essential().toString().replaceFirst("^i", "I"));
+        };
+    }
+
+    private void figures(RunResult outcome, Map<String, Verdict> verdicts, RunReport report) {
+        figure("Operations", List.of(Figures.OperationCounts.of(verdicts.get(Judge.STATS).fields()).describe()));
+        long operations = outcome.history().invocations().count();
+        Verdict limits = verdicts.get(Judge.LIMITS);
+        if (operations > 0) {
+            messages(outcome.stats().serverMessagesPerOp(operations), limit(limits, Judge.MSGS_PER_OP, ""), report);
+        }
+        Map<?, ?> latencies = Judge.stableLatencies(verdicts.get("workload"));
+        if (!latencies.isEmpty()) {
+            figure("Latency", List.of(("reads could be stale for: median %s ms%s, 95 %% %s ms, "
+                    + "at most %s ms%s").formatted(latencies.get(0.5), limit(limits, "median", " ms"),
+                    latencies.get(0.95), latencies.get(1), limit(limits, "max-latency", " ms"))));
+        }
+    }
+
+    /** Prints the messages for each operation, and what they were before the last change; and their bytes. */
+    private void messages(double perOperation, String limit, RunReport report) {
+        String before = new RunSummary(new StoredRun(report.folder())).messagesBefore(report.results())
+                .filter(figure -> figure + perOperation > 0)
+                .map(figure -> " (before: " + Figures.digits(figure) + ")").orElse("");
+        figure("Messages", Stream.concat(Stream.of(Figures.digits(perOperation)
+                + " server messages per operation" + limit + before),
+                report.stories().excess(perOperation).stream()).toList());
+        if (report.stories().bytesPerOperation() > 0) {
+            figure("Bytes", List.of(Figures.digits(report.stories().bytesPerOperation()) + " per operation"));
+        }
+    }
+
+    /** Prints what there is to say of this, a line each; only the first has the name in front. */
+    public void figure(String name, List<String> lines) {
+        for (int i = 0; i < lines.size(); i++) {
+            out.println(out.fitted("%-11s %s".formatted(i == 0 ? name : "", lines.get(i)), LABEL));
+        }
+    }
+
+    /** Such as {@code  (limit 30)}; empty if there is none. */
+    private static String limit(Verdict limits, String name, String unit) {
+        EdnMap pair = limits.fields().child(name);
+        return pair.isEmpty() ? "" : " (limit " + Figures.digits(pair, "limit") + unit + ")";
+    }
+
+    /** Prints a fact that the reader should know before trusting the verdict. */
+    public void note(String note) {
+        figure("Note", List.of(Printable.lines(note)));
+    }
+}

@@ -1,0 +1,119 @@
+package bench.cli.test;
+
+import module java.base;
+import bench.base.Context;
+import bench.check.Status;
+import bench.cli.print.CounterexamplePrinter;
+import bench.cli.print.ProgressPrinter;
+import bench.cli.print.WhyPrinter;
+import bench.engine.Engines;
+import bench.report.RunReport;
+import bench.run.TestOptions;
+import bench.run.result.Reason;
+import bench.run.storage.Store;
+import bench.scenario.Scenario;
+import bench.search.RecordedRun;
+import bench.search.shrink.ShrinkResult;
+import bench.verify.Investigation;
+import bench.verify.SearchResult;
+import bench.verify.TestResult;
+import bench.verify.TestRuns;
+import bench.verify.TestService.Prepared;
+import bench.verify.TestSpec;
+import bench.verify.WhyText;
+
+/** What {@code why}, {@code --shrink} and the searches over scenarios do with a failing run, and print about it. */
+final class FailingRun {
+
+    private static final String SHRUNK = "shrunk.scenario";
+    private static final String FAILING = "failing.scenario";
+
+    private final Context context;
+    private final TestSpec spec;
+    private final TestRuns runs;
+    private final Investigation investigation;
+    private final CounterexamplePrinter printer;
+
+    FailingRun(Engines engines, Prepared test) {
+        this.context = engines.context();
+        this.spec = test.spec();
+        this.runs = new TestRuns(engines, test, new ProgressPrinter(context));
+        this.investigation = new Investigation(runs);
+        this.printer = new CounterexamplePrinter(context);
+    }
+
+    /** Shrinks a stored run, and adds the smaller scenario to its folder. */
+    void shrink(Path folder) throws IOException {
+        RecordedRun run = investigation.record();
+        Reason cause = run.result().cause();
+        if (cause.isValid()) {
+            printer.notRepeated(Status.INVALID, cause);
+            return;
+        }
+        RunReport report = investigation.explain(smallest(run));
+        Scenario scenario = showScenario(report, cause);
+        printer.source(report.findings().errors());
+        if (runs.isRace(report)) {
+            printer.race();
+        }
+        keep(scenario, folder.resolve(SHRUNK));
+    }
+
+    /** Shows the scenario of a stored run, and adds it to its folder. */
+    void show(Path folder) throws IOException {
+        keep(showScenario(investigation.explain(spec.options()), investigation.record().result().reason()),
+                folder.resolve(FAILING));
+    }
+
+    /** Stores a run that has failed for this reason, and shows its scenario. */
+    void store(Reason reason) throws IOException, InterruptedException {
+        RunReport report = runs.explain(runs.simulate(spec.options()));
+        store(report, showScenario(report, reason), FAILING);
+    }
+
+    /** Finds the step at which the run went wrong, and stores the run as small as it can be. */
+    TestResult explain() throws IOException, InterruptedException {
+        RecordedRun run = investigation.record();
+        Reason cause = run.result().cause();
+        WhyPrinter.replayed(context.out(), spec.options(), cause);
+        TestResult result = runs.withoutRun();
+        if (!cause.isValid() && !cause.isOnlyLimits()) {
+            boolean isScenario = spec.options().hasPlan();
+            TestOptions small = isScenario ? run.scenario() : smallest(run);
+            RunReport report = runs.explain(runs.simulate(small));
+            Scenario scenario = isScenario ? new Scenario("", small, spec.args(), "") : showScenario(report, cause);
+            Investigation.DecisiveStep step = investigation.findDecisiveStep(small, run.result());
+            WhyPrinter.print(context.out(), step.answer(), step.steps());
+            printer.source(report.findings().errors());
+            WhyText.write(report.folder(), step.answer(), step.steps());
+            store(report, scenario, SHRUNK);
+            result = runs.resultOf(report);
+        }
+        return runs.finish(result.withEnding(cause.ending()), SearchResult.empty(spec.options().seed(), 0));
+    }
+
+    private TestOptions smallest(RecordedRun run) {
+        ShrinkResult shrunk = investigation.shrink(run);
+        printer.shrunk(shrunk);
+        return shrunk.after();
+    }
+
+    private Scenario showScenario(RunReport report, Reason expected) {
+        Scenario scenario = investigation.scenario(report);
+        printer.scenario(scenario, expected, report);
+        return scenario;
+    }
+
+    private void store(RunReport report, Scenario scenario, String name) throws IOException {
+        Path folder = report.folder();
+        keep(scenario, folder.resolve(name));
+        runs.store(report);
+        context.out().println("Report      " + context.shown(folder.resolve("report.html")));
+    }
+
+    private void keep(Scenario scenario, Path file) throws IOException {
+        Files.writeString(file, scenario.write());
+        Store.stamp(file.getParent());
+        printer.stored(file, spec.bin());
+    }
+}

@@ -1,0 +1,91 @@
+package bench.engine.replay;
+
+import module java.base;
+import bench.finding.Frame;
+import bench.history.Event;
+import bench.net.Cluster;
+import bench.net.StdoutLine;
+import bench.node.stack.StackListener;
+import bench.node.stack.ThreadState;
+
+/** Collects the stacks that the nodes of one run report, and matches them with the messages of its journal. */
+public final class RecordedStacks {
+
+    private final Map<Content, Deque<List<Frame>>> stacks = new HashMap<>();
+    private final Map<String, List<ThreadState>> threads = new TreeMap<>();
+    /** By node, the stack of the first line for each reason for which the network may refuse a line. */
+    private final Map<String, Map<String, List<Frame>>> firstLines = new HashMap<>();
+    private final Set<Long> confirmed = new HashSet<>();
+
+    /** What a line on stdout and a message in the journal have in common. */
+    private record Content(String src, String dest, String body) {
+    }
+
+    /** The listener for one start of a node. */
+    public StackListener listener(String node) {
+        return new StackListener() {
+            private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+            private List<Frame> frames;
+
+            @Override
+            public void wrote(byte[] bytes, List<Frame> stack, List<Frame> origin) {
+                for (byte next : bytes) {
+                    if (line.size() == 0) {
+                        frames = Stream.concat(stack.stream(), origin.stream()).toList();
+                    }
+                    if (next == '\n') {
+                        add(node, StdoutLine.parse(line.toString(StandardCharsets.UTF_8)), frames);
+                        line.reset();
+                    } else {
+                        line.write(next);
+                    }
+                }
+            }
+
+            @Override
+            public void threadsAtEnd(List<ThreadState> states) {
+                synchronized (RecordedStacks.this) {
+                    threads.put(node, states);
+                }
+            }
+        };
+    }
+
+    private synchronized void add(String node, StdoutLine line, List<Frame> frames) {
+        firstLines.computeIfAbsent(node, _ -> new HashMap<>())
+                .putIfAbsent(line.mistake() != null ? line.mistake() : Cluster.toNobody(line.dest()), frames);
+        if (line.mistake() == null) {
+            stacks.computeIfAbsent(new Content(line.src(), line.dest(), line.body().text()),
+                    _ -> new ArrayDeque<>()).add(frames);
+        }
+    }
+
+    /**
+     * Removes and returns the stack of a message, followed by its origin; empty if none was reported. Equal messages
+     * must be asked for in the order of the journal.
+     */
+    public synchronized List<Frame> take(Event.Send send) {
+        Deque<List<Frame>> equal = stacks.get(new Content(send.src(), send.dest(), send.body()));
+        return equal == null || equal.isEmpty() || !confirmed.contains(send.id()) ? List.of() : equal.remove();
+    }
+
+    /** The stack of the line that made a node deaf for this reason; empty if none was reported. */
+    public synchronized List<Frame> ofRefusedLine(String node, String why) {
+        return firstLines.getOrDefault(node, Map.of()).getOrDefault(why, List.of());
+    }
+
+    /** Lets the stacks of these messages count, because a replay has repeated them. */
+    public synchronized void confirm(Set<Long> ids) {
+        confirmed.addAll(ids);
+    }
+
+    /** Drops the threads of a node whose replay does not show the end of the run. */
+    public synchronized void forgetThreads(String node) {
+        threads.remove(node);
+    }
+
+    /** The threads of each node when it was last killed. */
+    public synchronized Map<String, List<ThreadState>> threads() {
+        return new TreeMap<>(threads);
+    }
+}

@@ -1,0 +1,135 @@
+package bench.report;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.os.BackgroundTask;
+import bench.check.Status;
+import bench.finding.Code;
+import bench.finding.Finding;
+import bench.history.format.EdnMap;
+import bench.program.Program;
+import bench.report.explain.Explanation;
+import bench.report.explain.Explanations;
+import bench.report.explain.FindingText;
+import bench.report.explain.Hint;
+import bench.report.explain.SourceExcerpt;
+import bench.report.explain.Stories;
+import bench.report.explain.log.CrashExplainer;
+import bench.report.explain.log.LastWords;
+import bench.report.explain.source.SourceAnnotator;
+import bench.report.explain.source.SourceFiles;
+import bench.run.log.HelperLine;
+import bench.run.result.Judge;
+import bench.run.result.RunResult;
+import bench.run.storage.Store;
+
+/**
+ * What is shown of a run: its findings in sentences.
+ *
+ * @param stories has read the run's journal
+ */
+public record RunReport(RunResult run, Stories stories, Explanations findings) {
+
+    /** The field of {@code results.edn} that says what a valid run leaves open. */
+    public static final String WARNING = "warning";
+
+    /** Explains a run of an engine. */
+    public static RunReport of(RunResult run, Program program, Context context) throws IOException {
+        BackgroundTask<?> advice = BackgroundTask.start(run::advice);
+        Stories stories = new Stories(run.test().workload(), run.history(),
+                hasJournal(run) ? run.store().orElseThrow().recording()::replay : _ -> { });
+        if (run.upstream().isPresent() && run.store().isPresent()) {
+            stories.run.log.readFiles(run.store().get().folder(), run.test().settings().nodes());
+        }
+        advice.await();
+        return render(run, stories, new Diagnosis(run, stories).findings(), () -> program, context);
+    }
+
+    /** Explains only what nodes did wrong beside the history, for a run that no checker can judge. */
+    public static RunReport ofIncidents(RunResult run, Stories stories, Supplier<Program> program, Context context) {
+        return render(run, stories, new Diagnosis(run, stories).incidents(), program, context);
+    }
+
+    private static RunReport render(RunResult run, Stories stories, List<Finding> all, Supplier<Program> program,
+                                    Context context) {
+        List<Explanation> rendered = new ArrayList<>();
+        for (Finding finding : all) {
+            if (finding.has("violation")) {
+                rendered.add(stories.explain(finding));
+            } else if (finding.has("failure")) {
+                Path log = Store.nodeLog(run.store().orElseThrow().folder(), finding.nodes().getFirst());
+                Explanation crash = CrashExplainer.tell(run.failure().orElseThrow(), stories.run,
+                        LastWords.of(HelperLine.withoutCodes(LastWords.end(log))));
+                rendered.add(Program.whyNotHere(program.get().file(), context)
+                        .map(why -> crash.withHint(Hint.of(List.of(why)))).orElse(crash));
+            } else {
+                List<SourceExcerpt> source = finding.stack().isEmpty() ? List.of()
+                        : SourceAnnotator.ofLoggedStack(finding.stack(), SourceFiles.of(program.get(), context));
+                rendered.add(FindingText.of(finding.withStack(source.stream().map(SourceExcerpt::frame).toList()))
+                        .withSource(source));
+            }
+        }
+        return new RunReport(run, stories, new Explanations(rendered));
+    }
+
+    /** Upstream Maelstrom leaves none if a test breaks. */
+    public static boolean hasJournal(RunResult run) {
+        return run.upstream().isEmpty() || !run.verdicts().isEmpty();
+    }
+
+    public Path folder() {
+        return run.store().orElseThrow().folder();
+    }
+
+    public RunReport with(Explanations other) {
+        return new RunReport(run, stories, other);
+    }
+
+    /** The content of {@code results.edn}; nothing if the run broke. */
+    public EdnMap results() {
+        if (run.failure().isPresent()) {
+            return EdnMap.NONE;
+        }
+        EdnMap results = run.upstream().map(RunResult.Upstream::results)
+                .orElseGet(() -> Judge.results(run.verdicts(), run.advice()));
+        return Status.of(results) == Status.VALID && !findings.warning().isEmpty()
+                ? results.with(WARNING, findings.warning()) : results;
+    }
+
+    /** Adds results, explanations and page to the run's folder. Returns this with notes on what is missing there. */
+    public RunReport store(Context.Installation bench) {
+        if (!hasJournal(run)) {
+            return this;
+        }
+        Store store = run.store().orElseThrow();
+        StoredRun stored = new StoredRun(store.folder());
+        EdnMap results = results();
+        try {
+            if (run.upstream().isPresent()) {
+                stored.warn(results.get(WARNING, String.class).orElse(""));
+            } else if (!results.isEmpty()) {
+                store.writeResults(results, closingLine(run.ending()));
+            }
+            stored.report(bench, results, withTrouble(store), store.recording(), stories);
+        } catch (IOException e) {
+            store.note(e);
+        }
+        return with(withTrouble(store));
+    }
+
+    private Explanations withTrouble(Store store) {
+        return findings.and(Explanations.of(Stream.concat(
+                store.recording().failure().map(e -> Finding.of(Code.INCOMPLETE_JOURNAL).with("error", e)).stream(),
+                store.trouble().map(e -> Finding.of(Code.NOT_STORED).with("error", e)).stream()).toList()));
+    }
+
+    /** In Maelstrom's words, as far as it has any. */
+    public static String closingLine(Status ending) {
+        return switch (ending) {
+            case VALID -> "Everything looks good! ヽ(‘ー`)ノ";
+            case UNKNOWN -> "Errors occurred during analysis, but no anomalies shown. ಠ~ಠ";
+            case INVALID -> "Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻";
+            case REFUSED, BROKEN -> "A test broke.";
+        };
+    }
+}

@@ -1,0 +1,33 @@
+package bench.run.log;
+
+import module java.base;
+import bench.finding.Frame;
+
+/** The line of a program that failed, as the usual languages name it below an exception. */
+public record SourceLocation(String file, int line) {
+
+    /** Such as {@code File "a.py", line 7}, {@code (a.java:7)}, {@code a.js:7:12}, {@code a.cs:line 7}. */
+    private static final Pattern PLACE = Pattern.compile("([^\\s\"'():]+\\.(?:java|kt|scala|clj|py|m?js|cjs|ts|go|rs|rb"
+            + "|cc?|cpp|cs|fs|php|pl|pm|lua|exs?|erl|ml|hs|swift|zig|nim|cr|jl|rkt|scm|dart|tcl|sh))"
+            + "(?:\", line |:line |:| line | on line )(\\d+)");
+
+    /** Where libraries and the languages themselves are, and the helper. */
+    private static final Pattern OF_OTHERS = Pattern.compile("(?:/usr/(?:local/)?(?:lib|share|go)|/go/(?:src|pkg)/"
+            + "|/lib/python\\d|site-packages|node_modules|/rustc/|/\\.cargo/|^(?:Maelstrom|Thread|Method)\\.java$).*");
+
+    private static final String LAST_CALL_LAST = "most recent call last";
+
+    /** The place in the program's own code that was reached last; empty if the log names none. */
+    public static Optional<SourceLocation> in(String log) {
+        return stackIn(log).stream().findFirst().map(frame ->
+                new SourceLocation(frame.file().substring(frame.file().lastIndexOf('/') + 1), frame.line()));
+    }
+
+    /** All such places, innermost first. */
+    public static List<Frame> stackIn(String log) {
+        List<Frame> frames = PLACE.matcher(log).results()
+                .filter(place -> !OF_OTHERS.matcher(place.group(1)).find() && place.group(2).length() < 7)
+                .map(place -> new Frame(place.group(1), Integer.parseInt(place.group(2)))).toList();
+        return log.contains(LAST_CALL_LAST) ? frames.reversed() : frames;
+    }
+}

@@ -1,0 +1,116 @@
+package bench.testkit;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.text.Printable;
+import bench.check.Status;
+import bench.finding.Code;
+import bench.finding.Finding;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.history.Recording;
+import bench.history.format.EdnMap;
+import bench.history.format.Json;
+import bench.net.Message;
+import bench.node.NodeFactory;
+import bench.program.Program;
+import bench.report.RunReport;
+import bench.report.StoredRun;
+import bench.report.explain.Explanation;
+import bench.report.explain.Explanations;
+import bench.report.explain.SourceExcerpt;
+import bench.report.explain.Stories;
+import bench.run.SteppedRun;
+import bench.run.result.RunResult;
+import bench.run.storage.RunLogs;
+import bench.run.storage.Store;
+import bench.verify.TestSpec;
+
+/** A cluster's simulation with its events. They stay in memory, and are stored only if a test fails. */
+final class ClusterRun {
+
+    private static final String STORE_FOLDER = "junit";
+
+    private final Context context;
+    private final TestSpec spec;
+    private final Queue<Entry> events = new ConcurrentLinkedQueue<>();
+    private final SteppedRun steps;
+    private final Set<List<Object>> reported = new HashSet<>();
+
+    private record Entry(long nanos, Event event) {
+    }
+
+    ClusterRun(Context context, TestSpec spec, NodeFactory nodes) {
+        this.context = context;
+        this.spec = spec;
+        Journal journal = new RunLogs.LogLimit((nanos, event) -> events.add(new Entry(nanos, event)),
+                context.limits().logMegabytes());
+        this.steps = new SteppedRun(spec.options(), nodes, journal, context.patience());
+    }
+
+    SteppedRun steps() {
+        return steps;
+    }
+
+    List<String> nodes() {
+        return spec.options().settings().nodes();
+    }
+
+    List<SentMessage> serverMessages() {
+        List<SentMessage> sent = new ArrayList<>();
+        replay((nanos, event) -> {
+            if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
+                sent.add(new SentMessage(Duration.ofNanos(nanos), send.src(), send.dest(), Json.tree(send.body())));
+            }
+        });
+        return sent;
+    }
+
+    private void replay(Journal journal) {
+        events.forEach(entry -> journal.record(entry.nanos, entry.event));
+    }
+
+    /** Stores the run as a failure. Returns a text that names the nodes' mistakes and the report. */
+    String report(String failure) throws IOException {
+        RunReport mistakes = mistakes();
+        EdnMap results = EdnMap.NONE.with("valid?", false);
+        Store store = Store.create(context.absoluteFolder(), STORE_FOLDER);
+        try (Recording recording = store.recording(); RunLogs.NodeLogs logs = new RunLogs.NodeLogs(store)) {
+            replay(Journal.all(List.of(recording, logs)));
+        }
+        store.writeHistory(mistakes.run().history());
+        store.writeResults(results, RunReport.closingLine(Status.INVALID));
+        new StoredRun(store.folder()).report(context.installation(), results,
+                Explanations.of(List.of(Finding.of(Code.FAILED_TEST).with("reason", failure))).and(mistakes.findings()),
+                store.recording(), mistakes.stories());
+        return mistakes.findings().ranked().stream().map(each -> text(each) + "\n").collect(Collectors.joining())
+                + "Report: " + context.shown(store.folder().resolve("report.html"));
+    }
+
+    /**
+     * Throws if an assertion of a node has failed. Its other mistakes are warnings, because a test may provoke them on
+     * purpose. Each is reported once.
+     */
+    void checkNodes() {
+        for (Explanation mistake : mistakes().findings().problems()) {
+            if (!reported.add(List.of(mistake.finding().code(), mistake.finding().nanos()))) {
+                continue;
+            }
+            if (mistake.finding().is(Code.FAILED_ASSERTION)) {
+                throw new AssertionError(text(mistake));
+            }
+            context.out().println("Warning: " + text(mistake));
+        }
+    }
+
+    private RunReport mistakes() {
+        RunResult run = steps.result();
+        return RunReport.ofIncidents(run, new Stories(STORE_FOLDER, run.history(), this::replay),
+                () -> Program.parse(spec.bin(), context), context);
+    }
+
+    private static String text(Explanation mistake) {
+        return Printable.lines(Stream.concat(mistake.text().stream(),
+                mistake.source().stream().map(SourceExcerpt::text)).collect(Collectors.joining("\n")));
+    }
+}

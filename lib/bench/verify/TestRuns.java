@@ -1,0 +1,211 @@
+package bench.verify;
+
+import module java.base;
+import bench.base.Context;
+import bench.check.Status;
+import bench.engine.Engine;
+import bench.engine.Engine.Request;
+import bench.engine.Engines;
+import bench.engine.sim.ProcessParityCheck;
+import bench.finding.Code;
+import bench.finding.Finding;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.report.RunReport;
+import bench.report.explain.Explanations;
+import bench.report.explain.Hints;
+import bench.report.explain.source.SourceLocator;
+import bench.run.TestOptions;
+import bench.run.result.RunResult;
+import bench.search.why.RaceDiagnosis;
+import bench.verify.TestService.Prepared;
+import bench.verify.TestService.SearchRole;
+import bench.verify.TestSpec.Rule;
+
+/** Makes, explains and stores the runs of a test that a user gets to see. */
+public final class TestRuns {
+
+    /** On two nodes, half of all partitions separate nothing. This many such runs in a row are one in a million. */
+    private static final int MAX_INCONCLUSIVE_RUNS = 20;
+
+    final Engines engines;
+    final Context context;
+    final Prepared test;
+    final TestListener listener;
+
+    private final long beginNanos = System.nanoTime();
+    private final Set<Finding> fallbacks = new LinkedHashSet<>();
+
+    public TestRuns(Engines engines, Prepared test, TestListener listener) {
+        this.engines = engines;
+        this.context = engines.context();
+        this.test = test;
+        this.listener = listener;
+    }
+
+    /** Tells the listener. A fallback is told once, and is part of the result. */
+    void notice(Finding finding) {
+        if (finding.kind() != Finding.Kind.FALLBACK || fallbacks.add(finding)) {
+            listener.on(new TestEvent.Noticed(finding));
+        }
+    }
+
+    /** Makes the official run as often as the test asks, until one is not valid. */
+    TestResult official(Engine engine, long seed) throws IOException, InterruptedException {
+        boolean precedesUpstream = engine.isRepeatable() && test.engine().hasOwnCheckers();
+        int count = precedesUpstream ? 1 : test.spec().testCount();
+        for (int ran = 1; true; ran++) {
+            int offset = test.spec().has(Rule.ONCE) ? ran - 1 : count - ran; // the last has the seed of the search
+            TestResult result = conclusive(engine, seed + offset);
+            if (ran == count || !result.isValid()) {
+                return result;
+            }
+            listener.on(TestEvent.Restart.REPETITION);
+        }
+    }
+
+    /**
+     * Tries further seeds until a run has tested what its level is about, or has failed. A test without requirements
+     * gets one run, as on upstream Maelstrom, and so does one whose simulated run was conclusive.
+     */
+    private TestResult conclusive(Engine engine, long seed) throws IOException, InterruptedException {
+        boolean getsOneRun = test.spec().options().required().isEmpty()
+                || engine.hasOwnCheckers() && test.search() == SearchRole.DECIDES;
+        for (int runs = 1; true; runs++) {
+            TestResult result = single(engine, test.request().withSeed(seed + runs - 1));
+            if (getsOneRun || result.ending().isFailure() || result.findings().with(Finding.Kind.UNTESTED).isEmpty()) {
+                return result;
+            } else if (runs == MAX_INCONCLUSIVE_RUNS) {
+                Finding why = Finding.of(Code.NEVER_CONCLUSIVE).with("runs", runs);
+                notice(why);
+                return result.and(List.of(why)).withEnding(Status.UNKNOWN);
+            }
+            listener.on(TestEvent.Restart.INCONCLUSIVE);
+        }
+    }
+
+    private TestResult single(Engine engine, Request request) throws IOException, InterruptedException {
+        listener.on(new TestEvent.RunBegan(engine, request));
+        List<Finding> weaker = engine.fallbacks(request);
+        weaker.forEach(this::notice);
+        if (weaker.stream().anyMatch(each -> each.is(Code.REAL_TIME))) {
+            engines.beforeRealTime().run();
+        }
+        if (!engine.isRepeatable() || !needsParityCheck()) {
+            return show(engine, run(engine, request, Journal.NOBODY));
+        }
+        try (ProcessParityCheck parity = beginParityCheck(request)) {
+            RunResult run = run(engine, request, parity.journal());
+            if (test.search() == SearchRole.NONE || run.failure().isPresent()) {
+                return show(engine, parity.confirm(run));
+            }
+            return confirmed(show(engine, run), parity); // this verdict is not final, so it need not wait
+        }
+    }
+
+    private RunResult run(Engine engine, Request request, Journal also) throws IOException, InterruptedException {
+        RunResult run = engine.run(request, context.absoluteFolder(), new Engine.Observer() {
+            @Override
+            public void record(long nanos, Event event) {
+                also.record(nanos, event);
+                listener.on(new TestEvent.Recorded(nanos, event));
+            }
+
+            @Override
+            public void progress(String phase, long seconds, int operations) {
+                listener.on(new TestEvent.Running(phase, seconds));
+            }
+
+            @Override
+            public void output(byte[] bytes, boolean isError) {
+                listener.on(new TestEvent.UpstreamOutput(bytes, isError));
+            }
+        });
+        listener.on(new TestEvent.Idle());
+        return run;
+    }
+
+    private TestResult show(Engine engine, RunResult run) throws IOException {
+        RunReport report = store(engine.isRepeatable() ? explain(run) : explainWithoutReplay(run));
+        listener.on(new TestEvent.RunEnded(report));
+        return TestResult.of(test.spec(), engine, report);
+    }
+
+    /** Runs and checks a variant of the test on the simulator. */
+    public RunResult simulate(TestOptions options) throws IOException, InterruptedException {
+        return run(engines.sim(), test.request().withOptions(options), Journal.NOBODY);
+    }
+
+    /** Explains a simulated run, and replays it for the source lines. */
+    public RunReport explain(RunResult run) throws IOException {
+        RunReport report = explainWithoutReplay(run);
+        return report.with(new SourceLocator(engines.sim(), test.request().withOptions(run.test()))
+                .locate(report.findings(), run));
+    }
+
+    private RunReport explainWithoutReplay(RunResult run) throws IOException {
+        return RunReport.of(run, test.request().program(), context);
+    }
+
+    public RunReport store(RunReport report) {
+        try (var _ = context.activities().begin("writing the report")) {
+            return report.store(context.installation());
+        }
+    }
+
+    /**
+     * Whether a simulated failure needs goroutines that stall. A stale read of a store does not count: without stalls,
+     * requests reach the store in another order, and it may answer with the newest value by chance.
+     */
+    public boolean isRace(RunReport report) {
+        RunResult run = report.run();
+        return run.test().stallAt().isEmpty() && !run.isRunaway()
+                && report.findings().errors().stream().noneMatch(Hints::blamesStaleRead)
+                && RaceDiagnosis.isRace(engines.sim(), test.request().withOptions(run.test()));
+    }
+
+    private boolean needsParityCheck() {
+        return engines.sim().sharesJvm(test.request()) && !test.spec().options().hasPlan() && !context.isDebugged();
+    }
+
+    private ProcessParityCheck beginParityCheck(Request request) {
+        return ProcessParityCheck.begin(engines.builder(), request, engines.sim().player(request));
+    }
+
+    /** A verdict on a script in this JVM does not count if the script behaves differently as a process. */
+    TestResult confirmed(TestResult result) {
+        if (!needsParityCheck()) {
+            return result;
+        }
+        try (ProcessParityCheck parity = beginParityCheck(test.request())) {
+            return confirmed(result, parity);
+        }
+    }
+
+    private TestResult confirmed(TestResult result, ProcessParityCheck parity) {
+        return parity.difference().map(difference -> {
+            Finding finding = Finding.of(Code.DIFFERS_AS_PROCESS).at(List.of(difference.node()), OptionalLong.empty())
+                    .with("reason", difference.reason());
+            notice(finding);
+            return result.brokenBy(difference, finding);
+        }).orElse(result);
+    }
+
+    /** The result of a test that a simulated run decides. */
+    public TestResult resultOf(RunReport report) {
+        return TestResult.of(test.spec(), engines.sim(), report);
+    }
+
+    /** The result of a test as long as no run has been stored. */
+    public TestResult withoutRun() {
+        return new TestResult(test.spec().name(), test.spec().bin(), engines.sim().name(), Status.VALID,
+                Explanations.NONE, Duration.ZERO);
+    }
+
+    /** Adds what belongs to the test as a whole. */
+    public TestResult finish(TestResult result, SearchResult search) {
+        return result.and(List.copyOf(fallbacks)).finished(Duration.ofNanos(System.nanoTime() - beginNanos),
+                test.search() == SearchRole.NONE ? Optional.empty()
+                        : Optional.of(new TestResult.Search(search.seed(), search.runs())));
+    }
+}

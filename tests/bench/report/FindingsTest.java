@@ -1,0 +1,185 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.base.io.Paragraph;
+import bench.check.Anomaly;
+import bench.finding.Code;
+import bench.finding.Finding;
+import bench.finding.Finding.Kind;
+import bench.finding.Frame;
+import bench.history.Event;
+import bench.report.explain.Explanation;
+import bench.report.explain.ExplanationFile;
+import bench.report.explain.Explanations;
+import bench.run.log.LoggedMistakes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The earliest cause leads, wherever a result is shown, and no warning is left out. */
+class FindingsTest {
+
+    private static final int SCREEN_LINES = 40;
+
+    @RegisterExtension
+    static final Workplace WORKPLACE = new Workplace();
+
+    private final Path folder = WORKPLACE.folder();
+
+    /** Writes an echo node whose handler begins with this statement, in line 8. */
+    private void echo(String statement) throws IOException {
+        Files.writeString(folder.resolve("node.java"), """
+                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //SOURCES %s
+                record Echo(Object echo) {}
+                record EchoOk(Object echo) {}
+                int count;
+                void main() {
+                    Maelstrom.serve(node -> node.on(Echo.class, request -> {
+                        %s
+                        return new EchoOk(request.echo());
+                    }));
+                }
+                """.formatted(Shell.home().resolve("lib/Maelstrom.java"), statement));
+    }
+
+    private Shell.Result maelstrom(String command) {
+        return MaelstromCommand.run(folder, command.split(" "));
+    }
+
+    private Explanation leading() throws IOException {
+        return ExplanationFile.read(folder.resolve("store/latest")).ranked().getFirst();
+    }
+
+    @Test
+    void errorsComeBeforeWarningsAndCausesBeforeViolations() {
+        List<Finding> ranked = List.of(Finding.of(Code.EXCEPTION).with(Finding.Severity.ERROR),
+                Finding.of(Code.FAILED_TEST), Finding.of(Code.SECOND_REPLY), Finding.of(Code.FAILS_IN_SIMULATION),
+                Finding.of(Code.BENCH_LATE));
+        Explanations findings = Explanations.of(ranked.reversed());
+        assertEquals(ranked, findings.ranked().stream().map(Explanation::finding).toList());
+        assertEquals("a node replied to a request twice, fails in simulated runs", findings.warning());
+    }
+
+    @Test
+    void eachCodeHasSentencesAndNoSentenceIsLeftOver() {
+        assertEquals(Stream.of(Code.values()).map(Finding::nameOf).sorted().toList(),
+                Paragraph.read("bench/report/explain/findings.txt").stream().flatMap(entry -> entry.headings().stream())
+                        .map(heading -> heading.split(":")[0]).sorted().toList());
+    }
+
+    @Test
+    void anExceptionLeadsOnTheConsoleAndInAllFiles() throws IOException {
+        echo("if (++count > 7) throw new IllegalStateException(\"worn out\");");
+        Shell.Result result = maelstrom("challenge 1 node.java --json result.json --junit result.xml");
+        assertEquals(1, result.status(), result.out());
+        assertTrue(result.out().contains("> 8 |"), result.out());
+        assertTrue(result.out().lines().count() <= SCREEN_LINES, result.out());
+        assertFalse(result.out().contains("Everything looks good"), result.out());
+        assertEquals(8, leading().finding().stack().getFirst().line());
+
+        JsonNode json = JsonMapper.shared().readTree(folder.resolve("result.json"));
+        assertEquals("exception", json.at("/findings/0/kind").asString());
+        assertEquals("violation", json.at("/findings/1/kind").asString());
+        assertEquals(leading().title(), json.at("/story/0").asString());
+        assertTrue(Files.readString(folder.resolve("result.xml"))
+                .contains("message=\"java.lang.IllegalStateException: worn out, at node.java:8"));
+    }
+
+    @Test
+    void aPlainTestKeepsItsVerdictAndWarnsLast() throws IOException {
+        echo("if (++count > 7) throw new IllegalStateException(\"worn out\");");
+        Shell.Result result = maelstrom("test -w echo --bin node.java --node-count 1 --time-limit 10");
+        assertEquals(0, result.status(), result.out());
+        List<String> lines = result.out().lines().toList().reversed();
+        assertTrue(lines.get(1).startsWith("Everything looks good"), result.out());
+        assertTrue(lines.getFirst().startsWith("Warning     an exception at node.java:8, "), result.out());
+    }
+
+    @Test
+    void aWrongAddressLeadsAndTheNodesOutputIsNamed() throws IOException {
+        echo("if (++count == 4) { IO.println(\"hello\"); node.send(\"n7\", request); }");
+        Shell.Result result = maelstrom("challenge 1 node.java");
+        assertEquals(1, result.status(), result.out());
+        assertEquals(Kind.DEAF_NODE, leading().finding().kind());
+        assertTrue(leading().title().contains("'n7'"), result.out());
+        assertEquals(8, leading().finding().stack().getFirst().line());
+        assertTrue(result.out().contains("the nodes printed 1 line: "), result.out());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            (news, _) -> messages.add(news.message()) | (news, _) -> List.of().getFirst() | an exception at node.java
+            new News(request.message())               | new BroadcastOk()                 | an unhandled message
+            """)
+    void aValueThatIsLostByALoggedMistakeGetsNoAdviceOfItsOwn(String correct, String buggy, String label)
+            throws IOException {
+        String flooding = Files.readString(Shell.home().resolve("lib/examples/flooding.java"));
+        Files.writeString(folder.resolve("node.java"),
+                flooding.replace("../Maelstrom", Shell.home() + "/lib/Maelstrom").replace(correct, buggy));
+        assertEquals(1, maelstrom("challenge 3b node.java").status());
+        assertTrue(leading().label().startsWith(label), leading().label());
+        assertEquals(Anomaly.named("lost").hint(),
+                ExplanationFile.read(folder.resolve("store/latest")).errors().get(1).hint());
+    }
+
+    @Test
+    void deafnessIsAnErrorEvenIfARequestTimedOutBeforeIt() throws IOException {
+        echo("if (++count == 2) node.sleep(60_000); if (count == 9) node.send(\"n7\", request);");
+        assertEquals(1, maelstrom("challenge 1 node.java").status());
+        assertEquals(Kind.DEAF_NODE, leading().finding().kind());
+        assertEquals(Finding.Severity.ERROR, leading().finding().severity());
+    }
+
+    @Test
+    void aMissingHandlerIsFoundWhateverTheNodesAreCalled() throws IOException {
+        Files.writeString(folder.resolve("node.java"), Files.readString(Shell.home()
+                .resolve("lib/examples/flooding.java")).replace("../Maelstrom", Shell.home() + "/lib/Maelstrom")
+                .replace("new News(request.message())", "new BroadcastOk()"));
+        Shell.Result result = maelstrom("test -w broadcast --bin node.java --nodes a,b --time-limit 5 --seed 1");
+        assertTrue(result.out().contains("could not handle a message of another node: no handler"), result.out());
+    }
+
+    @Test
+    void theLineThatANodePrintedBeforeItEndedLeads() throws IOException {
+        assertTrue(Files.writeString(folder.resolve("node"), "#!/bin/sh\necho 'no config'\n").toFile()
+                .setExecutable(true));
+        Shell.Result result = maelstrom("test -w echo --bin ./node --node-count 1");
+        assertEquals(Kind.DEAF_NODE, leading().finding().kind(), result.out());
+        assertTrue(result.out().contains("no config"), result.out());
+    }
+
+    @Test
+    void aStackTraceIsFoundBeforeItsExceptionAndAfterIt() {
+        LoggedMistakes log = new LoggedMistakes();
+        """
+                Exception in thread Thread-1 (tick):
+                Traceback (most recent call last):
+                  File "/app/node.py", line 20, in tick
+                  File "/app/node.py", line 9, in peers
+                KeyError: 'n1'
+                TypeError: seen.add is not a function
+                    at onGossip (/app/node.js:31:8)
+                other.js:5: an ordinary line
+                """.lines().forEach(line -> log.record(0, new Event.Log("n0", line)));
+        assertEquals(List.of(List.of(new Frame("/app/node.py", 9), new Frame("/app/node.py", 20)),
+                List.of(new Frame("/app/node.js", 31))), log.all().stream().map(Finding::stack).toList());
+        assertEquals(List.of(true, false), log.all().stream().map(each -> each.has("ended-thread")).toList());
+    }
+
+    @Test
+    void aRunWhosePartitionsSeparateNothingIsRepeatedOnlyForALevel() throws IOException {
+        echo("");
+        String test = "test -w echo --bin node.java --node-count 2 --time-limit 2 --nemesis partition --seed ";
+        int seed = IntStream.rangeClosed(1, 20).filter(each -> maelstrom(test + each).out().contains("proves little"))
+                .findFirst().orElseThrow();
+        assertEquals(Kind.UNTESTED, leading().finding().kind());
+        assertEquals(0, maelstrom(test + seed + " --require liveness").status());
+        assertEquals(Explanations.NONE, ExplanationFile.read(folder.resolve("store/latest")));
+    }
+}

@@ -1,0 +1,39 @@
+import module java.base;
+import bench.check.Verdict;
+import bench.finding.Finding;
+import bench.history.History;
+import bench.history.Journal;
+import bench.node.NodeFailure;
+import bench.report.explain.Explanation;
+import bench.report.explain.FindingText;
+import bench.report.explain.Hint;
+import bench.report.explain.Stories;
+import bench.report.explain.log.CrashExplainer;
+import bench.run.result.RunResult;
+
+/** Explains single parts of a run that a test has made up or recorded. */
+record Explainer(Stories stories) {
+
+    Explainer(String workload, History history, Consumer<Journal> events) {
+        this(new Stories(workload, history, events));
+    }
+
+    List<Explanation> tell(Map<String, Verdict> verdicts) {
+        return stories.findings(verdicts).stream().map(stories::explain).toList();
+    }
+
+    Explanation tell(NodeFailure broken, List<String> log) {
+        return CrashExplainer.tell(broken, stories.run, log);
+    }
+
+    /** A violation with these sentences. */
+    static Explanation madeUp(List<String> text, List<String> hint, List<Integer> operations) {
+        return new Explanation(Finding.of("lost", Finding.Kind.VIOLATION, Finding.Severity.ERROR)
+                .provenBy(operations, List.of()), text.getFirst(), text, Hint.of(hint));
+    }
+
+    /** The text of each finding of this kind that was noticed during a run. */
+    static List<String> texts(RunResult run, Finding.Kind kind) {
+        return run.findings(kind).stream().map(finding -> String.join("\n", FindingText.of(finding).text())).toList();
+    }
+}
