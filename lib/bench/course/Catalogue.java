@@ -10,6 +10,7 @@ import bench.base.text.Misspelling;
 import bench.check.Requirement;
 import bench.program.BuildException;
 import bench.program.ShellWords;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.scenario.CommandReader;
 import bench.verify.TestSpec;
@@ -88,7 +89,7 @@ public final class Catalogue {
 
         /** The official test, with the level's requirements. */
         public TestOptions test() {
-            return CommandReader.read(options()).builder(workload()).required(requirements).build();
+            return CommandReader.parse(options()).with(TestOption.REQUIRE, requirements);
         }
 
         /** The test that this node must pass. */

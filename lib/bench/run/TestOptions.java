@@ -1,54 +1,209 @@
 package bench.run;
 
+import static bench.base.UsageException.requireRange;
+
 import module java.base;
+import bench.base.UsageException;
 import bench.check.Requirement;
 import bench.net.nemesis.Fates.Latency;
-import bench.run.stress.Stress;
 import bench.workload.CustomRequests;
-import bench.workload.Workload.Settings;
 import bench.workload.Workload;
+import bench.workload.Workload.Settings;
 import bench.workload.Workloads;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * The options of one test. Names and defaults are those of Maelstrom's command line.
+ * The value of each {@link TestOption} in one test. Each source of options, such as a level, a file or the command
+ * line, is applied over the one before it, and the result is {@linkplain #validated validated}.
  *
- * @param workload           its name, such as {@code broadcast}
- * @param timeLimitSeconds   how long clients work before the final phase
- * @param rate               operations a second, of all clients together
- * @param nemesis            the faults to inject
- * @param nemesisIntervalSeconds the mean wait between two faults
- * @param availability       the fraction of operations that must succeed, or null for no such rule
- * @param limits             fly.io's limits
- * @param seed               the seed of all random numbers of the bench
- * @param stress             whether clients and network leave the nodes less room for luck than Maelstrom's: see
- *                           {@link Stress}
- * @param stallAt            lines of a Go program, each as {@code FILE:LINE}, at which goroutines stall under stress
- * @param without            the kinds of operations that clients leave out; mostly none
- * @param required           what a run must meet beyond upstream Maelstrom's checkers
- * @param plan               the steps of the run, or null if clients and the nemesis draw them
+ * @param values only those that differ from their defaults, so that equal tests have equal maps
+ * @param plan   the steps of the run, or null if clients and the nemesis draw them
  */
-public record TestOptions(String workload, Settings settings, long timeLimitSeconds, double rate,
-                          SequencedSet<String> nemesis, double nemesisIntervalSeconds, Double availability,
-                          Limits limits, long seed, boolean stress, List<String> stallAt, Set<String> without,
-                          Set<Requirement> required, Plan plan) {
+public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
 
-    /** What Maelstrom assumes where a command says nothing. */
-    public static final String MODELS = "strict-serializable";
-    public static final String TOPOLOGY = "grid";
-    public static final int NEMESIS_INTERVAL = 10;
-    public static final int TIME_LIMIT = 60;
-    public static final int RATE = 5;
-    public static final int TXN_LENGTH = 4;
-    public static final int WRITES_PER_KEY = 16;
-    public static final String CONCURRENCY = "1n";
-    public static final String DISTRIBUTION = "constant";
+    /** Maelstrom's defaults, which have no workload and no seed. */
+    public static final TestOptions DEFAULTS = new TestOptions(Map.of(), null);
 
-    public static TestOptionsBuilder builder(String workload) {
-        return new TestOptionsBuilder(workload);
+    @JsonCreator(mode = JsonCreator.Mode.DISABLED) // see fromJson
+    public TestOptions {
+        values = Map.copyOf(values);
     }
 
-    public TestOptionsBuilder toBuilder() {
-        return new TestOptionsBuilder(this);
+    public static Builder builder(String workload) {
+        return new Builder(DEFAULTS.with(TestOption.WORKLOAD, workload));
+    }
+
+    /** Makes valid options in Java. Each method returns a changed copy. */
+    public record Builder(TestOptions options) {
+
+        public <T> Builder with(TestOption<T> option, T value) {
+            return new Builder(options.with(option, value));
+        }
+
+        public Builder nodeCount(int count) {
+            return with(TestOption.NODE_COUNT, count);
+        }
+
+        public Builder timeLimitSeconds(long seconds) {
+            return with(TestOption.TIME_LIMIT, seconds);
+        }
+
+        public Builder seed(long seed) {
+            return with(TestOption.SEED, seed);
+        }
+
+        public TestOptions build() {
+            return options.validated();
+        }
+    }
+
+    /** Null if the option has neither a value nor a default. */
+    @SuppressWarnings("unchecked") // see the signature of with
+    public <T> T get(TestOption<T> option) {
+        if (option == TestOption.NODE_COUNT) {
+            return (T) Integer.valueOf(get(TestOption.NODES).size());
+        }
+        return (T) values.getOrDefault(option, option.defaultValue);
+    }
+
+    /** Whether the option has a value other than its default. */
+    public boolean has(TestOption<?> option) {
+        return values.containsKey(option);
+    }
+
+    /** @param value null for the default */
+    public <T> TestOptions with(TestOption<T> option, T value) {
+        if (option == TestOption.NODE_COUNT && value instanceof Integer count) {
+            requireRange(option.flag, count, 1, OptionsChecker.MAX_NODES);
+            return with(TestOption.NODES, IntStream.range(0, count).mapToObj(i -> "n" + i).toList());
+        }
+        Map<TestOption<?>, Object> changed = new HashMap<>(values);
+        if (value == null || value.equals(option.defaultValue)) {
+            changed.remove(option);
+        } else {
+            changed.put(option, value);
+        }
+        return new TestOptions(changed, plan);
+    }
+
+    /** A copy in which these options have their defaults. */
+    public TestOptions reset(TestOption<?>... options) {
+        Map<TestOption<?>, Object> rest = new HashMap<>(values);
+        rest.keySet().removeAll(List.of(options));
+        return new TestOptions(rest, plan);
+    }
+
+    /** Parses and sets the options of one source, which has these texts for each flag. */
+    public TestOptions withParsed(Map<String, List<String>> texts) {
+        TestOptions result = this;
+        for (TestOption<?> option : TestOption.all().reversed()) { // so that --node-count overrides --nodes
+            if (texts.containsKey(option.flag)) {
+                result = result.withParsed(option, texts.get(option.flag));
+            }
+        }
+        return result;
+    }
+
+    private <T> TestOptions withParsed(TestOption<T> option, List<String> texts) {
+        return with(option, option.type.parser().apply(option.flag, texts));
+    }
+
+    /** The value of an option as a command line has it. */
+    public <T> List<String> texts(TestOption<T> option) {
+        return option.type.writer().apply(get(option));
+    }
+
+    @JsonValue
+    Map<String, List<String>> toJson() {
+        if (hasPlan()) {
+            throw new IllegalStateException("a plan has no JSON form; send it as a scenario");
+        }
+        Map<String, List<String>> texts = new TreeMap<>();
+        values.keySet().forEach(option -> texts.put(option.flag, texts(option)));
+        return texts;
+    }
+
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static TestOptions fromJson(Map<String, List<String>> texts) {
+        return DEFAULTS.withParsed(texts);
+    }
+
+    /**
+     * These options, ready to run: with a random seed if they have none.
+     *
+     * @throws UsageException if a value is invalid; the message names its option
+     */
+    public TestOptions validated() {
+        OptionsChecker.check(this);
+        long seed = has(TestOption.SEED) ? seed() : System.nanoTime() % 1_000_000;
+        return withClients(settings().concurrency()).withSeed(seed);
+    }
+
+    /** What all runs of the same test share: no seed, no requirements, and no interval if there are no faults. */
+    public TestOptions identity() {
+        TestOptions shared = reset(TestOption.SEED, TestOption.REQUIRE);
+        return has(TestOption.NEMESIS) ? shared : shared.reset(TestOption.NEMESIS_INTERVAL);
+    }
+
+    public String workload() {
+        return get(TestOption.WORKLOAD);
+    }
+
+    /** The options that a workload needs. */
+    public Settings settings() {
+        List<String> nodes = get(TestOption.NODES);
+        return new Settings(nodes, get(TestOption.CONCURRENCY).total(nodes.size()), latency(),
+                get(TestOption.TOPOLOGY), get(TestOption.KEY_COUNT), get(TestOption.MAX_TXN_LENGTH),
+                get(TestOption.MAX_WRITES_PER_KEY), get(TestOption.CONSISTENCY_MODELS));
+    }
+
+    public long timeLimitSeconds() {
+        return get(TestOption.TIME_LIMIT);
+    }
+
+    public double rate() {
+        return get(TestOption.RATE);
+    }
+
+    public Latency latency() {
+        return new Latency(get(TestOption.LATENCY_DIST), get(TestOption.LATENCY));
+    }
+
+    public SequencedSet<String> nemesis() {
+        return new LinkedHashSet<>(get(TestOption.NEMESIS));
+    }
+
+    public double nemesisIntervalSeconds() {
+        return get(TestOption.NEMESIS_INTERVAL);
+    }
+
+    public Double availability() {
+        return get(TestOption.AVAILABILITY);
+    }
+
+    public Limits limits() {
+        return new Limits(get(TestOption.MAX_MSGS_PER_OP), get(TestOption.MAX_MEDIAN), get(TestOption.MAX_LATENCY));
+    }
+
+    public long seed() {
+        return get(TestOption.SEED);
+    }
+
+    public boolean stress() {
+        return get(TestOption.STRESS);
+    }
+
+    public List<String> stallAt() {
+        return get(TestOption.STALL_AT);
+    }
+
+    public Set<String> without() {
+        return get(TestOption.WITHOUT);
+    }
+
+    public Set<Requirement> required() {
+        return get(TestOption.REQUIRE);
     }
 
     /** Whether the run follows the steps of a {@link #plan}. Otherwise clients and the nemesis draw them at random. */
@@ -58,73 +213,74 @@ public record TestOptions(String workload, Settings settings, long timeLimitSeco
 
     /** What clients do in this test, and how it is judged. */
     public Workload newWorkload() {
-        boolean isKnown = Workloads.names().contains(workload);
-        return !hasPlan() || isKnown && !plan.hasOwnRequests() ? Workloads.create(workload, settings)
-                : new CustomRequests(isKnown ? Optional.of(Workloads.create(workload, settings)) : Optional.empty());
+        if (hasPlan() && !Workloads.names().contains(workload())) {
+            return new CustomRequests(Optional.empty());
+        }
+        Workload known = Workloads.create(workload(), settings());
+        return hasPlan() && plan.hasOwnRequests() ? new CustomRequests(Optional.of(known)) : known;
     }
 
     /** The operations of this generator that the test has. */
     Workload.Generator chosen(Workload.Generator all) {
-        return without.isEmpty() ? all : Workload.Generator.without(without, all);
-    }
-
-    public Latency latency() {
-        return settings.latency();
+        return without().isEmpty() ? all : Workload.Generator.without(without(), all);
     }
 
     public TestOptions withSeed(long seed) {
-        return toBuilder().seed(seed).buildUnchecked();
+        return with(TestOption.SEED, seed);
     }
 
     public TestOptions withPlan(Plan plan) {
-        return toBuilder().plan(plan).buildUnchecked();
+        return new TestOptions(values, plan);
     }
 
     /** The same with other nodes. Each has as many clients as before, if all had the same number. */
     public TestOptions withNodes(List<String> nodes) {
-        int before = settings.nodes().size();
-        int clients = settings.concurrency();
-        return toBuilder().nodes(nodes).clients(clients % before == 0 ? clients / before * nodes.size() : clients)
-                .buildUnchecked();
+        return with(TestOption.NODES, List.copyOf(nodes)).withClients(get(TestOption.CONCURRENCY).total(nodes.size()));
     }
 
+    /** Counts the clients per node where possible, so that equal numbers are equal values. */
     public TestOptions withClients(int count) {
-        return toBuilder().clients(count).buildUnchecked();
+        int nodes = get(TestOption.NODES).size();
+        boolean isEven = count % nodes == 0;
+        return with(TestOption.CONCURRENCY, new Concurrency(isEven ? count / nodes : count, isEven));
     }
 
     public TestOptions withKeys(int count) {
-        return toBuilder().keyCount(count).buildUnchecked();
+        return with(TestOption.KEY_COUNT, count);
     }
 
     public TestOptions withStallsAt(List<String> lines) {
-        return toBuilder().stallAt(lines).buildUnchecked();
+        return with(TestOption.STALL_AT, List.copyOf(lines));
     }
 
     public TestOptions withoutFaults() {
-        return toBuilder().nemesis(List.of()).buildUnchecked();
+        return reset(TestOption.NEMESIS);
+    }
+
+    public TestOptions withoutLimits() {
+        return reset(TestOption.MAX_MSGS_PER_OP, TestOption.MAX_MEDIAN, TestOption.MAX_LATENCY);
     }
 
     /** The same at another rate, without faults, latency and limits. */
     public TestOptions hurried(double rate) {
-        return withLatency(Latency.NONE).toBuilder().timeLimitSeconds(1).rate(rate).nemesis(List.of())
-                .availability(null).limits(Limits.NONE).stress(false).required(Set.of()).plan(null).buildUnchecked();
+        return withLatency(Latency.NONE).withoutFaults().withoutLimits().withPlan(null)
+                .reset(TestOption.AVAILABILITY, TestOption.STRESS, TestOption.REQUIRE)
+                .with(TestOption.TIME_LIMIT, 1L).with(TestOption.RATE, rate);
     }
 
     public TestOptions withLatency(Latency latency) {
-        return toBuilder().latencyMillis(latency.meanMillis()).latencyDistribution(latency.distribution())
-                .buildUnchecked();
+        return with(TestOption.LATENCY, latency.meanMillis()).with(TestOption.LATENCY_DIST, latency.distribution());
     }
 
     /** The same under stress, without fly.io's limits, which hold for the official run only. */
     public TestOptions stressed(long timeLimitSeconds, double rate, double nemesisIntervalSeconds) {
-        return toBuilder().timeLimitSeconds(timeLimitSeconds).rate(rate).nemesisIntervalSeconds(nemesisIntervalSeconds)
-                .limits(Limits.NONE).stress(true).buildUnchecked();
+        return withoutLimits().with(TestOption.TIME_LIMIT, timeLimitSeconds).with(TestOption.RATE, rate)
+                .with(TestOption.NEMESIS_INTERVAL, nemesisIntervalSeconds).with(TestOption.STRESS, true);
     }
 
     /** As official, but short. A few operations say how late a read can be, but little of an average. */
     public TestOptions shortened(long timeLimitSeconds) {
-        return toBuilder().timeLimitSeconds(timeLimitSeconds).limits(new Limits(null, null, limits.maxLatencyMillis()))
-                .buildUnchecked();
+        return with(TestOption.TIME_LIMIT, timeLimitSeconds).reset(TestOption.MAX_MSGS_PER_OP, TestOption.MAX_MEDIAN);
     }
 
     /** fly.io's limits for a broadcast, which Maelstrom does not judge; null means no limit. */

@@ -1,45 +1,54 @@
 package bench.scenario;
 
 import module java.base;
-import bench.check.Requirement;
+import bench.base.shell.Words;
+import bench.run.TestOption;
 import bench.run.TestOptions;
-import bench.workload.Workload.Settings;
 
 /** Writes the command line of a test, without what Maelstrom assumes anyway. */
 public final class CommandWriter {
 
-    private final List<String> words = new ArrayList<>(List.of("test"));
+    // The names of remembered failures are hashes of commands, so the order in these lists must not change.
+
+    /** The options that generate operations and faults. A plan replaces them. */
+    private static final List<TestOption<?>> GENERATING = List.of(TestOption.TIME_LIMIT, TestOption.RATE,
+            TestOption.MAX_TXN_LENGTH, TestOption.MAX_WRITES_PER_KEY, TestOption.NEMESIS, TestOption.NEMESIS_INTERVAL,
+            TestOption.KEY_COUNT);
+
+    /** The options that also apply to a plan. */
+    private static final List<TestOption<?>> GENERAL = List.of(TestOption.STRESS, TestOption.STALL_AT,
+            TestOption.WITHOUT, TestOption.CONCURRENCY, TestOption.LATENCY, TestOption.LATENCY_DIST,
+            TestOption.TOPOLOGY, TestOption.CONSISTENCY_MODELS, TestOption.AVAILABILITY, TestOption.MAX_MSGS_PER_OP,
+            TestOption.MAX_MEDIAN, TestOption.MAX_LATENCY, TestOption.REQUIRE, TestOption.SEED);
+
+    private CommandWriter() {
+    }
 
     /**
-     * The words after {@code maelstrom}. A plan already contains the operations and faults, so then they only name the
-     * nodes and clients, the latency, and how the run is judged.
+     * The arguments after {@code maelstrom}.
      *
      * @param hasSeed false for the other engines, which cannot repeat a run
      * @param more    further options
      * @param args    those of the nodes
      */
     public static List<String> write(TestOptions options, boolean hasSeed, List<String> more, List<String> args) {
-        CommandWriter command = withLimits(options);
-        command.add("--require", Requirement.join(options.required()), "");
-        command.add("--seed", hasSeed ? options.seed() : null, null);
-        command.words.addAll(more);
-        return command.followedBy(args);
+        List<String> command = write(hasSeed ? options : options.reset(TestOption.SEED));
+        command.addAll(more);
+        if (!args.isEmpty()) {
+            command.add("--");
+            command.addAll(args);
+        }
+        return command;
     }
 
-    /** The arguments that identify a test: all but seed and requirements. Names of stored files depend on them. */
     public static List<String> withoutSeed(TestOptions options, List<String> args) {
-        return withLimits(options).followedBy(args);
+        return write(options.identity(), false, List.of(), args);
     }
 
-    /** {@link #withoutSeed} in every order of {@code --without}, sorted order first. Earlier releases wrote any. */
+    /** The command of a test's identity in every order of {@code --without}, sorted first. Releases wrote any. */
     public static Stream<List<String>> spellings(TestOptions options, List<String> args) {
-        return permutations(options.without().stream().sorted().toList()).map(order -> {
-            CommandWriter command = withLimits(options);
-            if (!order.isEmpty()) {
-                command.words.set(command.words.indexOf("--without") + 1, order);
-            }
-            return command.followedBy(args);
-        });
+        return permutations(options.without().stream().sorted().toList())
+                .map(order -> respell(write(options.identity(), false, List.of(), args), TestOption.WITHOUT, order));
     }
 
     private static Stream<String> permutations(List<String> names) {
@@ -48,75 +57,45 @@ public final class CommandWriter {
                         .map(rest -> first + "," + rest));
     }
 
-    private static CommandWriter withLimits(TestOptions options) {
-        CommandWriter command = new CommandWriter(options, ",");
-        command.add("--max-msgs-per-op", options.limits().maxMsgsPerOp(), null);
-        command.add("--max-median", options.limits().maxMedianMillis(), null);
-        command.add("--max-latency", options.limits().maxLatencyMillis(), null);
+    /** The arguments for upstream Maelstrom, which has no limits or seeds, and splits names of models at blanks. */
+    public static List<String> forMaelstrom(TestOptions options, boolean stderr, boolean netSend, boolean netRecv) {
+        List<String> command = respell(write(options.identity().withoutLimits()), TestOption.CONSISTENCY_MODELS,
+                String.join(" , ", options.get(TestOption.CONSISTENCY_MODELS)));
+        command.addAll(stderr ? List.of("--log-stderr") : List.of());
+        command.addAll(netSend ? List.of("--log-net-send") : List.of());
+        command.addAll(netRecv ? List.of("--log-net-recv") : List.of());
         return command;
     }
 
-    private List<String> followedBy(List<String> args) {
-        if (!args.isEmpty()) {
-            words.add("--");
-            words.addAll(args);
+    private static List<String> respell(List<String> command, TestOption<?> option, String text) {
+        int at = new Words(command).options().indexOf(option.flag);
+        if (at >= 0) {
+            command.set(at + 1, text);
         }
-        return List.copyOf(words);
+        return command;
     }
 
-    /** The arguments for upstream Maelstrom, which has no limits or seeds, and splits names of models at blanks. */
-    public static List<String> forMaelstrom(TestOptions options, boolean stderr, boolean netSend, boolean netRecv) {
-        CommandWriter command = new CommandWriter(options, " , ");
-        command.addFlag("--log-stderr", stderr);
-        command.addFlag("--log-net-send", netSend);
-        command.addFlag("--log-net-recv", netRecv);
-        return command.words;
-    }
-
-    private CommandWriter(TestOptions options, String betweenModels) {
-        Settings settings = options.settings();
-        List<String> nodes = settings.nodes();
-        add("-w", options.workload(), null);
-        if (options.hasPlan() || !nodes.equals(IntStream.range(0, nodes.size()).mapToObj(i -> "n" + i).toList())) {
-            add("--nodes", String.join(",", nodes), null);
+    private static List<String> write(TestOptions options) {
+        List<String> command = new ArrayList<>(List.of("test", "-w", options.workload()));
+        List<String> nodes = options.get(TestOption.NODES);
+        if (!options.hasPlan() && options.equals(options.with(TestOption.NODE_COUNT, nodes.size()))) {
+            command.addAll(List.of("--node-count", Integer.toString(nodes.size())));
         } else {
-            add("--node-count", nodes.size(), null);
+            command.addAll(List.of("--nodes", String.join(",", nodes)));
         }
         if (!options.hasPlan()) {
-            add("--time-limit", options.timeLimitSeconds(), null);
-            add("--rate", options.rate(), null);
-            add("--max-txn-length", settings.maxTxnLength(), TestOptions.TXN_LENGTH);
-            add("--max-writes-per-key", settings.maxWritesPerKey(), TestOptions.WRITES_PER_KEY);
-            add("--nemesis", String.join(",", options.nemesis()), "");
-            add("--nemesis-interval", options.nemesis().isEmpty() ? null : options.nemesisIntervalSeconds(),
-                    (double) TestOptions.NEMESIS_INTERVAL);
-            add("--key-count", settings.keyCount(), null);
+            TestOptions identity = options.identity();
+            GENERATING.forEach(option -> add(command, identity, option));
         }
-        addFlag("--stress", options.stress()); // also for a plan, because the services go by it
-        options.stallAt().forEach(line -> add("--stall-at", line, null));
-        add("--without", String.join(",", new TreeSet<>(options.without())), "");
-        boolean isEven = settings.concurrency() % nodes.size() == 0;
-        add("--concurrency", isEven ? settings.concurrency() / nodes.size() + "n" : settings.concurrency(),
-                TestOptions.CONCURRENCY);
-        add("--latency", options.latency().meanMillis(), 0L);
-        add("--latency-dist", options.latency().distribution().name().toLowerCase(Locale.ROOT),
-                TestOptions.DISTRIBUTION);
-        add("--topology", settings.topology(), TestOptions.TOPOLOGY);
-        add("--consistency-models", String.join(betweenModels, settings.consistencyModels()), TestOptions.MODELS);
-        add("--availability", options.availability(), null);
+        GENERAL.forEach(option -> add(command, options, option));
+        return command;
     }
 
-    private void addFlag(String flag, boolean isOn) {
-        if (isOn) {
-            words.add(flag);
-        }
-    }
-
-    private void add(String option, Object value, Object defaultValue) {
-        if (value != null && !value.equals(defaultValue)) {
-            words.add(option);
-            words.add(value instanceof Double number && number == Math.rint(number)
-                    ? Long.toString(number.longValue()) : value.toString()); // 100, not 100.0
+    private static void add(List<String> command, TestOptions options, TestOption<?> option) {
+        if (options.has(option) || option == TestOption.TIME_LIMIT || option == TestOption.RATE) {
+            for (String text : options.texts(option)) {
+                command.addAll(option.isSwitch() ? List.of(option.flag) : List.of(option.flag, text));
+            }
         }
     }
 }

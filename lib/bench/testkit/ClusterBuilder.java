@@ -6,8 +6,8 @@ import bench.engine.EngineKind;
 import bench.node.NodeFactory;
 import bench.node.jvm.NodeConsole;
 import bench.report.explain.FindingText;
+import bench.run.TestOption;
 import bench.run.TestOptions;
-import bench.run.TestOptionsBuilder;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
 
@@ -17,7 +17,7 @@ public final class ClusterBuilder {
     private final String program;
     private final Optional<NodeFactory> loaded;
     /** The test sends all requests itself, so this names a workload that has no set-up. */
-    private final TestOptionsBuilder options = TestOptions.builder("echo").nodeCount(1).seed(1);
+    private TestOptions.Builder options = TestOptions.builder("echo").nodeCount(1).seed(1);
     private List<String> args = List.of();
 
     ClusterBuilder(String program, Optional<NodeFactory> loaded) {
@@ -26,19 +26,19 @@ public final class ClusterBuilder {
     }
 
     public ClusterBuilder nodes(int count) {
-        options.nodeCount(count);
+        options = options.nodeCount(count);
         return this;
     }
 
     /** Decides all random numbers, so the same seed gives the same run. */
     public ClusterBuilder seed(long seed) {
-        options.seed(seed);
+        options = options.seed(seed);
         return this;
     }
 
     /** How long a message between two nodes takes, in whole milliseconds. */
     public ClusterBuilder latency(Duration latency) {
-        options.latencyMillis(latency.toMillis());
+        options = options.with(TestOption.LATENCY, latency.toMillis());
         return this;
     }
 

@@ -159,12 +159,6 @@ public interface Workload {
     record Settings(List<String> nodes, int concurrency, Latency latency, String topology, Integer keyCount,
                     int maxTxnLength, int maxWritesPerKey, List<String> consistencyModels) {
 
-        /** The same with other nodes, clients and latencies. */
-        public Settings with(List<String> nodes, int concurrency, Latency latency) {
-            return new Settings(nodes, concurrency, latency, topology, keyCount, maxTxnLength, maxWritesPerKey,
-                    consistencyModels);
-        }
-
         /** The node that a process asks. As in Jepsen, threads take nodes in turn, and keep them in later processes. */
         public String nodeOf(int process) {
             return nodes.get(process % concurrency % nodes.size());

@@ -5,10 +5,11 @@ import module java.base;
 import bench.base.UsageException;
 import bench.course.Catalogue;
 import bench.engine.EngineKind;
+import bench.run.Concurrency;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.scenario.CommandReader;
 import bench.scenario.CommandWriter;
-import bench.scenario.OptionValues;
 import bench.verify.TestSpec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,16 +18,17 @@ import tools.jackson.databind.json.JsonMapper;
 
 class CommandReaderTest {
 
-    private static OptionValues read(String line) {
-        return CommandReader.read(List.of(line.split(" ")));
+    private static TestOptions read(String line) {
+        return CommandReader.parse(List.of(line.split(" ")));
     }
 
     @Test
     void readsWhatTheBuilderBuilds() {
-        assertEquals(TestOptions.builder("kafka").nodeCount(3).clientsPerNode(2).rate(7).stress(true)
-                        .stallAt(List.of("a.go:1", "b.go:2")).seed(-4).build(),
+        assertEquals(TestOptions.builder("kafka").nodeCount(3).with(TestOption.CONCURRENCY, new Concurrency(2, true))
+                        .with(TestOption.RATE, 7.0).with(TestOption.STRESS, true)
+                        .with(TestOption.STALL_AT, List.of("a.go:1", "b.go:2")).seed(-4).build(),
                 read("-w=echo -wkafka --concurrency 2n --node-count 3 --rate=7 --stress --stall-at a.go:1 "
-                        + "--stall-at b.go:2 --seed -4 -- --rate 9").options());
+                        + "--stall-at b.go:2 --seed -4 -- --rate 9"));
     }
 
     @Test
@@ -35,7 +37,7 @@ class CommandReaderTest {
             TestSpec spec = level.spec("node").withEngine(EngineKind.SIM).withRandomizedRuns(3);
             List<String> command = CommandWriter.write(spec.options(), true, List.of(), List.of());
             assertEquals(spec.options(), CommandReader.parse(command.subList(1, command.size())));
-            assertEquals(spec.options(), spec.options().toBuilder().build());
+            assertEquals(spec.options(), new TestOptions.Builder(spec.options()).build());
             JsonMapper json = JsonMapper.shared();
             assertEquals(spec, json.readValue(json.writeValueAsString(spec), TestSpec.class));
         }
@@ -43,13 +45,14 @@ class CommandReaderTest {
 
     @Test
     void typedOptionsOverrideThoseOfALevel() {
-        assertEquals(read("-w echo --nodes a,b --rate 2 --latency 5"),
-                read("--nodes a,b --rate 2").over(read("-w echo --node-count 5 --rate 9 --latency 5")));
+        assertEquals(read("-w echo --nodes a,b --rate 2 --latency 5 --seed 1"),
+                read("-w echo --node-count 5 --rate 9 --latency 5 --topology line --seed 1").withParsed(
+                        Map.of("--nodes", List.of("a,b"), "--rate", List.of("2"), "--topology", List.of("grid"))));
     }
 
     @Test
     void skippedOperationsAreWrittenInOneOrderAndFoundInAny() {
-        TestOptions test = read("-w lin-kv --concurrency 2n --without read,cas").options();
+        TestOptions test = read("-w lin-kv --concurrency 2n --without read,cas");
         List<List<String>> spellings = CommandWriter.spellings(test, List.of()).toList();
         assertEquals(CommandWriter.withoutSeed(test, List.of()), spellings.getFirst());
         assertEquals(List.of("cas,read", "read,cas"),
@@ -65,6 +68,6 @@ class CommandReaderTest {
             --rate 5               | Missing required option: '--workload=NAME'
             """)
     void refusesInOneLine(String line, String message) {
-        assertEquals(message, assertThrows(UsageException.class, () -> read(line).options()).getMessage());
+        assertEquals(message, assertThrows(UsageException.class, () -> read(line)).getMessage());
     }
 }

@@ -7,8 +7,9 @@ import bench.run.TestOptions;
 import bench.scenario.CommandWriter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The command that a report shows has every option that says what the test is. */
 @Tag("quick")
@@ -58,6 +59,8 @@ class CommandWriterTest {
             TestOptions options = parse(typed);
             assertTrue(Collections.indexOfSubList(written(options), typed) >= 0, () -> typed + ": " + written(options));
             assertEquals(options, parse(written(options)));
+            JsonMapper json = JsonMapper.shared();
+            assertEquals(options, json.readValue(json.writeValueAsString(options), TestOptions.class));
         }
     }
 

@@ -68,7 +68,9 @@ public final class OutputOptions {
 
     /** Gives the result of a test that has run to everybody who has asked for it. */
     public void publish(Context context, TestResult result) throws IOException {
-        result.report().filter(_ -> open).ifPresent(report -> Browser.open(context, report.toUri().toString()));
+        if (open) {
+            result.report().ifPresent(report -> Browser.open(context, report.toUri().toString()));
+        }
         if (storeTo != null && (result.store().isPresent() || !result.findings().problems().isEmpty())) {
             Files.writeString(storeTo, result.toJson());
         }

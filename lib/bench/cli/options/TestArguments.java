@@ -1,8 +1,8 @@
 package bench.cli.options;
 
 import module java.base;
-import bench.scenario.OptionValues;
-import bench.scenario.TestOption;
+import bench.run.TestOption;
+import bench.run.TestOptions;
 import bench.workload.Workloads;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -14,13 +14,14 @@ public final class TestArguments {
     /** The help on an option that the real Maelstrom does not know begins with this. */
     public static final String OURS = "Extension: ";
 
-    private final Map<TestOption, OptionSpec> specs = new EnumMap<>(TestOption.class);
+    private final Map<TestOption<?>, OptionSpec> specs = new HashMap<>();
 
     @Spec
     void addOptions(CommandSpec command) {
-        for (TestOption option : TestOption.values()) {
-            OptionSpec.Builder spec = OptionSpec.builder(option.names().toArray(String[]::new)).type(option.type())
-                    .paramLabel(option.label()).description(option.description());
+        for (TestOption<?> option : TestOption.all()) {
+            OptionSpec.Builder spec = OptionSpec.builder(option.names().toArray(String[]::new))
+                    .type(option.isSwitch() ? Boolean.class : String.class)
+                    .paramLabel(option.label).description(option.description);
             if (option == TestOption.WORKLOAD) {
                 spec.completionCandidates(Workloads.names());
             }
@@ -29,17 +30,22 @@ public final class TestArguments {
         }
     }
 
-    /** The options that were typed. */
-    public OptionValues values() {
-        return new OptionValues(specs.keySet().stream().filter(option -> specs.get(option).getValue() != null)
-                .collect(Collectors.toMap(option -> option, option -> specs.get(option).getValue())));
+    public boolean isGiven(TestOption<?> option) {
+        return specs.get(option).getValue() != null;
+    }
+
+    /** The options that were typed, over these defaults. */
+    public TestOptions over(TestOptions defaults) {
+        return defaults.withParsed(specs.keySet().stream().filter(this::isGiven)
+                .collect(Collectors.toMap(option -> option.flag, option -> specs.get(option).stringValues())));
     }
 
     /** What is said of a number or a range, which {@code --nodes} takes for the name of one node. */
     public Optional<String> rangeOfNodes() {
-        return Optional.<String>ofNullable(specs.get(TestOption.NODES).getValue())
-                .filter(_ -> !values().has(TestOption.NODE_COUNT))
-                .filter(list -> list.matches("\\d+|\\w*\\d(-|\\.{2,})\\w*\\d"))
-                .map(name -> "--nodes " + name + " is one node of that name; --node-count says how many there are");
+        String name = specs.get(TestOption.NODES).getValue();
+        if (name == null || isGiven(TestOption.NODE_COUNT) || !name.matches("\\d+|\\w*\\d(-|\\.{2,})\\w*\\d")) {
+            return Optional.empty();
+        }
+        return Optional.of("--nodes " + name + " is one node of that name; --node-count says how many there are");
     }
 }

@@ -9,10 +9,10 @@ import bench.base.text.Misspelling;
 import bench.net.nemesis.Faults;
 import bench.program.Program;
 import bench.program.ShellWords;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
-import picocli.CommandLine;
 
 /** Says what is wrong with the words of a command line, and what was probably meant. */
 public record Validation(CommandSpec spec, Context context) {
@@ -128,8 +128,10 @@ public record Validation(CommandSpec spec, Context context) {
     private static Optional<String> program(List<String> words, String unknown, Set<String> options) {
         List<String> program = words.subList(words.indexOf("--bin") + 1, words.size()).stream()
                 .takeWhile(word -> !options.contains(word.replaceFirst("=.*", ""))).toList();
-        return Optional.of(String.join(" ", program))
-                .filter(_ -> words.contains("--bin") && program.indexOf(unknown) > 0);
+        if (!words.contains("--bin") || program.indexOf(unknown) <= 0) {
+            return Optional.empty();
+        }
+        return Optional.of(String.join(" ", program));
     }
 
     private static String message(ParameterException error) {

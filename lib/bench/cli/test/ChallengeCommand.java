@@ -9,16 +9,12 @@ import bench.cli.Subcommand;
 import bench.cli.course.Levels;
 import bench.cli.options.Completions;
 import bench.cli.options.Validation;
-import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
-import bench.course.OwnTest;
+import bench.course.Catalogue.Challenge;
 import bench.program.Program;
 import bench.program.ShellWords;
+import bench.run.TestOption;
 import bench.run.TestOptions;
-import bench.scenario.CommandReader;
-import bench.scenario.CommandWriter;
-import bench.scenario.OptionValues;
-import bench.scenario.TestOption;
 import bench.verify.TestSpec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -35,7 +31,7 @@ public final class ChallengeCommand extends Subcommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "LEVEL",
             completionCandidates = Completions.OfLevels.class,
             description = "A level such as 3d or broadcast-efficient-1.")
-    private String word;
+    private String levelName;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "A script or any executable.")
     private String file;
@@ -48,15 +44,15 @@ public final class ChallengeCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (word == null) {
+        if (levelName == null) {
             new Levels(context()).print();
             return ExitCode.OK;
         }
-        boolean isLevel = Catalogue.named(word).isPresent(); // a program echo may be one, too
-        require(isLevel || !Files.isRegularFile(context().resolve(word)),
+        boolean isLevel = Catalogue.named(levelName).isPresent(); // a program echo may be one, too
+        require(isLevel || !Files.isRegularFile(context().resolve(levelName)),
                 "The level comes first: maelstrom challenge 3c "
-                + ShellWords.join(List.of(word)));
-        Challenge challenge = Catalogue.require(word);
+                + ShellWords.join(List.of(levelName)));
+        Challenge challenge = Catalogue.require(levelName);
         if (typed().all().size() == 1) {
             new Levels(context()).print(challenge);
             return ExitCode.OK;
@@ -78,11 +74,10 @@ public final class ChallengeCommand extends Subcommand {
                         .formatted(challenge.level(), own.all().getFirst())));
         Path script = context().resolve(Program.isCommand(bin, context()) ? bin.substring(bin.lastIndexOf(' ') + 1)
                 : bin);
-        Words official = new Words(challenge.isPlayedBy(context().home(), script) ? challenge.options()
-                : OwnTest.ofLevel(challenge, script)).with(challenge.requireOption());
+        Words official = challenge.optionsFor(context().home(), script).with(challenge.requireOption());
         List<String> args = Stream.concat(flags.args.stream().skip(operands),
                 own.all().contains("--") ? Stream.empty() : official.args().stream()).toList();
-        return new TestInput(flags, bin, flags.test.values(), CommandReader.read(official.all()), args,
+        return new TestInput(flags, bin, challenge.test().reset(TestOption.SEED), args,
                 own.after(official.all()).startingWith("--bin", bin), "");
     }
 
@@ -103,25 +98,19 @@ public final class ChallengeCommand extends Subcommand {
         out.println("Level " + challenge.level() + change
                 .map(" with changes: %s is not part of it, so this run does not count as passed."::formatted)
                 .orElse(": maelstrom test " + String.join(" ", new Words(challenge.options()).options())));
-        return Optional.of(challenge.level()).filter(_ -> change.isEmpty());
+        return change.isEmpty() ? Optional.of(challenge.level()) : Optional.empty();
     }
 
     /** The first option that makes the test differ from the level's. The seed and further requirements are free. */
     private Optional<String> change(Challenge challenge, TestInput input) {
-        TestOptions test = input.allValues().options();
+        TestOptions test = input.options().validated();
         if (!test.required().containsAll(challenge.requirements())) {
             return Optional.of("--require");
         }
-        OptionValues run = canonical(test);
-        OptionValues official = canonical(input.levelValues().options());
-        return flags.hunt.changeOfTest().or(() -> Stream.of(TestOption.values())
-                .filter(option -> !Objects.equals(run.values().get(option), official.values().get(option)))
-                .min(Comparator.comparing(option -> !input.values().has(option)))
-                .map(option -> option.names().getFirst()));
-    }
-
-    /** The same test can be typed in several ways, for example with or without an option that has its default. */
-    private static OptionValues canonical(TestOptions test) {
-        return CommandReader.read(Words.options(CommandWriter.withoutSeed(test, List.of())));
+        TestOptions run = test.identity();
+        TestOptions official = input.defaults().identity();
+        return flags.hunt.changeOfTest().or(() -> TestOption.all().stream().filter(flags.test::isGiven)
+                .filter(option -> !Objects.equals(run.get(option), official.get(option)))
+                .findFirst().map(TestOption::toString));
     }
 }

@@ -10,11 +10,15 @@ import bench.cli.options.HuntOptions;
 import bench.cli.options.OutputOptions;
 import bench.cli.options.TestArguments;
 import bench.cli.options.Validation;
+import bench.run.TestOption;
+import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine;
+import picocli.CommandLine.Spec;
 
 /** The options that {@code test}, {@code challenge} and {@code why} share. Only picocli sets them. */
 final class TestFlags {
@@ -52,6 +56,9 @@ final class TestFlags {
     @Parameters(index = "0..*", paramLabel = "ARGS", description = "Arguments after -- are passed to every node.")
     List<String> args = new ArrayList<>();
 
+    @Spec
+    private CommandSpec spec;
+
     CommandLine parser() {
         return new CommandLine(this).setOverwrittenOptionsAllowed(true).setExpandAtFiles(false);
     }
@@ -65,6 +72,16 @@ final class TestFlags {
             throw new UsageException(source + ": " + Validation.explain(e, "test"));
         }
         return flags;
+    }
+
+    /** Takes the options that were not typed from a file, except those of the test, which are merged as values. */
+    void fillFrom(TestFlags file) {
+        for (OptionSpec option : file.spec.commandLine().getParseResult().matchedOptions()) {
+            OptionSpec own = spec.findOption(option.longestName());
+            if (own.originalStringValues().isEmpty() && TestOption.named(option.longestName()).isEmpty()) {
+                own.setValue(option.getValue());
+            }
+        }
     }
 
     /** @param complaint what to say if there is neither {@code --bin} nor a script that belongs behind it */

@@ -12,27 +12,25 @@ import bench.engine.EngineKind;
 import bench.engine.RunFlag;
 import bench.program.Program;
 import bench.program.StaleBinary;
+import bench.run.TestOption;
 import bench.run.TestOptions;
-import bench.scenario.OptionValues;
 import bench.scenario.Scenario;
-import bench.scenario.TestOption;
-import bench.verify.TestSpec.Rule;
 import bench.verify.TestSpec;
+import bench.verify.TestSpec.Rule;
 import bench.workload.Workloads;
 
 /**
  * What a command says about its test, together with the defaults that a level, a scenario or a test line adds.
  *
- * @param values the options that define the test; they override {@code levelValues}
- * @param args   the arguments of the nodes
- * @param words  the arguments with which {@code maelstrom test} does the same
- * @param notes  lines that say where defaults have come from, and what may be a mistake
+ * @param defaults the options of the level, scenario or test line
+ * @param args     the arguments of the nodes
+ * @param words    the arguments with which {@code maelstrom test} does the same
+ * @param notes    lines that say where defaults have come from, and what may be a mistake
  */
-record TestInput(TestFlags flags, String bin, OptionValues values, OptionValues levelValues, List<String> args,
-                 Words words, String notes) {
+record TestInput(TestFlags flags, String bin, TestOptions defaults, List<String> args, Words words, String notes) {
 
     TestInput(TestFlags flags, String bin, Words words) {
-        this(flags, bin, flags.test.values(), new OptionValues(Map.of()), flags.args, words, "");
+        this(flags, bin, TestOptions.DEFAULTS, flags.args, words, "");
     }
 
     /** Refuses misplaced arguments, and adds all defaults and notes. */
@@ -51,10 +49,10 @@ record TestInput(TestFlags flags, String bin, OptionValues values, OptionValues 
         if (scenario.isPresent()) {
             List<String> command = scenario.get().command();
             TestInput input = over("the command of the scenario", command.subList(1, command.size()), context);
-            require(input.allValues().workload().isPresent() || scenario.get().plan().hasOwnRequests(),
+            require(input.options().has(TestOption.WORKLOAD) || scenario.get().plan().hasOwnRequests(),
                     "the command of the scenario names no workload, as in: -w broadcast");
             return input.noting("Scenario: " + String.join(" ", command) + "\n", "");
-        } else if (allValues().workload().isPresent()) {
+        } else if (options().has(TestOption.WORKLOAD)) {
             return this;
         }
         OwnTest own = OwnTest.of(context.home(), program.files()).orElseThrow(() -> new UsageException(
@@ -62,41 +60,44 @@ record TestInput(TestFlags flags, String bin, OptionValues values, OptionValues 
                         + String.join(", ", Workloads.names())
                         + ", or in the script with a line such as: // test: -w broadcast --node-count 5")));
         TestInput input = over(own.source(), own.options(), context);
-        String workload = input.values.workload()
-                .orElseThrow(() -> new UsageException(own.source() + " names no workload, as in: -w broadcast"));
+        String workload = input.defaults.workload();
+        require(workload != null, own.source() + " names no workload, as in: -w broadcast");
         return input.noting("Workload: %s (no -w; %s says %s)\n".formatted(workload, own.source(),
                 String.join(" ", own.options())), "");
     }
 
-    private TestInput over(String source, List<String> defaults, Context context) {
-        TestFlags other = TestFlags.parse(source, defaults, context);
-        List<String> ofNodes = new Words(defaults).args();
+    private TestInput over(String source, List<String> arguments, Context context) {
+        TestFlags other = TestFlags.parse(source, arguments, context);
+        List<String> ofNodes = new Words(arguments).args();
         List<String> stray = other.args.subList(0, other.args.size() - ofNodes.size());
         List<String> allArgs = Stream.of(stray, args, words.all().contains("--") ? List.<String>of() : ofNodes)
                 .flatMap(List::stream).toList();
         String note = stray.isEmpty() ? "" : "Note: " + source + " has arguments that are not options. They are "
                 + "passed to the nodes: " + String.join(" ", stray) + "\n";
-        return new TestInput(TestFlags.parse(source, words.after(defaults).all(), context), bin,
-                values.over(other.test.values()), levelValues, allArgs, words, note);
+        flags.fillFrom(other);
+        try {
+            return new TestInput(flags, bin, other.test.over(defaults), allArgs, words, note);
+        } catch (UsageException e) {
+            throw new UsageException(source + ": " + e.getMessage());
+        }
     }
 
     private TestInput noting(String before, String after) {
-        return new TestInput(flags, bin, values, levelValues, args, words, before + notes + after);
+        return new TestInput(flags, bin, defaults, args, words, before + notes + after);
     }
 
-    OptionValues allValues() {
-        return values.over(levelValues);
+    TestOptions options() {
+        return flags.test.over(defaults);
     }
 
     /** The first option that only the simulator understands. */
     Optional<String> simOnly() {
-        boolean isStressed = Boolean.TRUE.equals(allValues().values().get(TestOption.STRESS));
-        return flags.hunt.simOnly().or(() -> Optional.of("--stress").filter(_ -> isStressed));
+        return flags.hunt.simOnly().or(() -> options().stress() ? Optional.of("--stress") : Optional.empty());
     }
 
     /** Somebody who names a run wants only that one, and no search. */
     Optional<String> singleRun(Optional<String> simOnly) {
-        return values.has(TestOption.SEED) ? Optional.of("--seed") : simOnly;
+        return options().has(TestOption.SEED) ? Optional.of("--seed") : simOnly;
     }
 
     /**
@@ -105,13 +106,14 @@ record TestInput(TestFlags flags, String bin, OptionValues values, OptionValues 
      * @param simOnly the option or command that needs the simulator, if there is one
      */
     TestSpec toSpec(Optional<String> simOnly, Context context) throws IOException {
-        boolean hasOwnRequests = flags.hunt.scenario(null).filter(each -> each.plan().hasOwnRequests()).isPresent();
-        TestOptions given = allValues().builder("own").ownRequests(hasOwnRequests).build();
+        TestOptions named = options().has(TestOption.WORKLOAD) ? options() : options().with(TestOption.WORKLOAD, "own");
+        TestOptions given = named.withPlan(flags.hunt.scenario(null).map(Scenario::plan).orElse(null)).validated()
+                .withPlan(null);
         TestOptions options = flags.hunt.scenario(given).map(each -> given.withPlan(each.plan())).orElse(given);
         TestSpec spec = TestSpec.of(bin, options).withArgs(args).withTestCount(flags.testCount)
                 .withFlags(flags.output.flags());
         spec = flags.hunt.configure(spec, singleRun(simOnly), context);
-        spec = flags.watch || values.has(TestOption.SEED) ? spec.with(Rule.NO_UPSTREAM) : spec;
+        spec = flags.watch || options().has(TestOption.SEED) ? spec.with(Rule.NO_UPSTREAM) : spec;
         spec = flags.output.isNested() ? spec.with(Rule.THOROUGH) : spec;
         return engine(spec, simOnly).map(spec::withEngine).orElse(spec);
     }
@@ -119,15 +121,16 @@ record TestInput(TestFlags flags, String bin, OptionValues values, OptionValues 
     /** The engine that the options name or need. Which one {@code --debug} needs is known only after the build. */
     private Optional<EngineKind> engine(TestSpec spec, Optional<String> simOnly) {
         boolean needsLive = spec.flags().contains(RunFlag.LET_NODES_END);
-        Optional<EngineKind> engine = Optional.ofNullable(flags.engine).map(EngineKind::named)
-                .or(() -> simOnly.map(_ -> EngineKind.SIM))
-                .or(() -> Optional.of(EngineKind.LIVE).filter(_ -> needsLive));
-        engine.filter(_ -> !spec.has(Rule.DEBUGGED)).ifPresent(kind -> {
+        if (flags.engine == null && simOnly.isEmpty()) {
+            return needsLive ? Optional.of(EngineKind.LIVE) : Optional.empty();
+        }
+        EngineKind kind = flags.engine == null ? EngineKind.SIM : EngineKind.named(flags.engine);
+        if (!spec.has(Rule.DEBUGGED)) {
             simOnly.ifPresent(why -> require(kind == EngineKind.SIM, "--engine", kind, why + " needs --engine sim"));
             require(!needsLive || kind == EngineKind.LIVE, "--engine", kind, "--let-nodes-end needs --engine live");
-            require(!values.has(TestOption.SEED) || kind != EngineKind.JEPSEN, "--seed", spec.options().seed(),
+            require(!options().has(TestOption.SEED) || kind != EngineKind.JEPSEN, "--seed", spec.options().seed(),
                     "Upstream Maelstrom cannot replay a run; --engine sim can");
-        });
-        return engine;
+        }
+        return Optional.of(kind);
     }
 }

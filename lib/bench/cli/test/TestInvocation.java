@@ -20,8 +20,8 @@ import bench.cli.watch.RerunSession;
 import bench.engine.EngineKind;
 import bench.program.Program;
 import bench.program.ShellWords;
+import bench.run.TestOption;
 import bench.scenario.Scenario;
-import bench.scenario.TestOption;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestService.Prepared;
@@ -136,7 +136,7 @@ final class TestInvocation {
         TestResult result = printer.print(service, spec);
         spec.level().ifPresent(level ->
                 Levels.conclude(context, level, Program.parse(spec.bin(), context).file(), result));
-        if (input.values().has(TestOption.SEED) && result.ranOn(EngineKind.LIVE)) {
+        if (input.options().has(TestOption.SEED) && result.ranOn(EngineKind.LIVE)) {
             new Summary(context).note("--seed cannot replay a run on live, which uses real time; use --engine sim");
         }
         input.flags().output.publish(context, result); // before shrinking, which somebody may not wait for

@@ -1,8 +1,9 @@
 package bench.search.seeds;
 
 import module java.base;
-import bench.net.nemesis.Fates.Latency.Distribution;
 import bench.net.nemesis.Fates.Latency;
+import bench.net.nemesis.Fates.Latency.Distribution;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.workload.Workload.Settings;
 
@@ -74,8 +75,7 @@ public record Variants(List<TestOptions> all) {
         RATES.stream().map(rate -> Math.min(rate, level.rate())).distinct().forEach(rate -> {
             all.add(level.stressed(TIME_LIMIT_SECONDS, rate, INTERVAL_SECONDS));
             INTERVALS.stream().limit(level.nemesis().isEmpty() ? 1 : INTERVALS.size()).forEach(interval ->
-                    all.add(test(level, level.settings(), rate, level.nemesis(), interval,
-                            level.availability())));
+                    all.add(shortRun(level, rate, interval)));
         });
         SequencedSet<String> together = new LinkedHashSet<>(more);
         together.addAll(level.nemesis());
@@ -113,19 +113,15 @@ public record Variants(List<TestOptions> all) {
         int nodes = settings.nodes().size();
         int concurrency = settings.concurrency() == nodes ? clients * nodes : settings.concurrency();
         for (String mix : mixes) {
-            SequencedSet<String> faults = new LinkedHashSet<>(mix.isEmpty() ? List.of() : List.of(mix.split(",")));
-            latencies.forEach(latency -> all.add(test(challenge,
-                    settings.with(settings.nodes(), concurrency, latency),
-                    Math.min(challenge.rate(), MOST_OPERATIONS_A_SECOND), faults,
-                    INTERVAL_SECONDS, availability)));
+            TestOptions test = shortRun(challenge, Math.min(challenge.rate(), MOST_OPERATIONS_A_SECOND),
+                    INTERVAL_SECONDS).withClients(concurrency).with(TestOption.AVAILABILITY, availability)
+                    .with(TestOption.NEMESIS, mix.isEmpty() ? List.of() : List.of(mix.split(",")));
+            latencies.forEach(latency -> all.add(test.withLatency(latency)));
         }
     }
 
-    private static TestOptions test(TestOptions challenge, Settings settings, double rate, SequencedSet<String> faults,
-                                    int intervalSeconds, Double availability) {
-        return new TestOptions(challenge.workload(), settings, TIME_LIMIT_SECONDS, rate, faults,
-                intervalSeconds, availability, TestOptions.Limits.NONE, challenge.seed(), false, List.of(),
-                challenge.without(), challenge.required(), null);
+    private static TestOptions shortRun(TestOptions challenge, double rate, int intervalSeconds) {
+        return challenge.stressed(TIME_LIMIT_SECONDS, rate, intervalSeconds).reset(TestOption.STRESS);
     }
 
     /** The run that the user asked for: each seed of a sweep or a soak, but a scenario for all its mutations. */

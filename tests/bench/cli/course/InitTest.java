@@ -7,8 +7,8 @@ import bench.check.Status;
 import bench.course.Catalogue;
 import bench.course.Lesson;
 import bench.history.Journal;
+import bench.run.TestOption;
 import bench.run.TestOptions;
-import bench.scenario.CommandReader;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,8 +44,7 @@ class InitTest {
 
         Scripts starters = Scripts.in(classes);
         for (Catalogue.Challenge level : Catalogue.challenges()) {
-            TestOptions shortened = CommandReader.read(level.options()).builder(level.workload())
-                    .required(level.requirements()).timeLimitSeconds(2).build().withSeed(1);
+            TestOptions shortened = level.test().with(TestOption.TIME_LIMIT, 2L).withSeed(1);
             Scripts.Run run = starters.run(level.script().replace(".java", ""), shortened, Journal.NOBODY);
             assertEquals(Status.INVALID, run.ending(), level.level());
         }

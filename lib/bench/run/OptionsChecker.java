@@ -1,0 +1,80 @@
+package bench.run;
+
+import static bench.base.UsageException.require;
+import static bench.base.UsageException.requireOneOf;
+
+import module java.base;
+import bench.base.UsageException;
+import bench.check.elle.ConsistencyModels;
+import bench.net.Service;
+import bench.workload.Workloads;
+
+/** Refuses invalid {@link TestOptions} with a {@link UsageException}. Simple rules are in {@link TestOption}. */
+final class OptionsChecker {
+
+    static final int MAX_NODES = 1000;
+    private static final int MAX_CLIENTS = 100_000;
+
+    /** Such names are safe as names of folders and log files. Names that begin with c are clients'. */
+    private static final Pattern NODE_NAME = Pattern.compile("(?!c)[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+
+    private OptionsChecker() {
+    }
+
+    static void check(TestOptions test) {
+        require(test.has(TestOption.WORKLOAD), "Missing required option: '--workload=NAME'");
+        TestOption.all().stream().filter(test::has).forEach(option -> check(test, option));
+        require(test.stress() || !test.has(TestOption.STALL_AT), "--stall-at needs --stress");
+        require(test.settings().concurrency() <= MAX_CLIENTS, "--concurrency", test.get(TestOption.CONCURRENCY),
+                "There can be at most " + MAX_CLIENTS + " workers");
+        String workload = test.workload();
+        if (Workloads.names().contains(workload)) {
+            checkOperations(test);
+        } else {
+            require(test.hasPlan() && test.plan().hasOwnRequests() && workload.matches("\\w[\\w.-]{0,63}"),
+                    "--workload", workload, UsageException.oneOf(workload, Workloads.names())
+                            + ". A scenario can test one of your own: maelstrom help scenario");
+        }
+    }
+
+    private static <T> void check(TestOptions test, TestOption<T> option) {
+        option.type.check().accept(option.flag, test.get(option));
+    }
+
+    private static void checkOperations(TestOptions test) {
+        try {
+            List<String> kinds = Workloads.create(test.workload(), test.settings()).operations().stream()
+                    .map(example -> example.split(" ")[0]).toList();
+            Set<String> without = test.without();
+            without.forEach(kind -> requireOneOf("--without", kind, kinds));
+            require(!without.containsAll(kinds), "--without", String.join(",", without), "Nothing would be left");
+        } catch (IllegalArgumentException e) { // the settings do not fit the workload
+            throw new UsageException(e.getMessage());
+        }
+    }
+
+    static void checkNodes(String flag, List<String> nodes) {
+        require(!nodes.isEmpty() && nodes.size() <= MAX_NODES
+                        && nodes.stream().allMatch(NODE_NAME.asMatchPredicate())
+                        && Set.copyOf(nodes).size() == nodes.size() && Collections.disjoint(nodes, Service.NAMES),
+                flag, String.join(",", nodes),
+                "Must be different names with commas between them, of letters, digits, ., - and _; a name that begins "
+                        + "with c is a client's, and " + String.join(", ", Service.NAMES) + " are services");
+    }
+
+    static void checkModels(String flag, List<String> models) {
+        require(!models.isEmpty(), flag, "", "Must name a model");
+        for (String model : models) {
+            if (!ConsistencyModels.isKnown(model)) {
+                require(!model.matches("(?i).*eventual.*"), flag, model, "There is no such model. Use "
+                        + "read-uncommitted: for txn-rw-register, sim also checks that all nodes agree in the end");
+                requireOneOf(flag, model, ConsistencyModels.names());
+            }
+        }
+    }
+
+    static void checkGoLines(String flag, List<String> lines) {
+        lines.forEach(line -> require(line.matches(".+\\.go:[1-9]\\d{0,8}"), flag, line,
+                "Name a line of a Go file, such as main.go:38"));
+    }
+}

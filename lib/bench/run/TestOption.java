@@ -1,0 +1,164 @@
+package bench.run;
+
+import static bench.base.UsageException.requireOneOf;
+import static bench.run.OptionType.DOUBLE;
+import static bench.run.OptionType.INT;
+import static bench.run.OptionType.LIMIT;
+import static bench.run.OptionType.LIST;
+import static bench.run.OptionType.LONG;
+import static bench.run.OptionType.TEXT;
+import static bench.run.OptionType.range;
+
+import module java.base;
+import bench.check.Requirement;
+import bench.net.nemesis.Fates.Latency.Distribution;
+import bench.net.nemesis.Faults;
+import bench.workload.Broadcast.Topology;
+
+/**
+ * An option that defines a test, with its type, default and help. Names and defaults are those of upstream Maelstrom.
+ * The command line, its help, and the readers of files and JSON all take their options from the constants here.
+ */
+public final class TestOption<T> {
+
+    /** The constructor adds each constant. */
+    private static final List<TestOption<?>> ALL = new ArrayList<>();
+
+    public static final TestOption<String> WORKLOAD = new TestOption<>("--workload", "NAME", TEXT, null,
+            "What workload to run. Without it, a script named like a challenge gets the options of that challenge, "
+                    + "and any other script those in its '// test:' line.");
+
+    /** A short way to set {@link #NODES} to n0, n1, and so on. */
+    public static final TestOption<Integer> NODE_COUNT = new TestOption<>("--node-count", "NUM", INT, null,
+            "How many nodes to run. Overrides --nodes.");
+
+    public static final TestOption<List<String>> NODES = new TestOption<>("--nodes", "NODES",
+            LIST.checkedBy(OptionsChecker::checkNodes), List.of("n1", "n2", "n3", "n4", "n5"),
+            "Comma-separated names of nodes. Default: n1,…,n5.");
+
+    public static final TestOption<Concurrency> CONCURRENCY = new TestOption<>("--concurrency", "NUMBER",
+            OptionType.of(Concurrency::parse, Object::toString).where(each -> each.count() > 0, "Must be at least 1"),
+            new Concurrency(1, true), "How many clients run at once; 2n means two per node. Default: {}.");
+
+    public static final TestOption<Long> TIME_LIMIT = new TestOption<>("--time-limit", "SECONDS",
+            range(LONG, 1, 1_000_000), 60L,
+            "How many seconds clients send requests, not counting the final phase. Default: {}.");
+
+    public static final TestOption<Double> RATE = new TestOption<>("--rate", "RATE",
+            DOUBLE.where(rate -> rate == 0 || rate >= 1e-6 && rate <= 1e6, "Must be 0, or from 0.000001 to 1000000"),
+            5.0, "Approximate number of requests per second. Default: {}.");
+
+    public static final TestOption<Long> LATENCY = new TestOption<>("--latency", "MILLIS",
+            range(LONG, 0, 1_000_000), 0L, "Mean network latency between nodes, in ms. Default: {}.");
+
+    public static final TestOption<Distribution> LATENCY_DIST = new TestOption<>("--latency-dist", "TYPE",
+            OptionType.DISTRIBUTION, Distribution.CONSTANT, "constant, uniform or exponential. Default: {}.");
+
+    public static final TestOption<List<String>> NEMESIS = new TestOption<>("--nemesis", "FAULTS",
+            OptionType.FAULTS.checkedBy((flag, all) -> all.forEach(fault -> requireOneOf(flag, fault, Faults.NAMES))),
+            List.of(), "Comma-separated faults to inject: partition. Extension: " + Faults.OURS + "; clock (sim), "
+                    + "which makes a node's clock leap up to a minute ahead and then run up to 10 %% fast or slow, but "
+                    + "never go back; and clock-back (sim), which sets a node's wall clock back by up to a second.");
+
+    public static final TestOption<Double> NEMESIS_INTERVAL = new TestOption<>("--nemesis-interval", "SECONDS",
+            DOUBLE.where(seconds -> seconds >= 0.01 && seconds <= 1e6, "Must be from 0.01 to 1000000"), 10.0,
+            "How many seconds between nemesis operations, on average. Default: {}.");
+
+    public static final TestOption<Double> AVAILABILITY = new TestOption<>("--availability", "EXPECTED",
+            OptionType.FRACTION, null, "The fraction of requests that must succeed: a number from 0 to 1, or total.");
+
+    public static final TestOption<List<String>> CONSISTENCY_MODELS = new TestOption<>("--consistency-models", "MODELS",
+            LIST.checkedBy(OptionsChecker::checkModels), List.of("strict-serializable"),
+            "Comma-separated consistency models to check. Default: {}.");
+
+    public static final TestOption<String> TOPOLOGY = new TestOption<>("--topology", "SPEC",
+            TEXT.checkedBy((flag, name) -> requireOneOf(flag, name, Topology.NAMES)), "grid",
+            "The topology to offer to the nodes in the broadcast workload. Default: {}.");
+
+    public static final TestOption<Integer> KEY_COUNT = new TestOption<>("--key-count", "INT",
+            range(INT, 1, 1_000_000), null, "How many keys to use at a time.");
+
+    public static final TestOption<Integer> MAX_TXN_LENGTH = new TestOption<>("--max-txn-length", "INT",
+            range(INT, 1, 1000), 4, "The maximum number of operations in one transaction. Default: {}.");
+
+    public static final TestOption<Integer> MAX_WRITES_PER_KEY = new TestOption<>("--max-writes-per-key", "INT",
+            range(INT, 1, 1_000_000), 16, "The maximum number of writes to one key. Default: {}.");
+
+    public static final TestOption<Double> MAX_MSGS_PER_OP = new TestOption<>("--max-msgs-per-op", "N", LIMIT, null,
+            "Extension: the test fails unless server messages per operation stay below this limit.");
+
+    public static final TestOption<Double> MAX_MEDIAN = new TestOption<>("--max-median", "MILLIS", LIMIT, null,
+            "Extension: the test fails unless the median stable latency (the time until all reads show a value) "
+                    + "stays below this many ms.");
+
+    public static final TestOption<Double> MAX_LATENCY = new TestOption<>("--max-latency", "MILLIS", LIMIT, null,
+            "Extension: the test fails unless the maximum stable latency stays below this many ms.");
+
+    public static final TestOption<Set<Requirement>> REQUIRE = new TestOption<>("--require", "NAMES",
+            OptionType.REQUIREMENTS, Set.of(),
+            "Extension: comma-separated requirements whose violation fails the test, as at a level: liveness, safety, "
+                    + "majority. Without this option, a violation is a warning.");
+
+    public static final TestOption<Boolean> STRESS = new TestOption<>("--stress", "", OptionType.SWITCH, false,
+            "Extension: makes bugs more likely to show (sim). Clients send requests in bursts, often just after a "
+                    + "node's timer fires; some messages are up to 20 ms late; the topology may arrive late; "
+                    + "goroutines may stall at a lock or a map; seq-kv often returns stale values; and every "
+                    + "partition blocks at least one link.");
+
+    public static final TestOption<List<String>> STALL_AT = new TestOption<>("--stall-at", "FILE:LINE",
+            OptionType.REPEATED.checkedBy(OptionsChecker::checkGoLines), List.of(),
+            "Extension: with --stress, goroutines may also stall at this line of a Go program, which shows what a "
+                    + "data race there can do. FILE is relative to the folder of the package main. The option can be "
+                    + "repeated.");
+
+    public static final TestOption<Set<String>> WITHOUT = new TestOption<>("--without", "OPERATIONS",
+            OptionType.SET, Set.of(),
+            "Extension: comma-separated operations that clients skip because the node does not implement them, such "
+                    + "as --without cas for a register (sim, live).");
+
+    public static final TestOption<Long> SEED = new TestOption<>("--seed", "N", LONG, null,
+            "Extension: replays the run with this seed (sim). With --test-count, each further run uses the next seed.");
+
+    public final String flag;
+    /** What the help calls the value. */
+    public final String label;
+    /** The help, as a format string. */
+    public final String description;
+    final OptionType<T> type;
+    /** Null if there is none. */
+    final T defaultValue;
+
+    /** @param help has {@code {}} in place of the default */
+    private TestOption(String flag, String label, OptionType<T> type, T defaultValue, String help) {
+        this.flag = flag;
+        this.label = label;
+        this.description = !help.contains("{}") ? help
+                : help.replace("{}", type.writer().apply(defaultValue).getFirst());
+        this.type = type;
+        this.defaultValue = defaultValue;
+        ALL.add(this);
+    }
+
+    /** All options, in the order of the help. */
+    public static List<TestOption<?>> all() {
+        return Collections.unmodifiableList(ALL);
+    }
+
+    public static Optional<TestOption<?>> named(String name) {
+        return ALL.stream().filter(option -> option.names().contains(name)).findFirst();
+    }
+
+    /** The usual name comes first. */
+    public List<String> names() {
+        return this == WORKLOAD ? List.of("-w", flag) : List.of(flag);
+    }
+
+    public boolean isSwitch() {
+        return type == OptionType.SWITCH;
+    }
+
+    @Override
+    public String toString() {
+        return names().getFirst();
+    }
+}
