@@ -1,9 +1,8 @@
 import module java.base;
 import bench.base.io.FileTree;
 import bench.base.shell.Words;
-import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
-import bench.course.OwnTest;
+import bench.course.Catalogue.Challenge;
 import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.Engines;
@@ -82,8 +81,7 @@ record NodeAtLevel(Path file, Challenge challenge) {
 
     private Request build() {
         try {
-            Words words = new Words(challenge.isPlayedBy(Shell.home(), file) ? challenge.options()
-                    : OwnTest.ofLevel(challenge, file));
+            Words words = challenge.optionsFor(Shell.home(), file);
             return Request.of(file.toString(), ENGINES.builder(), words.args(), test());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -99,14 +99,18 @@ public final class Catalogue {
 
         /** The test of a file on the bench's own engines, with the arguments that it gets at this level. */
         public TestSpec benchSpec(Context context, String file, long seed) throws IOException {
-            TestSpec spec = spec(file);
-            return spec.withOptions(spec.options().withSeed(seed)).with(TestSpec.Rule.NO_UPSTREAM)
-                    .withArgs(optionsFor(context.home(), context.resolve(file)).args());
+            return spec(file).withSeed(seed).avoidingUpstream()
+                    .withArgs(argsFor(context.home(), context.resolve(file)));
+        }
+
+        /** The arguments of a program at this level. Those in the official command are meant for our script. */
+        public List<String> argsFor(Path home, Path program) throws IOException {
+            return isPlayedBy(home, program) ? words().args() : OwnTest.argsAt(level, program);
         }
 
         /** The official options, and after {@code --} the arguments that this program gets at this level. */
         public Words optionsFor(Path home, Path program) throws IOException {
-            return new Words(isPlayedBy(home, program) ? options() : OwnTest.ofLevel(this, program));
+            return words().without("--bin").withArgs(argsFor(home, program));
         }
 
         /** The option that makes the official test a test of the level. */

@@ -44,17 +44,10 @@ public record OwnTest(String source, List<String> options) {
         return Optional.empty();
     }
 
-    /**
-     * The options of a level for somebody's own program. The arguments in the catalogue are meant for our script; a
-     * program names its own in a line such as {@code // test 3e: -- 1740}.
-     */
-    public static List<String> ofLevel(Catalogue.Challenge challenge, Path program) throws IOException {
-        List<String> options = new ArrayList<>(new Words(challenge.options()).options());
-        if (Files.isRegularFile(program)) {
-            Pattern line = Pattern.compile(ARGUMENTS.formatted(challenge.level()));
-            options.addAll(wordsInHead(program, line));
-        }
-        return options;
+    /** The arguments that a program asks for at a level, in a line such as {@code // test 3e: -- 1740}. */
+    public static List<String> argsAt(String level, Path program) throws IOException {
+        return !Files.isRegularFile(program) ? List.of()
+                : new Words(wordsInHead(program, Pattern.compile(ARGUMENTS.formatted(level)))).args();
     }
 
     /** What a program says about its test; empty if nothing. */

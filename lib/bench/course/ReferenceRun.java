@@ -7,7 +7,7 @@ import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
-import bench.verify.TestSpec.Rule;
+import bench.verify.TestSpec.Policy;
 
 /** The official run of a level with this project's own solution. It prints nothing, and leaves no files. */
 public final class ReferenceRun {
@@ -18,7 +18,7 @@ public final class ReferenceRun {
     public static TestResult of(Context context, Catalogue.Challenge level, long seed)
             throws IOException, InterruptedException {
         String solution = context.home().resolve(level.script()).toAbsolutePath().toString();
-        TestSpec spec = level.benchSpec(context, solution, seed).with(Rule.ONCE, Rule.NO_MEMORY);
+        TestSpec spec = level.benchSpec(context, solution, seed).with(Policy.ONCE);
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
             return new TestService(context.in(scratch.path()))
                     .run(spec, TestListener.NONE);

@@ -1,14 +1,18 @@
 package bench.report;
 
 import module java.base;
+import bench.base.shell.Words;
 import bench.check.Status;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
 import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
+import bench.run.TestOption;
+import bench.run.TestOptions;
 import bench.run.result.Figures;
 import bench.run.storage.Store;
 import bench.run.storage.Store.StoredCommand;
+import bench.scenario.CommandReader;
 
 /**
  * What a stored run comes to, in one line of a list. A file that is broken, or still being written, leaves its part
@@ -28,41 +32,29 @@ public final class RunSummary {
     private final Optional<StoredCommand> command;
     private final Optional<Subject> subject;
 
-    /** What a run has tested: the options without the seed, and the last file on the command line of a node. */
-    record Subject(Map<String, String> options, Path script) {
+    /** What a run has tested: the identity of its options, and the last file on the command line of a node. */
+    record Subject(TestOptions options, Path script) {
 
-        static Subject of(StoredCommand command) {
-            Map<String, String> options = optionsOf(command.command());
-            List<String> files = new ArrayList<>(List.of(options.remove("--bin")));
-            command.command().stream().dropWhile(word -> !word.equals("--")).filter(word -> Path.of(word).isAbsolute())
-                    .forEach(files::add);
-            return new Subject(options, Path.of(files.getLast()));
-        }
-
-        String test() {
-            return options.entrySet().stream().map(option -> option.getKey() + " " + option.getValue())
-                    .collect(Collectors.joining(" "));
+        static Subject of(StoredCommand stored) {
+            Words command = new Words(stored.command());
+            Path script = command.args().reversed().stream().map(Path::of).filter(Path::isAbsolute).findFirst()
+                    .orElse(Path.of(command.value("--bin").orElseThrow()));
+            return new Subject(CommandReader.optionsIn(command.all()).identity(), script);
         }
     }
 
     /**
-     * A level that runs are held against: the options of its test, with fly.io's limits, as {@code test.edn} has them;
+     * A level that runs are held against: the {@linkplain TestOptions#identity identity} of its test, with its limits;
      * the fewest messages that anyone has published, or null; and what that took.
      */
-    public record Level(String name, String title, Map<String, String> options, Double best, String note) {
-
-        static final String LIMITS = "--max-(msgs-per-op|median|latency)";
+    public record Level(String name, String title, TestOptions options, Double best, String note) {
 
         /** The level with this test; or else, because fly.io's own commands have no limits, with other limits. */
-        static Optional<Level> of(Map<String, String> options, List<Level> levels) {
+        static Optional<Level> of(TestOptions options, List<Level> levels) {
             return levels.stream().filter(level -> level.options().equals(options)).findFirst()
                     .or(() -> levels.stream()
-                            .filter(level -> unlimited(level.options()).equals(unlimited(options))).findFirst());
-        }
-
-        private static Map<String, String> unlimited(Map<String, String> options) {
-            return options.entrySet().stream().filter(option -> !option.getKey().matches(LIMITS))
-                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+                            .filter(level -> level.options().withoutLimits().equals(options.withoutLimits()))
+                            .findFirst());
         }
 
         /** One level for two that have the same test. */
@@ -72,13 +64,14 @@ public final class RunSummary {
         }
 
         public Map<Keyword, Object> toMap() {
-            return Keyword.map("name", name, "title", title, "limits", Map.of("messages", limit("msgs-per-op"),
-                    "median", limit("median"), "max", limit("latency")), "best", best, "note", note);
+            Map<String, Double> limits = Map.of("messages", limit(TestOption.MAX_MSGS_PER_OP),
+                    "median", limit(TestOption.MAX_MEDIAN), "max", limit(TestOption.MAX_LATENCY));
+            return Keyword.map("name", name, "title", title, "limits", limits, "best", best, "note", note);
         }
 
         /** 0 if there is none. */
-        private double limit(String name) {
-            return Double.parseDouble(options.getOrDefault("--max-" + name, "0"));
+        private double limit(TestOption<Double> option) {
+            return options.has(option) ? options.get(option) : 0;
         }
     }
 
@@ -93,18 +86,10 @@ public final class RunSummary {
         return new RunSummary(run).toMap(store, levels);
     }
 
-    /** The options of a command in {@code test.edn}, each with its value, or an empty one; without the seed. */
-    public static Map<String, String> optionsOf(List<String> command) {
-        Map<String, String> options = new LinkedHashMap<>();
-        String last = "";
-        for (String word : command.stream().skip(1).takeWhile(each -> !each.equals("--")).toList()) {
-            boolean isName = word.startsWith("-") && !last.equals("--bin");
-            options.put(isName ? word : last, isName ? "" : word);
-            last = isName ? word : "";
-        }
-        options.remove("--seed");
-        options.remove("--require");
-        return options;
+    /** The options of a command for a list of runs, without those that differ between runs of the same test. */
+    private static String describe(StoredCommand stored) {
+        return new Words(stored.command()).without("--seed", "--require", "--bin").options().stream().skip(1)
+                .collect(Collectors.joining(" "));
     }
 
     /**
@@ -148,7 +133,7 @@ public final class RunSummary {
                 "began", began(),
                 "workload", run.workload(),
                 "level", subject.flatMap(each -> Level.of(each.options(), levels)).map(Level::name).orElse(null),
-                "test", subject.map(Subject::test).orElse(null),
+                "test", subject.isPresent() ? describe(command.orElseThrow()) : null,
                 "file", subject.map(each -> each.script().toString()).orElse(null),
                 "script", subject.map(each -> shown(each.script(), store.getParent())).orElse(null),
                 "engine", command.map(StoredCommand::engine).orElse(null),

@@ -32,23 +32,14 @@ public final class CommandWriter {
      * @param args    those of the nodes
      */
     public static List<String> write(TestOptions options, boolean hasSeed, List<String> more, List<String> args) {
-        List<String> command = write(hasSeed ? options : options.reset(TestOption.SEED));
-        command.addAll(more);
-        if (!args.isEmpty()) {
-            command.add("--");
-            command.addAll(args);
-        }
-        return command;
-    }
-
-    public static List<String> withoutSeed(TestOptions options, List<String> args) {
-        return write(options.identity(), false, List.of(), args);
+        return new Words(write(hasSeed ? options : options.reset(TestOption.SEED))).with(more).withArgs(args).all();
     }
 
     /** The command of a test's identity in every order of {@code --without}, sorted first. Releases wrote any. */
     public static Stream<List<String>> spellings(TestOptions options, List<String> args) {
         return permutations(options.without().stream().sorted().toList())
-                .map(order -> respell(write(options.identity(), false, List.of(), args), TestOption.WITHOUT, order));
+                .map(order -> respell(write(options.identity()), TestOption.WITHOUT, order))
+                .map(command -> new Words(command).withArgs(args).all());
     }
 
     private static Stream<String> permutations(List<String> names) {
@@ -68,7 +59,7 @@ public final class CommandWriter {
     }
 
     private static List<String> respell(List<String> command, TestOption<?> option, String text) {
-        int at = new Words(command).options().indexOf(option.flag);
+        int at = command.indexOf(option.flag);
         if (at >= 0) {
             command.set(at + 1, text);
         }

@@ -9,6 +9,7 @@ import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
+import bench.verify.TestSpec.Policy;
 
 /** The tests of {@code maelstrom challenge} as assertions. */
 public final class Levels {
@@ -35,9 +36,7 @@ public final class Levels {
 
     private static TestResult run(Context context, Catalogue.Challenge level, String program, long seed) {
         try {
-            TestSpec spec = level.spec(program).withEngine(EngineKind.SIM).withSearchSeed(seed)
-                    .withArgs(level.optionsFor(context.home(), context.resolve(program)).args())
-                    .with(TestSpec.Rule.NO_MEMORY);
+            TestSpec spec = level.benchSpec(context, program, seed).withEngine(EngineKind.SIM).with(Policy.STATELESS);
             return new TestService(context).run(spec, TestListener.NONE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

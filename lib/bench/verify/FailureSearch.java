@@ -10,7 +10,6 @@ import bench.finding.Code;
 import bench.finding.Finding;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
-import bench.scenario.CommandWriter;
 import bench.search.RecordedRun;
 import bench.search.SearchProgress;
 import bench.search.pool.SimulationPool;
@@ -19,7 +18,7 @@ import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
 import bench.verify.TestService.SearchRole;
-import bench.verify.TestSpec.Rule;
+import bench.verify.TestSpec.Policy;
 
 /**
  * Looks for a failure that the official run may miss: in the remembered run, in a {@link SwarmSearch}, and for a Go
@@ -51,18 +50,18 @@ final class FailureSearch {
         this.role = runs.test.search();
         this.engine = runs.engines.sim();
         this.cores = cores;
-        this.memory = role == SearchRole.NONE || spec.has(Rule.NO_MEMORY) ? Optional.empty()
+        this.memory = role == SearchRole.NONE || spec.policy() == Policy.STATELESS ? Optional.empty()
                 : Optional.of(FailureMemory.of(runs.context, spec, runs.test.request(), runs::notice));
         this.remembered = memory.isPresent() ? memory.get().recall() : Optional.empty();
         Optional<TestOptions> like = remembered.flatMap(FailureMemory.Failure::run).filter(this::isLikeOfficial);
-        this.isOfficialRemembered = like.isPresent() && role == SearchRole.DECIDES && !spec.has(Rule.SEARCH_FIRST);
+        this.isOfficialRemembered = like.isPresent() && role == SearchRole.DECIDES && spec.policy() != Policy.REPEAT;
         this.request = isOfficialRemembered ? runs.test.request().withSeed(like.get().seed()) : runs.test.request();
         this.swarm = new Lazy<>(() -> new SwarmSearch(request.options(),
                 RunsPerWorkload.of(request.options(), engine.player(request)), CostModel.of(engine, request)));
     }
 
     private boolean isLikeOfficial(TestOptions run) {
-        return CommandWriter.withoutSeed(run, List.of()).equals(CommandWriter.withoutSeed(spec.options(), List.of()));
+        return run.identity().equals(spec.options().identity());
     }
 
     /** Replays the remembered run, unless the seed of the search is given. Then makes the early randomized runs. */
@@ -70,7 +69,7 @@ final class FailureSearch {
         if (role == SearchRole.NONE || isOfficialRemembered) {
             return nothing();
         }
-        SearchResult replayed = spec.has(Rule.SEARCH_FIRST) ? nothing() : withRememberedRun(nothing());
+        SearchResult replayed = spec.policy() == Policy.REPEAT ? nothing() : withRememberedRun(nothing());
         if (replayed.showsBug() || role == SearchRole.ADVISES || swarm.get().plan().earlyRuns() == 0) {
             return replayed;
         }
@@ -85,12 +84,12 @@ final class FailureSearch {
         } else if (!official.isValid()) {
             return afterFailure(official.run().orElseThrow());
         }
-        Optional<RaceCheck> races = RaceCheck.begin(runs, request, spec.has(Rule.THOROUGH));
+        Optional<RaceCheck> races = RaceCheck.begin(runs, request, spec.policy() != Policy.QUICK);
         SearchResult found = randomizedRuns(false);
         if (!found.showsBug() && races.isPresent()) {
             found = races.get().addTo(found, cores);
         }
-        if (!found.showsBug() && spec.has(Rule.SEARCH_FIRST)) {
+        if (!found.showsBug() && spec.policy() == Policy.REPEAT) {
             found = withRememberedRun(found);
         }
         return found.showsBug() || remembered.isEmpty() ? found

@@ -12,7 +12,6 @@ import bench.report.explain.Explanations;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.verify.TestService.SearchRole;
-import bench.verify.TestSpec.Rule;
 
 /** Hands a test over to upstream Maelstrom after a search, or to real time if the simulator fails. */
 record Handover(TestRuns runs, long seed) {
@@ -40,7 +39,7 @@ record Handover(TestRuns runs, long seed) {
     private TestResult afterStop(TestResult result, RunResult run) throws IOException, InterruptedException {
         TestSpec spec = runs.test.spec();
         NodeFailure failure = run.failure().orElseThrow();
-        if (spec.has(Rule.GRADED)) {
+        if (spec.isGraded()) {
             Optional<TestResult> runaway = run.isRunaway() ? Optional.of(result) : runawayWithoutFaults(failure);
             if (runaway.isPresent()) {
                 return runaway.get().withEnding(Status.INVALID);

@@ -20,7 +20,6 @@ import bench.run.result.RunResult;
 import bench.search.why.RaceDiagnosis;
 import bench.verify.TestService.Prepared;
 import bench.verify.TestService.SearchRole;
-import bench.verify.TestSpec.Rule;
 
 /** Makes, explains and stores the runs of a test that a user gets to see. */
 public final class TestRuns {
@@ -55,7 +54,7 @@ public final class TestRuns {
         boolean precedesUpstream = engine.isRepeatable() && test.engine().hasOwnCheckers();
         int count = precedesUpstream ? 1 : test.spec().testCount();
         for (int ran = 1; true; ran++) {
-            int offset = test.spec().has(Rule.ONCE) ? ran - 1 : count - ran; // the last has the seed of the search
+            int offset = !test.spec().policy().searches() ? ran - 1 : count - ran; // the last has the seed of the search
             TestResult result = conclusive(engine, seed + offset);
             if (ran == count || !result.isValid()) {
                 return result;

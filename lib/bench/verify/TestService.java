@@ -15,7 +15,7 @@ import bench.program.BuildMemo;
 import bench.report.RunReport;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
-import bench.verify.TestSpec.Rule;
+import bench.verify.TestSpec.Policy;
 
 /**
  * Runs tests, one at a time, and prints nothing. {@link #run} shows the steps of a test. An interrupt of the calling
@@ -107,13 +107,13 @@ public record TestService(Engines engines, int cores) {
      */
     public Prepared prepare(TestSpec spec) throws IOException {
         Request request = Request.of(spec.bin(), engines.builder(), spec.args(), spec.options()).with(spec.flags());
-        if (spec.has(Rule.DEBUGGED) && !request.usesHelper()) {
+        if (spec.policy() == Policy.DEBUG && !request.usesHelper()) {
             return new Prepared(spec, request.forDebugger(), engines.debugged(), SearchRole.NONE, List.of());
         }
         boolean needsSimulator = spec.options().hasPlan() || spec.options().stress()
                 || spec.shrinkTime().isPresent();
-        TestSpec complete = !needsSimulator ? spec
-                : spec.withEngine(spec.engine().orElse(EngineKind.SIM)).with(Rule.ONCE);
+        TestSpec single = spec.policy().searches() ? spec.with(Policy.ONCE) : spec;
+        TestSpec complete = needsSimulator ? single.withEngine(spec.engine().orElse(EngineKind.SIM)) : spec;
         List<Finding> fallbacks = new ArrayList<>();
         Engine engine = chooseEngine(complete, request, fallbacks::add);
         UsageException.require(!needsSimulator || engine.isRepeatable(), "Scenarios, stress and shrinking need sim");
@@ -129,7 +129,7 @@ public record TestService(Engines engines, int cores) {
         if (spec.engine().isPresent()) {
             return engines.get(spec.engine().get());
         }
-        if (engines.maelstrom().isPresent() && !spec.has(Rule.NO_UPSTREAM) && spec.options().without().isEmpty()) {
+        if (engines.maelstrom().isPresent() && !spec.avoidsUpstream() && spec.options().without().isEmpty()) {
             Optional<String> missing = RealMaelstrom.needs(engines.context());
             if (missing.isEmpty()) {
                 return engines.jepsen();
@@ -140,7 +140,7 @@ public record TestService(Engines engines, int cores) {
     }
 
     private SearchRole searchRole(TestSpec spec, Request request, Engine engine, Consumer<Finding> fallbacks) {
-        if (spec.has(Rule.ONCE)) {
+        if (!spec.policy().searches()) {
             return SearchRole.NONE;
         } else if (!engine.hasOwnCheckers()) {
             return engine.isRepeatable() ? SearchRole.DECIDES : SearchRole.NONE;
@@ -150,6 +150,6 @@ public record TestService(Engines engines, int cores) {
             fallbacks.accept(Finding.of(Code.UPSTREAM_ALONE).with("reason", whyNot.get()));
             return SearchRole.NONE;
         }
-        return spec.has(Rule.GRADED) && spec.engine().isEmpty() ? SearchRole.DECIDES : SearchRole.ADVISES;
+        return spec.isGraded() && spec.engine().isEmpty() ? SearchRole.DECIDES : SearchRole.ADVISES;
     }
 }

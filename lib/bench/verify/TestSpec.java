@@ -14,37 +14,39 @@ import bench.run.TestOptions;
  */
 public record TestSpec(String bin, TestOptions options, List<String> args, String name, Optional<String> level,
                        Optional<EngineKind> engine, int testCount, OptionalInt randomizedRuns,
-                       Optional<Duration> shrinkTime, Set<RunFlag> flags, Set<Rule> rules) {
+                       Optional<Duration> shrinkTime, Set<RunFlag> flags, Policy policy, boolean isGraded,
+                       boolean avoidsUpstream) {
 
-    /** Ways in which a test can differ from a plain {@code maelstrom test}. */
-    public enum Rule {
-        /** There is only the official run, and no search. */
+    /** Which runs a test makes besides the official one. */
+    public enum Policy {
+        /** None. */
         ONCE,
-        /** A runaway node or a failure in the search fails the test, even if upstream Maelstrom would accept it. */
-        GRADED,
-        /** No failure is remembered, and no remembered one is replayed. */
-        NO_MEMORY,
-        /** The search comes before a remembered failure, so that its seed repeats it. */
-        SEARCH_FIRST,
-        /** The search waits for Go's first race build, so that the verdict does not depend on the cache. */
+        /** None, and a program that does not use the helper runs live, without timeouts and faults, for a debugger. */
+        DEBUG,
+        /** A remembered failure, and then a search, which does not wait for Go's first race build. */
+        QUICK,
+        /** A remembered failure, and then a search whose verdict does not depend on the build cache. */
         THOROUGH,
-        /** Upstream Maelstrom is not the default engine, even if it is installed. */
-        NO_UPSTREAM,
-        /** A program that does not use the helper runs live, without timeouts and faults, for a debugger. */
-        DEBUGGED
+        /** A thorough search, and only then a remembered failure, so that the seed repeats an earlier search. */
+        REPEAT,
+        /** A thorough search that neither replays nor remembers a failure. */
+        STATELESS;
+
+        public boolean searches() {
+            return this != ONCE && this != DEBUG;
+        }
     }
 
     public TestSpec {
         UsageException.requireRange("--test-count", testCount, 1, 1_000_000);
         args = List.copyOf(args);
         flags = Set.copyOf(flags);
-        rules = Set.copyOf(rules);
     }
 
     /** One official run and a search, on the default engine. */
     public static TestSpec of(String bin, TestOptions options) {
         return new TestSpec(bin, options, List.of(), options.workload(), Optional.empty(), Optional.empty(), 1,
-                OptionalInt.empty(), Optional.empty(), Set.of(), Set.of());
+                OptionalInt.empty(), Optional.empty(), Set.of(), Policy.QUICK, false, false);
     }
 
     public TestSpec withOptions(TestOptions other) {
@@ -63,7 +65,7 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
 
     /** Makes this the graded test of a level such as 3c. The options must be those of the level. */
     public TestSpec withLevel(String other) {
-        return changed(draft -> draft.level = Optional.of(other)).withName(other).with(Rule.GRADED);
+        return changed(draft -> draft.level = Optional.of(other)).withName(other).graded();
     }
 
     /** Uses only this engine. By default, another one takes over if the first cannot run the node. */
@@ -81,9 +83,8 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
         return changed(draft -> draft.randomizedRuns = OptionalInt.of(count));
     }
 
-    /** Repeats the search that had this seed. */
-    public TestSpec withSearchSeed(long seed) {
-        return withOptions(options.withSeed(seed)).with(Rule.SEARCH_FIRST, Rule.THOROUGH);
+    public TestSpec withSeed(long seed) {
+        return withOptions(options.withSeed(seed));
     }
 
     /** Shrinks a failing official run of the simulator, for at most this long. */
@@ -95,19 +96,31 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
         return changed(draft -> draft.flags = other);
     }
 
-    public TestSpec with(Rule... more) {
-        return changed(draft -> draft.rules.addAll(List.of(more)));
+    public TestSpec with(Policy other) {
+        return changed(draft -> draft.policy = other);
     }
 
-    public boolean has(Rule rule) {
-        return rules.contains(rule);
+    /** Makes a quick search thorough, and leaves any other policy as it is. */
+    public TestSpec thorough() {
+        return policy == Policy.QUICK ? with(Policy.THOROUGH) : this;
+    }
+
+    /** A runaway node or a failure in the search fails the test, even if upstream Maelstrom would accept it. */
+    public TestSpec graded() {
+        return changed(draft -> draft.isGraded = true);
+    }
+
+    /** Upstream Maelstrom is not the default engine, even if it is installed. */
+    public TestSpec avoidingUpstream() {
+        return changed(draft -> draft.avoidsUpstream = true);
     }
 
     private TestSpec changed(Consumer<Draft> change) {
         Draft draft = new Draft();
         change.accept(draft);
         return new TestSpec(bin, draft.options, draft.args, draft.name, draft.level, draft.engine, draft.testCount,
-                draft.randomizedRuns, draft.shrinkTime, draft.flags, draft.rules);
+                draft.randomizedRuns, draft.shrinkTime, draft.flags, draft.policy, draft.isGraded,
+                draft.avoidsUpstream);
     }
 
     /** A mutable copy of the settings. */
@@ -121,6 +134,8 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
         OptionalInt randomizedRuns = randomizedRuns();
         Optional<Duration> shrinkTime = shrinkTime();
         Set<RunFlag> flags = flags();
-        Set<Rule> rules = new HashSet<>(rules());
+        Policy policy = policy();
+        boolean isGraded = isGraded();
+        boolean avoidsUpstream = avoidsUpstream();
     }
 }

@@ -1,4 +1,5 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import module java.base;
@@ -54,7 +55,7 @@ class CommandReaderTest {
     void skippedOperationsAreWrittenInOneOrderAndFoundInAny() {
         TestOptions test = read("-w lin-kv --concurrency 2n --without read,cas");
         List<List<String>> spellings = CommandWriter.spellings(test, List.of()).toList();
-        assertEquals(CommandWriter.withoutSeed(test, List.of()), spellings.getFirst());
+        assertEquals(CommandWriter.write(test, false, List.of(), List.of()), spellings.getFirst());
         assertEquals(List.of("cas,read", "read,cas"),
                 spellings.stream().map(each -> each.get(each.indexOf("--without") + 1)).toList());
     }
@@ -69,5 +70,13 @@ class CommandReaderTest {
             """)
     void refusesInOneLine(String line, String message) {
         assertEquals(message, assertThrows(UsageException.class, () -> read(line)).getMessage());
+    }
+
+    @Test
+    void twoWaysToTypeATestHaveOneIdentity() {
+        TestOptions plain = read("-w echo --node-count 2 --availability total").identity();
+        assertEquals(plain, read("-w echo --nodes n0,n1 --availability 1.0 --concurrency 2 --rate 5.0 "
+                + "--nemesis-interval 3 --require safety --seed 9").identity());
+        assertNotEquals(plain, read("-w echo --nodes a,b --availability total").identity());
     }
 }

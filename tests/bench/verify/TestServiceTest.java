@@ -18,6 +18,7 @@ import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
+import bench.verify.TestSpec.Policy;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,7 +108,7 @@ class TestServiceTest {
     void aStormStaysAWarningAfterTheRestartInRealTime() throws Exception {
         TestOptions options = TestOptions.builder("broadcast").nodeCount(2).timeLimitSeconds(1).seed(1).build();
         TestResult result = service.run(TestSpec.of(Shell.home() + "/tests/benchmarks/nodes/traffic.java", options)
-                .withArgs(List.of("pingpong")).with(TestSpec.Rule.NO_UPSTREAM, TestSpec.Rule.ONCE), events::add);
+                .withArgs(List.of("pingpong")).avoidingUpstream().with(Policy.ONCE), events::add);
         assertTrue(events.contains(TestEvent.Restart.REAL_TIME), events::toString);
         assertTrue(result.findings().warning().contains("storm"), result.findings()::toString);
     }

@@ -48,13 +48,18 @@ public record Words(List<String> all) {
         return joined(List.of(options(), more, rest()));
     }
 
+    /** The same options with other arguments for the nodes. */
+    public Words withArgs(List<String> args) {
+        return args.isEmpty() ? new Words(options()) : joined(List.of(options(), List.of(END_OF_OPTIONS), args));
+    }
+
     private static Words joined(List<List<String>> parts) {
         return new Words(parts.stream().flatMap(List::stream).toList());
     }
 
-    /** The same without an option that has a value. */
-    public Words without(String option) {
-        return without(Set.of(option), _ -> true);
+    /** The same without these options, each of which has a value. */
+    public Words without(String... options) {
+        return without(Set.of(options), _ -> true);
     }
 
     public Words without(Set<String> options, Predicate<String> takesValue) {

@@ -31,6 +31,7 @@ import bench.scenario.Steps;
 import bench.verify.BatchTest;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
+import bench.verify.TestSpec.Policy;
 import java.lang.management.ManagementFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -173,7 +174,7 @@ public final class CompareCommand extends Subcommand {
 
     private TestResult test(Subject subject, EngineKind kind) throws IOException, InterruptedException {
         TestSpec test = TestSpec.of(subject.file().toString(), TestCommand.parse(subject.test().all()))
-                .withArgs(subject.test().args()).withEngine(kind).with(TestSpec.Rule.ONCE);
+                .withArgs(subject.test().args()).withEngine(kind).with(Policy.ONCE);
         return new BatchTest(context(), test).runInChild(cli.processes.launcher(), BatchTest.NO_TIMEOUT);
     }
 

@@ -10,8 +10,8 @@ import bench.base.io.LenientText;
 import bench.run.TestOptions;
 import bench.scenario.Scenario;
 import bench.search.seeds.Seeds;
-import bench.verify.TestSpec.Rule;
 import bench.verify.TestSpec;
+import bench.verify.TestSpec.Policy;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -123,19 +123,18 @@ public final class HuntOptions {
      * @param singleRun the option that asks for one run without a search, if there is one
      */
     public TestSpec configure(TestSpec test, Optional<String> singleRun, Context context) {
-        TestSpec all = grade ? test.with(Rule.GRADED, Rule.NO_MEMORY) : test;
-        all = debug ? all.with(Rule.DEBUGGED) : all;
+        TestSpec all = grade ? test.graded().with(Policy.STATELESS) : test;
         all = shrink ? all.withShrinkTime(shrinkTime()) : all;
         if (once || singleRun.isPresent()) {
-            return all.with(Rule.ONCE);
+            return all.with(debug ? Policy.DEBUG : Policy.ONCE);
         }
         OptionalInt runs = otherRuns(context);
         all = runs.isPresent() ? all.withRandomizedRuns(runs.getAsInt()) : all;
         if (searchSeed != null) {
-            return all.withSearchSeed(searchSeed);
+            return all.withSeed(searchSeed).with(grade ? Policy.STATELESS : Policy.REPEAT);
         }
         boolean isPipeline = !List.of("", "false", "0").contains(context.environment().getOrDefault("CI", ""));
-        return grade || isPipeline ? all.withOptions(all.options().withSeed(FIXED_SEED)).with(Rule.THOROUGH) : all;
+        return grade || isPipeline ? all.withSeed(FIXED_SEED).thorough() : all;
     }
 
     /** Refuses options that would have no effect beside the others. */

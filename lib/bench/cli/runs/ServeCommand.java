@@ -6,9 +6,7 @@ import bench.cli.Subcommand;
 import bench.course.Catalogue;
 import bench.course.Lesson;
 import bench.report.RunSummary.Level;
-import bench.report.RunSummary;
 import bench.report.html.StoreServer;
-import bench.scenario.CommandWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -56,8 +54,7 @@ public final class ServeCommand extends Subcommand {
 
     private static Level level(Catalogue.Challenge challenge) {
         String best = Catalogue.BEST_PUBLISHED.get(challenge.name());
-        List<String> test = CommandWriter.withoutSeed(challenge.test(), List.of());
-        return new Level(challenge.level(), Lesson.of(challenge.level()).title(), RunSummary.optionsOf(test),
+        return new Level(challenge.level(), Lesson.of(challenge.level()).title(), challenge.test().identity(),
                 best == null ? null : Double.valueOf(best), NOTES.getOrDefault(challenge.name(), ""));
     }
 }

@@ -15,7 +15,6 @@ import bench.program.Program;
 import bench.program.ShellWords;
 import bench.run.TestOption;
 import bench.run.TestOptions;
-import bench.verify.TestSpec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -61,7 +60,7 @@ public final class ChallengeCommand extends Subcommand {
         TestInvocation invocation = new TestInvocation(this, input);
         return invocation.reportingErrors(() -> level.orElseGet(invocation::name), () -> {
             level = announce(challenge, input);
-            return invocation.test(test -> level.map(test::withLevel).orElse(test.with(TestSpec.Rule.GRADED)));
+            return invocation.test(test -> level.map(test::withLevel).orElse(test.graded()));
         });
     }
 

@@ -16,7 +16,7 @@ import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.scenario.Scenario;
 import bench.verify.TestSpec;
-import bench.verify.TestSpec.Rule;
+import bench.verify.TestSpec.Policy;
 import bench.workload.Workloads;
 
 /**
@@ -113,8 +113,8 @@ record TestInput(TestFlags flags, String bin, TestOptions defaults, List<String>
         TestSpec spec = TestSpec.of(bin, options).withArgs(args).withTestCount(flags.testCount)
                 .withFlags(flags.output.flags());
         spec = flags.hunt.configure(spec, singleRun(simOnly), context);
-        spec = flags.watch || options().has(TestOption.SEED) ? spec.with(Rule.NO_UPSTREAM) : spec;
-        spec = flags.output.isNested() ? spec.with(Rule.THOROUGH) : spec;
+        spec = flags.watch || options().has(TestOption.SEED) ? spec.avoidingUpstream() : spec;
+        spec = flags.output.isNested() ? spec.thorough() : spec;
         return engine(spec, simOnly).map(spec::withEngine).orElse(spec);
     }
 
@@ -125,7 +125,7 @@ record TestInput(TestFlags flags, String bin, TestOptions defaults, List<String>
             return needsLive ? Optional.of(EngineKind.LIVE) : Optional.empty();
         }
         EngineKind kind = flags.engine == null ? EngineKind.SIM : EngineKind.named(flags.engine);
-        if (!spec.has(Rule.DEBUGGED)) {
+        if (spec.policy() != Policy.DEBUG) {
             simOnly.ifPresent(why -> require(kind == EngineKind.SIM, "--engine", kind, why + " needs --engine sim"));
             require(!needsLive || kind == EngineKind.LIVE, "--engine", kind, "--let-nodes-end needs --engine live");
             require(!options().has(TestOption.SEED) || kind != EngineKind.JEPSEN, "--seed", spec.options().seed(),

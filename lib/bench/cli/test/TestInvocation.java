@@ -26,7 +26,7 @@ import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestService.Prepared;
 import bench.verify.TestSpec;
-import bench.verify.TestSpec.Rule;
+import bench.verify.TestSpec.Policy;
 
 /** Hands the test of one command to the {@link TestService}, and its result to the console and to files. */
 final class TestInvocation {
@@ -77,7 +77,7 @@ final class TestInvocation {
         }
         HuntOptions hunt = input.flags().hunt;
         TestSpec spec = grading.apply(spec(input, input.simOnly()));
-        if (spec.has(Rule.DEBUGGED)) {
+        if (spec.policy() == Policy.DEBUG) {
             Prepared test = service.prepare(spec);
             if (!test.request().usesHelper()) {
                 String advice = hunt.aboutDebuggers(spec.options().settings().nodes().size());
@@ -173,12 +173,12 @@ final class TestInvocation {
         long firstSeed = spec(input, input.simOnly()).options().seed();
         return new RerunSession(context, Program.parse(input.bin(), context), firstSeed, seed -> {
             TestSpec spec = grading.apply(spec(input, input.simOnly()));
-            return runOne(input, spec.withOptions(spec.options().withSeed(seed)), "");
+            return runOne(input, spec.withSeed(seed), "");
         }).run().status();
     }
 
     private boolean awaitsDebugger(Prepared test) {
-        return test.spec().has(Rule.DEBUGGED) && !context.isDebugged();
+        return test.spec().policy() == Policy.DEBUG && !context.isDebugged();
     }
 
     /** Starts the command again, in a JVM that waits for a debugger. */

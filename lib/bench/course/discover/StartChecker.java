@@ -131,7 +131,7 @@ final class StartChecker {
 
     private static boolean takesArguments(Found program) throws IOException {
         for (Catalogue.Challenge level : Catalogue.challenges()) {
-            if (OwnTest.ofLevel(level, program.file()).contains("--")) {
+            if (!OwnTest.argsAt(level.level(), program.file()).isEmpty()) {
                 return true;
             }
         }

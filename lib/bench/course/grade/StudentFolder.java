@@ -84,6 +84,6 @@ final class StudentFolder {
     private static String hashOf(TestSpec spec) {
         return Cache.key(List.of(Cache.key(CommandWriter.write(spec.options(), true, List.of(), spec.args())),
                 spec.engine(), spec.testCount(), spec.randomizedRuns(), spec.shrinkTime(),
-                new TreeSet<>(spec.flags()), new TreeSet<>(spec.rules())));
+                new TreeSet<>(spec.flags()), spec.policy(), spec.isGraded(), spec.avoidsUpstream()));
     }
 }

@@ -5,7 +5,6 @@ import bench.base.ActivityListener;
 import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.base.os.BackgroundTask;
-import bench.base.shell.Words;
 import bench.check.Status;
 import bench.course.Catalogue.Challenge;
 import bench.course.discover.Submission;
@@ -16,11 +15,12 @@ import bench.program.BuildMemo;
 import bench.program.Cache;
 import bench.program.Program;
 import bench.program.go.GoSideEffects;
+import bench.run.TestOptions;
 import bench.verify.BatchTest;
 import bench.verify.FailureMemory;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
-import bench.verify.TestSpec.Rule;
+import bench.verify.TestSpec.Policy;
 
 /** Runs the tests of one program, and leaves out those whose result is known. */
 final class SubmissionRunner {
@@ -33,7 +33,7 @@ final class SubmissionRunner {
     private final Submission submission;
     private final String name;
     private final BuildMemo builds = BuildMemo.ofFixedSources();
-    private final Map<Words, Pending> byOptions = new HashMap<>();
+    private final Map<TestKey, Pending> byOptions = new HashMap<>();
     private Boolean isIsolated;
 
     /** Why the program cannot be built or started. That holds at all levels, which a timeout or a crash does not. */
@@ -67,14 +67,14 @@ final class SubmissionRunner {
     /** Levels with the same options share one test, unless the later one has a failure to replay. */
     Pending schedule(Challenge level, LevelScheduler scheduler) {
         try {
-            Words options = level.optionsFor(context.home(), submission.file());
-            Pending same = byOptions.get(options);
+            TestKey key = new TestKey(level.test().identity(), level.argsFor(context.home(), submission.file()));
+            Pending same = byOptions.get(key);
             if (same != null && !FailureMemory.hasAny(context.absoluteFolder(), level.level())) {
                 return new Pending(level, submission, same.level, same.test);
             }
             Pending own = new Pending(level, submission, level,
-                    scheduler.submit(new LevelTest(spec(level).withArgs(options.args()))));
-            byOptions.putIfAbsent(options, own);
+                    scheduler.submit(new LevelTest(spec(level).withArgs(key.args()))));
+            byOptions.putIfAbsent(key, own);
             return own;
         } catch (IOException | BuildException | LenientText.Unreadable e) {
             return new Pending(level, submission, level,
@@ -85,9 +85,12 @@ final class SubmissionRunner {
     private TestSpec spec(Challenge level) throws IOException {
         TestSpec spec = switch (author) {
             case Author.User _ -> level.spec(submission.binIn(context.folder()));
-            case Author.Student _ -> level.spec(submission.bin()).withSearchSeed(CLASS_SEED).with(Rule.NO_MEMORY);
+            case Author.Student _ -> level.spec(submission.bin()).withSeed(CLASS_SEED).with(Policy.STATELESS);
         };
-        return grader.settings().apply(spec.with(Rule.THOROUGH));
+        return grader.settings().apply(spec.thorough());
+    }
+
+    private record TestKey(TestOptions options, List<String> args) {
     }
 
     private final class LevelTest implements LevelScheduler.Test {

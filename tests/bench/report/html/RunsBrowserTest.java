@@ -6,6 +6,7 @@ import bench.check.Status;
 import bench.report.ClassroomTable;
 import bench.report.RunSummary;
 import bench.report.html.StoreServer;
+import bench.scenario.CommandReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,8 @@ class RunsBrowserTest {
     @BeforeEach
     void open() throws IOException {
         server = new StoreServer(folder.resolve("store"), "localhost", 0, List.of(new RunSummary.Level("3d",
-                "Broadcast, few messages", Map.of("-w", "broadcast", "--max-msgs-per-op", "30"), 7.75, "")));
+                "Broadcast, few messages",
+                CommandReader.optionsIn(List.of("-w", "broadcast", "--max-msgs-per-op", "30")), 7.75, "")));
         browser = Chromium.start();
         browser.manage().timeouts().scriptTimeout(PATIENCE).pageLoadTimeout(PATIENCE);
         browser.get(server.address().toString());

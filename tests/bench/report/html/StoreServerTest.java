@@ -5,6 +5,7 @@ import module java.base;
 import module java.net.http;
 import bench.report.RunSummary;
 import bench.report.html.StoreServer;
+import bench.scenario.CommandReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +20,7 @@ class StoreServerTest {
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
     private static final RunSummary.Level FEW_MESSAGES = new RunSummary.Level("3d", "Broadcast, few messages",
-            Map.of("-w", "broadcast", "--rate", "100", "--max-msgs-per-op", "30"), 7.75, "");
+            CommandReader.optionsIn(List.of("-w", "broadcast", "--rate", "100", "--max-msgs-per-op", "30")), 7.75, "");
 
     @TempDir
     private Path folder;

@@ -238,7 +238,7 @@ class RequirementCheckerTest {
     void requirementsAreRepeatedButNeitherNameATestNorReachUpstream() {
         TestOptions test = Scripts.parse(List.of("-w", "echo", "--require", "safety,liveness"), 1);
         assertTrue(CommandWriter.write(test, true, List.of(), List.of()).contains("liveness,safety"));
-        assertFalse(CommandWriter.withoutSeed(test, List.of()).contains("--require"));
+        assertFalse(CommandWriter.spellings(test, List.of()).anyMatch(command -> command.contains("--require")));
         assertFalse(CommandWriter.forMaelstrom(test, false, false, false).contains("--require"));
     }
 
