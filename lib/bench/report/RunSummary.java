@@ -97,7 +97,8 @@ public final class RunSummary {
      * either run gave wrong answers, because a node that loses values needs few messages.
      */
     public Optional<Double> messagesBefore(EdnMap results) {
-        if (subject.isEmpty() || !isCorrect(results)) {
+        // The command of a scenario names only its file, so there are no options to compare.
+        if (subject.isEmpty() || !subject.get().options().has(TestOption.WORKLOAD) || !isCorrect(results)) {
             return Optional.empty();
         }
         return run.before().stream().limit(MOST_BEFORE).map(RunSummary::new)

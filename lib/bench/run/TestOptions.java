@@ -25,7 +25,7 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
     /** Maelstrom's defaults, which have no workload and no seed. */
     public static final TestOptions DEFAULTS = new TestOptions(Map.of(), null);
 
-    @JsonCreator(mode = JsonCreator.Mode.DISABLED) // see fromJson
+    @JsonCreator(mode = JsonCreator.Mode.DISABLED) // see parse
     public TestOptions {
         values = Map.copyOf(values);
     }
@@ -87,6 +87,10 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
         return new TestOptions(changed, plan);
     }
 
+    public <T> TestOptions withValueFrom(TestOptions other, TestOption<T> option) {
+        return with(option, other.get(option));
+    }
+
     /** A copy in which these options have their defaults. */
     public TestOptions reset(TestOption<?>... options) {
         Map<TestOption<?>, Object> rest = new HashMap<>(values);
@@ -94,9 +98,10 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
         return new TestOptions(rest, plan);
     }
 
-    /** Parses and sets the options of one source, which has these texts for each flag. */
-    public TestOptions withParsed(Map<String, List<String>> texts) {
-        TestOptions result = this;
+    /** Parses the options of one source, which has these texts for each flag. Does not validate them. */
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    public static TestOptions parse(Map<String, List<String>> texts) {
+        TestOptions result = DEFAULTS;
         for (TestOption<?> option : TestOption.all().reversed()) { // so that --node-count overrides --nodes
             if (texts.containsKey(option.flag)) {
                 result = result.withParsed(option, texts.get(option.flag));
@@ -122,11 +127,6 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
         Map<String, List<String>> texts = new TreeMap<>();
         values.keySet().forEach(option -> texts.put(option.flag, texts(option)));
         return texts;
-    }
-
-    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-    static TestOptions fromJson(Map<String, List<String>> texts) {
-        return DEFAULTS.withParsed(texts);
     }
 
     /**
@@ -243,14 +243,6 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
         int nodes = get(TestOption.NODES).size();
         boolean isEven = count % nodes == 0;
         return with(TestOption.CONCURRENCY, new Concurrency(isEven ? count / nodes : count, isEven));
-    }
-
-    public TestOptions withKeys(int count) {
-        return with(TestOption.KEY_COUNT, count);
-    }
-
-    public TestOptions withStallsAt(List<String> lines) {
-        return with(TestOption.STALL_AT, List.copyOf(lines));
     }
 
     public TestOptions withoutFaults() {

@@ -45,6 +45,6 @@ public final class CommandReader {
                     "Missing required parameter for option '" + option.flag + "' (" + option.label + ")");
             texts.computeIfAbsent(option.flag, _ -> new ArrayList<>()).add(text);
         }
-        return TestOptions.DEFAULTS.withParsed(texts);
+        return TestOptions.parse(texts);
     }
 }

@@ -49,13 +49,9 @@ public final class CommandWriter {
     }
 
     /** The arguments for upstream Maelstrom, which has no limits or seeds, and splits names of models at blanks. */
-    public static List<String> forMaelstrom(TestOptions options, boolean stderr, boolean netSend, boolean netRecv) {
-        List<String> command = respell(write(options.identity().withoutLimits()), TestOption.CONSISTENCY_MODELS,
+    public static List<String> forMaelstrom(TestOptions options) {
+        return respell(write(options.identity().withoutLimits()), TestOption.CONSISTENCY_MODELS,
                 String.join(" , ", options.get(TestOption.CONSISTENCY_MODELS)));
-        command.addAll(stderr ? List.of("--log-stderr") : List.of());
-        command.addAll(netSend ? List.of("--log-net-send") : List.of());
-        command.addAll(netRecv ? List.of("--log-net-recv") : List.of());
-        return command;
     }
 
     private static List<String> respell(List<String> command, TestOption<?> option, String text) {

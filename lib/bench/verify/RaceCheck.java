@@ -15,6 +15,7 @@ import bench.node.go.RaceBuild;
 import bench.node.go.StallingBuild;
 import bench.program.BuildException;
 import bench.program.Builder;
+import bench.run.TestOption;
 import bench.search.RecordedRun;
 import bench.search.pool.SimulationPool;
 import bench.search.races.DataRace;
@@ -91,7 +92,7 @@ final class RaceCheck {
         if (lines.isEmpty()) {
             return Optional.empty();
         }
-        Request stalling = request.withOptions(request.options().withStallsAt(lines));
+        Request stalling = request.withOptions(request.options().with(TestOption.STALL_AT, lines));
         try (var _ = context.activities().begin("stalling goroutines at the lines of a data race");
                 SimulationPool pool = new SimulationPool(cores, () -> engine.player(stalling))) {
             SwarmSearch search = new SwarmSearch(stalling.options(),

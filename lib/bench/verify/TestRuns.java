@@ -54,7 +54,8 @@ public final class TestRuns {
         boolean precedesUpstream = engine.isRepeatable() && test.engine().hasOwnCheckers();
         int count = precedesUpstream ? 1 : test.spec().testCount();
         for (int ran = 1; true; ran++) {
-            int offset = !test.spec().policy().searches() ? ran - 1 : count - ran; // the last has the seed of the search
+            // With a search, the last run has its seed.
+            int offset = test.spec().policy().searches() ? count - ran : ran - 1;
             TestResult result = conclusive(engine, seed + offset);
             if (ran == count || !result.isValid()) {
                 return result;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import module java.base;
 import bench.base.UsageException;
+import bench.cli.options.TestArguments;
 import bench.course.Catalogue;
 import bench.engine.EngineKind;
 import bench.run.Concurrency;
@@ -15,6 +16,7 @@ import bench.verify.TestSpec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 import tools.jackson.databind.json.JsonMapper;
 
 class CommandReaderTest {
@@ -46,9 +48,10 @@ class CommandReaderTest {
 
     @Test
     void typedOptionsOverrideThoseOfALevel() {
+        TestArguments typed = new TestArguments();
+        new CommandLine(typed).parseArgs("--nodes a,b --rate 2 --topology grid".split(" "));
         assertEquals(read("-w echo --nodes a,b --rate 2 --latency 5 --seed 1"),
-                read("-w echo --node-count 5 --rate 9 --latency 5 --topology line --seed 1").withParsed(
-                        Map.of("--nodes", List.of("a,b"), "--rate", List.of("2"), "--topology", List.of("grid"))));
+                typed.over(read("-w echo --node-count 5 --rate 9 --latency 5 --topology line --seed 1")));
     }
 
     @Test

@@ -14,7 +14,9 @@ public final class TestArguments {
     /** The help on an option that the real Maelstrom does not know begins with this. */
     public static final String OURS = "Extension: ";
 
-    private final Map<TestOption<?>, OptionSpec> specs = new HashMap<>();
+    private final Map<TestOption<?>, OptionSpec> specs = new LinkedHashMap<>();
+    /** Parsed on first use and not by picocli, so that a mistake also reaches the files of --junit and --json. */
+    private TestOptions typed;
 
     @Spec
     void addOptions(CommandSpec command) {
@@ -30,20 +32,29 @@ public final class TestArguments {
         }
     }
 
-    public boolean isGiven(TestOption<?> option) {
-        return specs.get(option).getValue() != null;
+    public List<TestOption<?>> given() {
+        return specs.keySet().stream().filter(option -> specs.get(option).getValue() != null).toList();
     }
 
     /** The options that were typed, over these defaults. */
     public TestOptions over(TestOptions defaults) {
-        return defaults.withParsed(specs.keySet().stream().filter(this::isGiven)
-                .collect(Collectors.toMap(option -> option.flag, option -> specs.get(option).stringValues())));
+        List<TestOption<?>> given = given();
+        if (typed == null) {
+            typed = TestOptions.parse(given.stream()
+                    .collect(Collectors.toMap(option -> option.flag, option -> specs.get(option).stringValues())));
+        }
+        TestOptions result = defaults;
+        for (TestOption<?> option : given) {
+            result = result.withValueFrom(typed, option);
+        }
+        return result;
     }
 
     /** What is said of a number or a range, which {@code --nodes} takes for the name of one node. */
     public Optional<String> rangeOfNodes() {
         String name = specs.get(TestOption.NODES).getValue();
-        if (name == null || isGiven(TestOption.NODE_COUNT) || !name.matches("\\d+|\\w*\\d(-|\\.{2,})\\w*\\d")) {
+        if (name == null || given().contains(TestOption.NODE_COUNT)
+                || !name.matches("\\d+|\\w*\\d(-|\\.{2,})\\w*\\d")) {
             return Optional.empty();
         }
         return Optional.of("--nodes " + name + " is one node of that name; --node-count says how many there are");

@@ -56,16 +56,16 @@ public final class ChallengeCommand extends Subcommand {
             new Levels(context()).print(challenge);
             return ExitCode.OK;
         }
-        TestInput input = input(challenge);
-        TestInvocation invocation = new TestInvocation(this, input);
+        TestOptions official = challenge.test().reset(TestOption.SEED);
+        TestInvocation invocation = new TestInvocation(this, input(challenge, official));
         return invocation.reportingErrors(() -> level.orElseGet(invocation::name), () -> {
-            level = announce(challenge, input);
+            level = announce(challenge, change(official));
             return invocation.test(test -> level.map(test::withLevel).orElse(test.graded()));
         });
     }
 
     /** What was typed, over the options and arguments that the level has for this program. */
-    private TestInput input(Challenge challenge) throws IOException {
+    private TestInput input(Challenge challenge, TestOptions defaults) throws IOException {
         int operands = flags.bin == null ? 2 : 1;
         Words own = withoutOperands(typed().without("--bin"), operands);
         String bin = Optional.ofNullable(flags.bin != null ? flags.bin : file).orElseThrow(() -> new UsageException(
@@ -76,8 +76,7 @@ public final class ChallengeCommand extends Subcommand {
         Words official = challenge.optionsFor(context().home(), script).with(challenge.requireOption());
         List<String> args = Stream.concat(flags.args.stream().skip(operands),
                 own.all().contains("--") ? Stream.empty() : official.args().stream()).toList();
-        return new TestInput(flags, bin, challenge.test().reset(TestOption.SEED), args,
-                own.after(official.all()).startingWith("--bin", bin), "");
+        return new TestInput(flags, bin, own.after(official.all()).startingWith("--bin", bin), defaults, args);
     }
 
     /** Commands that repeat a run are printed as {@code test} or {@code why}, which have no LEVEL and FILE. */
@@ -91,8 +90,7 @@ public final class ChallengeCommand extends Subcommand {
     }
 
     /** Says what the test is, and returns the level if the test can pass it. */
-    private Optional<String> announce(Challenge challenge, TestInput input) {
-        Optional<String> change = change(challenge, input);
+    private Optional<String> announce(Challenge challenge, Optional<String> change) {
         PrintStream out = flags.hunt.isShard() ? context().err() : context().out();
         out.println("Level " + challenge.level() + change
                 .map(" with changes: %s is not part of it, so this run does not count as passed."::formatted)
@@ -101,15 +99,13 @@ public final class ChallengeCommand extends Subcommand {
     }
 
     /** The first option that makes the test differ from the level's. The seed and further requirements are free. */
-    private Optional<String> change(Challenge challenge, TestInput input) {
-        TestOptions test = input.options().validated();
-        if (!test.required().containsAll(challenge.requirements())) {
+    private Optional<String> change(TestOptions official) {
+        TestOptions test = flags.test.over(official).validated();
+        if (!test.required().containsAll(official.required())) {
             return Optional.of("--require");
         }
-        TestOptions run = test.identity();
-        TestOptions official = input.defaults().identity();
-        return flags.hunt.changeOfTest().or(() -> TestOption.all().stream().filter(flags.test::isGiven)
-                .filter(option -> !Objects.equals(run.get(option), official.get(option)))
+        return flags.hunt.changeOfTest().or(() -> flags.test.given().stream()
+                .filter(option -> !Objects.equals(test.identity().get(option), official.identity().get(option)))
                 .findFirst().map(TestOption::toString));
     }
 }

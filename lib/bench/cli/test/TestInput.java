@@ -12,6 +12,7 @@ import bench.engine.EngineKind;
 import bench.engine.RunFlag;
 import bench.program.Program;
 import bench.program.StaleBinary;
+import bench.run.Plan;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.scenario.Scenario;
@@ -19,85 +20,93 @@ import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
 import bench.workload.Workloads;
 
-/**
- * What a command says about its test, together with the defaults that a level, a scenario or a test line adds.
- *
- * @param defaults the options of the level, scenario or test line
- * @param args     the arguments of the nodes
- * @param words    the arguments with which {@code maelstrom test} does the same
- * @param notes    lines that say where defaults have come from, and what may be a mistake
- */
-record TestInput(TestFlags flags, String bin, TestOptions defaults, List<String> args, Words words, String notes) {
+/** What a command says about its test, together with the defaults that a level, a scenario or a test line adds. */
+final class TestInput {
 
-    TestInput(TestFlags flags, String bin, Words words) {
-        this(flags, bin, TestOptions.DEFAULTS, flags.args, words, "");
+    final TestFlags flags;
+    final String bin;
+    /** The arguments with which {@code maelstrom test} does the same, for the commands that the output suggests. */
+    final Words typed;
+    private TestOptions defaults;
+    private List<String> nodeArgs;
+
+    TestInput(TestFlags flags, String bin, Words typed) {
+        this(flags, bin, typed, TestOptions.DEFAULTS, flags.args);
     }
 
-    /** Refuses misplaced arguments, and adds all defaults and notes. */
-    TestInput completed(Validation validation) throws IOException {
-        List<String> stray = args.subList(0, args.size() - words.args().size());
-        String doubts = validation.notes(bin, flags.test.rangeOfNodes(), stray, words);
+    TestInput(TestFlags flags, String bin, Words typed, TestOptions defaults, List<String> nodeArgs) {
+        this.flags = flags;
+        this.bin = bin;
+        this.typed = typed;
+        this.defaults = defaults;
+        this.nodeArgs = nodeArgs;
+    }
+
+    /**
+     * Refuses misplaced arguments, and adds all defaults.
+     *
+     * @return lines that say where the defaults have come from, and what may be a mistake
+     */
+    String complete(Validation validation) throws IOException {
+        List<String> stray = nodeArgs.subList(0, nodeArgs.size() - typed.args().size());
+        String doubts = validation.notes(bin, flags.test.rangeOfNodes(), stray, typed);
         Program program = Program.parse(bin, validation.context());
-        return withDefaults(program, validation).noting(doubts,
-                StaleBinary.warning(program.file(), validation.context()).map("Note: %s\n"::formatted).orElse(""));
+        String sources = addDefaults(program, validation);
+        return doubts + sources
+                + StaleBinary.warning(program.file(), validation.context()).map("Note: %s\n"::formatted).orElse("");
     }
 
-    /** Adds the defaults of the scenario, or those of the program if no workload is given. */
-    private TestInput withDefaults(Program program, Validation validation) throws IOException {
+    /** Adds the defaults of the scenario, or those of the program if no workload is given. Returns notes on them. */
+    private String addDefaults(Program program, Validation validation) throws IOException {
         Context context = validation.context();
         Optional<Scenario> scenario = flags.hunt.scenario(null);
         if (scenario.isPresent()) {
             List<String> command = scenario.get().command();
-            TestInput input = over("the command of the scenario", command.subList(1, command.size()), context);
-            require(input.options().has(TestOption.WORKLOAD) || scenario.get().plan().hasOwnRequests(),
+            String note = addDefaults("the command of the scenario", command.subList(1, command.size()), context);
+            require(has(TestOption.WORKLOAD) || scenario.get().plan().hasOwnRequests(),
                     "the command of the scenario names no workload, as in: -w broadcast");
-            return input.noting("Scenario: " + String.join(" ", command) + "\n", "");
-        } else if (options().has(TestOption.WORKLOAD)) {
-            return this;
+            return "Scenario: " + String.join(" ", command) + "\n" + note;
+        } else if (has(TestOption.WORKLOAD)) {
+            return "";
         }
         OwnTest own = OwnTest.of(context.home(), program.files()).orElseThrow(() -> new UsageException(
-                validation.quotedOptions(bin, words).orElse("Which workload? Name it with -w, one of "
+                validation.quotedOptions(bin, typed).orElse("Which workload? Name it with -w, one of "
                         + String.join(", ", Workloads.names())
                         + ", or in the script with a line such as: // test: -w broadcast --node-count 5")));
-        TestInput input = over(own.source(), own.options(), context);
-        String workload = input.defaults.workload();
-        require(workload != null, own.source() + " names no workload, as in: -w broadcast");
-        return input.noting("Workload: %s (no -w; %s says %s)\n".formatted(workload, own.source(),
-                String.join(" ", own.options())), "");
+        String note = addDefaults(own.source(), own.options(), context);
+        require(has(TestOption.WORKLOAD), own.source() + " names no workload, as in: -w broadcast");
+        return "Workload: %s (no -w; %s says %s)\n".formatted(defaults.workload(), own.source(),
+                String.join(" ", own.options())) + note;
     }
 
-    private TestInput over(String source, List<String> arguments, Context context) {
-        TestFlags other = TestFlags.parse(source, arguments, context);
-        List<String> ofNodes = new Words(arguments).args();
-        List<String> stray = other.args.subList(0, other.args.size() - ofNodes.size());
-        List<String> allArgs = Stream.of(stray, args, words.all().contains("--") ? List.<String>of() : ofNodes)
-                .flatMap(List::stream).toList();
-        String note = stray.isEmpty() ? "" : "Note: " + source + " has arguments that are not options. They are "
-                + "passed to the nodes: " + String.join(" ", stray) + "\n";
-        flags.fillFrom(other);
+    private String addDefaults(String source, List<String> arguments, Context context) {
+        TestFlags file = TestFlags.parse(source, arguments, context);
+        flags.fillFrom(file);
         try {
-            return new TestInput(flags, bin, other.test.over(defaults), allArgs, words, note);
+            defaults = file.test.over(defaults);
         } catch (UsageException e) {
             throw new UsageException(source + ": " + e.getMessage());
         }
+        List<String> ofNodes = new Words(arguments).args();
+        List<String> stray = file.args.subList(0, file.args.size() - ofNodes.size());
+        nodeArgs = Stream.of(stray, nodeArgs, typed.all().contains("--") ? List.<String>of() : ofNodes)
+                .flatMap(List::stream).toList();
+        return stray.isEmpty() ? "" : "Note: " + source + " has arguments that are not options. They are passed to "
+                + "the nodes: " + String.join(" ", stray) + "\n";
     }
 
-    private TestInput noting(String before, String after) {
-        return new TestInput(flags, bin, defaults, args, words, before + notes + after);
-    }
-
-    TestOptions options() {
-        return flags.test.over(defaults);
+    boolean has(TestOption<?> option) {
+        return flags.test.over(defaults).has(option);
     }
 
     /** The first option that only the simulator understands. */
     Optional<String> simOnly() {
-        return flags.hunt.simOnly().or(() -> options().stress() ? Optional.of("--stress") : Optional.empty());
+        return flags.hunt.simOnly().or(() -> has(TestOption.STRESS) ? Optional.of("--stress") : Optional.empty());
     }
 
     /** Somebody who names a run wants only that one, and no search. */
     Optional<String> singleRun(Optional<String> simOnly) {
-        return options().has(TestOption.SEED) ? Optional.of("--seed") : simOnly;
+        return has(TestOption.SEED) ? Optional.of("--seed") : simOnly;
     }
 
     /**
@@ -106,14 +115,15 @@ record TestInput(TestFlags flags, String bin, TestOptions defaults, List<String>
      * @param simOnly the option or command that needs the simulator, if there is one
      */
     TestSpec toSpec(Optional<String> simOnly, Context context) throws IOException {
-        TestOptions named = options().has(TestOption.WORKLOAD) ? options() : options().with(TestOption.WORKLOAD, "own");
-        TestOptions given = named.withPlan(flags.hunt.scenario(null).map(Scenario::plan).orElse(null)).validated()
-                .withPlan(null);
+        TestOptions base = has(TestOption.WORKLOAD) ? defaults : defaults.with(TestOption.WORKLOAD, "own");
+        // The steps decide whether the workload may have any name, and are then checked against the valid options.
+        Plan unchecked = flags.hunt.scenario(null).map(Scenario::plan).orElse(null);
+        TestOptions given = flags.test.over(base).withPlan(unchecked).validated().withPlan(null);
         TestOptions options = flags.hunt.scenario(given).map(each -> given.withPlan(each.plan())).orElse(given);
-        TestSpec spec = TestSpec.of(bin, options).withArgs(args).withTestCount(flags.testCount)
+        TestSpec spec = TestSpec.of(bin, options).withArgs(nodeArgs).withTestCount(flags.testCount)
                 .withFlags(flags.output.flags());
         spec = flags.hunt.configure(spec, singleRun(simOnly), context);
-        spec = flags.watch || options().has(TestOption.SEED) ? spec.avoidingUpstream() : spec;
+        spec = flags.watch || has(TestOption.SEED) ? spec.avoidingUpstream() : spec;
         spec = flags.output.isNested() ? spec.thorough() : spec;
         return engine(spec, simOnly).map(spec::withEngine).orElse(spec);
     }
@@ -128,7 +138,7 @@ record TestInput(TestFlags flags, String bin, TestOptions defaults, List<String>
         if (spec.policy() != Policy.DEBUG) {
             simOnly.ifPresent(why -> require(kind == EngineKind.SIM, "--engine", kind, why + " needs --engine sim"));
             require(!needsLive || kind == EngineKind.LIVE, "--engine", kind, "--let-nodes-end needs --engine live");
-            require(!options().has(TestOption.SEED) || kind != EngineKind.JEPSEN, "--seed", spec.options().seed(),
+            require(!has(TestOption.SEED) || kind != EngineKind.JEPSEN, "--seed", spec.options().seed(),
                     "Upstream Maelstrom cannot replay a run; --engine sim can");
         }
         return Optional.of(kind);

@@ -35,53 +35,53 @@ final class TestInvocation {
     private final Context context;
     private final TestService service;
     private final Validation validation;
-    private final TestInput typed;
+    private final TestInput input;
 
     /** A part of a command that ends with its exit status. */
     interface Action {
         int run() throws IOException, InterruptedException;
     }
 
-    TestInvocation(Subcommand command, TestInput typed) {
+    TestInvocation(Subcommand command, TestInput input) {
         this.cli = command.cli;
         this.context = cli.context;
         this.service = new TestService(cli.engines);
         this.validation = new Validation(command.spec, context);
-        this.typed = typed;
+        this.input = input;
     }
 
     /** What was typed, as a name. It is the same in the next run, so a pipeline can compare the two. */
     String name() {
-        String words = ShellWords.join(typed.words()
+        String words = ShellWords.join(input.typed
                 .without(Set.of("--bin", "--junit", "--json", "--search-seed"), validation::takesValue).all());
         return words.isEmpty() ? "test" : words;
     }
 
     /** If the action fails, a pipeline still gets its files, with a test of this name. */
     int reportingErrors(Supplier<String> name, Action action) throws IOException, InterruptedException {
-        typed.flags().output.check(typed.flags().hunt.ofMany());
+        input.flags.output.check(input.flags.hunt.ofMany());
         try {
-            typed.flags().hunt.check(typed.singleRun(typed.simOnly()));
+            input.flags.hunt.check(input.singleRun(input.simOnly()));
             return action.run();
         } catch (IOException | RuntimeException e) {
-            typed.flags().output.writeFiles(context, TestResult.refused(name.get(), typed.bin(), e));
+            input.flags.output.writeFiles(context, TestResult.refused(name.get(), input.bin, e));
             throw e;
         }
     }
 
     /** @param grading adds what a level asks beyond its options */
     int test(UnaryOperator<TestSpec> grading) throws IOException, InterruptedException {
-        TestInput input = typed.completed(validation);
-        if (input.flags().watch) {
-            return watch(input, grading);
+        String notes = input.complete(validation);
+        if (input.flags.watch) {
+            return watch(notes, grading);
         }
-        HuntOptions hunt = input.flags().hunt;
-        TestSpec spec = grading.apply(spec(input, input.simOnly()));
+        HuntOptions hunt = input.flags.hunt;
+        TestSpec spec = grading.apply(spec(input.simOnly()));
         if (spec.policy() == Policy.DEBUG) {
             Prepared test = service.prepare(spec);
             if (!test.request().usesHelper()) {
                 String advice = hunt.aboutDebuggers(spec.options().settings().nodes().size());
-                return runOne(input, spec, input.notes() + advice).ending().status();
+                return runOne(spec, notes + advice).ending().status();
             } else if (awaitsDebugger(test)) {
                 return debug("test", test);
             }
@@ -90,29 +90,29 @@ final class TestInvocation {
         try {
             isMany = hunt.exhaustive().isPresent() || hunt.seeds().isPresent() || hunt.ofMany().isPresent();
         } catch (UsageException e) {
-            announce(input); // it says where the options have come from
+            announce(notes); // it says where the options have come from
             throw e;
         }
         if (isMany) {
             Prepared test = service.prepare(spec);
-            announce(input);
+            announce(notes);
             return manyRuns(hunt, test).run().status();
         }
-        return runOne(input, spec, input.notes()).ending().status();
+        return runOne(spec, notes).ending().status();
     }
 
     int explain() throws IOException, InterruptedException {
-        TestInput input = typed.completed(validation);
-        HuntOptions hunt = input.flags().hunt;
+        String notes = input.complete(validation);
+        HuntOptions hunt = input.flags.hunt;
         hunt.check(input.singleRun(Optional.of("why")));
-        require(!input.flags().watch, "--watch cannot be combined with why");
-        Prepared test = service.prepare(spec(input, Optional.of("why")).withShrinkTime(hunt.shrinkTime()));
+        require(!input.flags.watch, "--watch cannot be combined with why");
+        Prepared test = service.prepare(spec(Optional.of("why")).withShrinkTime(hunt.shrinkTime()));
         if (awaitsDebugger(test)) {
             require(test.request().usesHelper(), "why --debug needs a script that uses the helper: other programs "
                     + "are debugged in real time, with maelstrom test --debug");
             return debug("why", test);
         }
-        announce(input);
+        announce(notes);
         require(hunt.exhaustive().isEmpty(), "why explains one run: test --exhaustive finds it and keeps its scenario");
         ManyRuns many = manyRuns(hunt, test);
         Optional<Prepared> failing = hunt.seeds().isPresent() ? many.firstFailure() : Optional.of(test);
@@ -120,26 +120,26 @@ final class TestInvocation {
             return Status.VALID.status();
         }
         TestResult result = new FailingRun(cli.engines, failing.get()).explain();
-        input.flags().output.publish(context, result);
+        input.flags.output.publish(context, result);
         return result.ending().status();
     }
 
-    private TestSpec spec(TestInput input, Optional<String> simOnly) throws IOException {
+    private TestSpec spec(Optional<String> simOnly) throws IOException {
         return input.toSpec(simOnly, context).withName(name());
     }
 
-    private TestResult runOne(TestInput input, TestSpec spec, String preface) throws IOException, InterruptedException {
+    private TestResult runOne(TestSpec spec, String preface) throws IOException, InterruptedException {
         // The scenario may be in store/latest, which is another folder after the run.
-        Optional<String> expected = input.flags().hunt.scenario(null).map(Scenario::expected)
+        Optional<String> expected = input.flags.hunt.scenario(null).map(Scenario::expected)
                 .filter(verdict -> !verdict.isEmpty());
         TestPrinter printer = new TestPrinter(context, preface);
         TestResult result = printer.print(service, spec);
         spec.level().ifPresent(level ->
                 Levels.conclude(context, level, Program.parse(spec.bin(), context).file(), result));
-        if (input.options().has(TestOption.SEED) && result.ranOn(EngineKind.LIVE)) {
+        if (input.has(TestOption.SEED) && result.ranOn(EngineKind.LIVE)) {
             new Summary(context).note("--seed cannot replay a run on live, which uses real time; use --engine sim");
         }
-        input.flags().output.publish(context, result); // before shrinking, which somebody may not wait for
+        input.flags.output.publish(context, result); // before shrinking, which somebody may not wait for
         expected.ifPresent(verdict ->
                 new CounterexamplePrinter(context).expectation(verdict, result.run().orElseThrow().reason()));
         if (spec.shrinkTime().isPresent() && !result.isValid()) {
@@ -152,9 +152,9 @@ final class TestInvocation {
         return result;
     }
 
-    private void announce(TestInput input) {
-        if (!input.flags().hunt.isShard()) {
-            context.out().print(input.notes());
+    private void announce(String notes) {
+        if (!input.flags.hunt.isShard()) {
+            context.out().print(notes);
         }
     }
 
@@ -166,14 +166,14 @@ final class TestInvocation {
     }
 
     /** Runs the test again and again; its status is the last run's. */
-    private int watch(TestInput input, UnaryOperator<TestSpec> grading) throws IOException, InterruptedException {
-        context.out().print(input.notes());
+    private int watch(String notes, UnaryOperator<TestSpec> grading) throws IOException, InterruptedException {
+        context.out().print(notes);
         input.simOnly().ifPresent(option ->
                 require(option.equals("--scenario"), "--watch cannot be combined with " + option));
-        long firstSeed = spec(input, input.simOnly()).options().seed();
-        return new RerunSession(context, Program.parse(input.bin(), context), firstSeed, seed -> {
-            TestSpec spec = grading.apply(spec(input, input.simOnly()));
-            return runOne(input, spec.withSeed(seed), "");
+        long firstSeed = spec(input.simOnly()).options().seed();
+        return new RerunSession(context, Program.parse(input.bin, context), firstSeed, seed -> {
+            TestSpec spec = grading.apply(spec(input.simOnly()));
+            return runOne(spec.withSeed(seed), "");
         }).run().status();
     }
 
@@ -187,15 +187,15 @@ final class TestInvocation {
         cli.engines.sim().refusalInJvm(test.request()).ifPresent(why -> {
             throw new UsageException(why);
         });
-        return cli.processes.debug(typed.words().startingWith(command), test.request().file());
+        return cli.processes.debug(input.typed.startingWith(command), test.request().file());
     }
 
     /** What was typed, without these options and those that choose among runs or look into one. */
     private Words wordsOfOneRun(String... without) {
-        Set<String> options = new HashSet<>(typed.flags().hunt.names());
+        Set<String> options = new HashSet<>(input.flags.hunt.names());
         options.remove("--scenario");
         options.add("--engine");
         options.addAll(List.of(without));
-        return typed.words().without(options, validation::takesValue);
+        return input.typed.without(options, validation::takesValue);
     }
 }

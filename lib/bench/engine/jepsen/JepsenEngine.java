@@ -135,8 +135,9 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
     private List<String> command(Path installed, Request request) throws IOException {
         List<String> node = request.program(builder);
         List<String> command = new ArrayList<>(starter(installed));
-        command.addAll(CommandWriter.forMaelstrom(request.options(), request.has(RunFlag.LOG_STDERR),
-                request.has(RunFlag.LOG_NET_SEND), request.has(RunFlag.LOG_NET_RECV)));
+        command.addAll(CommandWriter.forMaelstrom(request.options()));
+        Stream.of(RunFlag.LOG_STDERR, RunFlag.LOG_NET_SEND, RunFlag.LOG_NET_RECV).filter(request::has)
+                .forEach(flag -> command.add("--" + flag.name().toLowerCase(Locale.ROOT).replace('_', '-')));
         command.addAll(List.of("--bin", node.getFirst()));
         if (node.size() > 1) {
             command.add("--");

@@ -2,6 +2,7 @@ package bench.search.swarm;
 
 import module java.base;
 import bench.engine.sim.Player;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.workload.OfficialTest;
@@ -55,7 +56,7 @@ public record RunsPerWorkload(List<TestOptions> tests, int fewestFailures, Optio
             case StressConfiguration.Stressed stressed -> (stressed.hasFaults() ? official : official.withoutFaults())
                     .stressed(stressed.seconds(), stressed.rate(), stressed.faultIntervalSeconds());
         };
-        return configuration.hasOneKey() ? test.withKeys(1) : test;
+        return configuration.hasOneKey() ? test.with(TestOption.KEY_COUNT, 1) : test;
     }
 
     private static TestOptions withRandomLatency(TestOptions test) {

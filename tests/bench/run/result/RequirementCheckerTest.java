@@ -239,7 +239,7 @@ class RequirementCheckerTest {
         TestOptions test = Scripts.parse(List.of("-w", "echo", "--require", "safety,liveness"), 1);
         assertTrue(CommandWriter.write(test, true, List.of(), List.of()).contains("liveness,safety"));
         assertFalse(CommandWriter.spellings(test, List.of()).anyMatch(command -> command.contains("--require")));
-        assertFalse(CommandWriter.forMaelstrom(test, false, false, false).contains("--require"));
+        assertFalse(CommandWriter.forMaelstrom(test).contains("--require"));
     }
 
     @ParameterizedTest
