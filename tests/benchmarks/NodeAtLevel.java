@@ -1,6 +1,6 @@
 import module java.base;
 import bench.base.io.FileTree;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.engine.CostModel;
@@ -55,7 +55,7 @@ record NodeAtLevel(Path file, Challenge challenge) {
 
     /** The official test of the level. */
     TestOptions test() {
-        return Scripts.parse(new Words(challenge.options()).with(challenge.requireOption()).options(), 1);
+        return Scripts.parse(new Arguments(challenge.options()).with(challenge.requireOption()).options(), 1);
     }
 
     CostModel costs() {
@@ -81,7 +81,7 @@ record NodeAtLevel(Path file, Challenge challenge) {
 
     private Request build() {
         try {
-            Words words = challenge.optionsFor(Shell.home(), file);
+            Arguments words = challenge.optionsFor(Shell.home(), file);
             return Request.of(file.toString(), ENGINES.builder(), words.args(), test());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

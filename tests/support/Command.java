@@ -1,5 +1,5 @@
 import module java.base;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.course.Catalogue;
 import bench.history.Journal;
 import bench.run.TestOptions;
@@ -22,7 +22,7 @@ record Command(String script, TestOptions options, List<String> args) {
 
     /** A challenge with more options. */
     static Command of(Catalogue.Challenge challenge, String... more) {
-        Words words = new Words(challenge.options()).with(List.of(more));
+        Arguments words = new Arguments(challenge.options()).with(List.of(more));
         String script = challenge.script().replace(".java", "");
         return new Command(script, Scripts.parse(words.options(), 1), words.args());
     }

@@ -1,6 +1,6 @@
 import module java.base;
 import bench.base.io.FileTree;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.check.Anomaly;
 import bench.check.Verdict;
 import bench.course.Catalogue;
@@ -99,7 +99,7 @@ record Specimen(Path file, List<String> options, String crime) {
     static List<Specimen> withOnlyALevel(String folder) {
         return scripts(folder).stream().filter(file -> header(file, "test").isEmpty()).map(file -> {
             Catalogue.Challenge level = Catalogue.require(header(file, "level"));
-            return new Specimen(file, new Words(level.options()).with(level.requireOption()).options(), "");
+            return new Specimen(file, new Arguments(level.options()).with(level.requireOption()).options(), "");
         }).toList();
     }
 

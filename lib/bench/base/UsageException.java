@@ -1,7 +1,7 @@
 package bench.base;
 
 import module java.base;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.base.text.Misspelling;
 
 /** Something that somebody typed will not do. The message says why, in a line. */
@@ -19,7 +19,7 @@ public final class UsageException extends RuntimeException {
 
     /** Complains about the value of an option, in the words of Maelstrom's own command line. */
     public static void require(boolean legal, String option, Object value, String rule) {
-        require(legal, Words.invalid(option, value, rule));
+        require(legal, Arguments.invalid(option, value, rule));
     }
 
     public static void requireOneOf(String option, String value, Collection<String> legal) {
@@ -41,7 +41,7 @@ public final class UsageException extends RuntimeException {
         try {
             return parser.apply(value);
         } catch (IllegalArgumentException e) {
-            throw new UsageException(Words.invalid(option, value, e.getMessage()));
+            throw new UsageException(Arguments.invalid(option, value, e.getMessage()));
         }
     }
 }

@@ -2,7 +2,7 @@ package bench.cli;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
@@ -17,9 +17,9 @@ public abstract class Subcommand implements Callable<Integer> {
     public CommandSpec spec;
 
     /** The arguments that follow the name of the command. */
-    protected Words typed() {
+    protected Arguments typed() {
         List<String> all = spec.root().commandLine().getParseResult().originalArgs();
-        return new Words(all.subList(1, all.size()));
+        return new Arguments(all.subList(1, all.size()));
     }
 
     protected Context context() {

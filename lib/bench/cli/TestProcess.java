@@ -4,7 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.os.Children;
 import bench.base.os.CommandLauncher;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.program.ShellWords;
 import bench.search.pool.Crew;
 import bench.search.seeds.Variants;
@@ -14,16 +14,16 @@ public record TestProcess(Context context, CommandLauncher launcher) {
 
     /** Processes that serve as {@link bench.search.pool.SeedWorker}s for these runs. */
     public Crew crew(String bin, List<String> args, Variants runs) {
-        Words serve = new Words(args).startingWith("test", "--serve", "--bin", bin, "--");
+        Arguments serve = new Arguments(args).startingWith("test", "--serve", "--bin", bin, "--");
         return new Crew(context, launcher, command(serve), runs);
     }
 
-    private List<String> command(Words words) {
+    private List<String> command(Arguments words) {
         return words.startingWith(context.home().resolve("lib/bin/maelstrom").toString()).all();
     }
 
     /** {@code --debug}: the same command in a JVM that waits for a debugger; a breakpoint stops all nodes. */
-    public int debug(Words words, Path script) throws IOException, InterruptedException {
+    public int debug(Arguments words, Path script) throws IOException, InterruptedException {
         int port = freePort();
         ProcessBuilder builder = context.process(command(words)).inheritIO();
         builder.environment().put(Context.JAVA_OPTIONS,

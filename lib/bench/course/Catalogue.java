@@ -5,7 +5,7 @@ import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.io.LenientText;
 import bench.base.io.Resource;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.base.text.Misspelling;
 import bench.check.Requirement;
 import bench.program.BuildException;
@@ -61,17 +61,17 @@ public final class Catalogue {
         }
 
         public String workload() {
-            return words().value("-w").orElseThrow();
+            return arguments().value("-w").orElseThrow();
         }
 
         /** What follows {@code maelstrom test}. */
-        Words words() {
-            return new Words(ShellWords.split(FILE + ", " + name, command.substring(TEST.length())));
+        Arguments arguments() {
+            return new Arguments(ShellWords.split(FILE + ", " + name, command.substring(TEST.length())));
         }
 
         /** The script that plays it, such as {@code broadcast.java}. */
         public String script() {
-            String bin = words().value("--bin").orElseThrow();
+            String bin = arguments().value("--bin").orElseThrow();
             return bin.substring(bin.lastIndexOf(' ') + 1);
         }
 
@@ -84,7 +84,7 @@ public final class Catalogue {
         }
 
         public List<String> options() {
-            return words().without("--bin").all();
+            return arguments().without("--bin").all();
         }
 
         /** The official test, with the level's requirements. */
@@ -105,12 +105,12 @@ public final class Catalogue {
 
         /** The arguments of a program at this level. Those in the official command are meant for our script. */
         public List<String> argsFor(Path home, Path program) throws IOException {
-            return isPlayedBy(home, program) ? words().args() : OwnTest.argsAt(level, program);
+            return isPlayedBy(home, program) ? arguments().args() : OwnTest.argsAt(level, program);
         }
 
         /** The official options, and after {@code --} the arguments that this program gets at this level. */
-        public Words optionsFor(Path home, Path program) throws IOException {
-            return words().without("--bin").withArgs(argsFor(home, program));
+        public Arguments optionsFor(Path home, Path program) throws IOException {
+            return arguments().without("--bin").withArgs(argsFor(home, program));
         }
 
         /** The option that makes the official test a test of the level. */
@@ -121,7 +121,7 @@ public final class Catalogue {
         /** Whether it names a workload and a program, and does without a shell. */
         private boolean isComplete() {
             try {
-                return words().all().containsAll(List.of("-w", "--bin"));
+                return arguments().all().containsAll(List.of("-w", "--bin"));
             } catch (BuildException e) {
                 return false;
             }

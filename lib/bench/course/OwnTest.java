@@ -2,7 +2,7 @@ package bench.course;
 
 import module java.base;
 import bench.base.io.LenientText;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.program.ShellWords;
 import bench.workload.Workloads;
 
@@ -47,16 +47,16 @@ public record OwnTest(String source, List<String> options) {
     /** The arguments that a program asks for at a level, in a line such as {@code // test 3e: -- 1740}. */
     public static List<String> argsAt(String level, Path program) throws IOException {
         return !Files.isRegularFile(program) ? List.of()
-                : new Words(wordsInHead(program, Pattern.compile(ARGUMENTS.formatted(level)))).args();
+                : new Arguments(argumentsInHead(program, Pattern.compile(ARGUMENTS.formatted(level)))).args();
     }
 
     /** What a program says about its test; empty if nothing. */
     private static List<String> testLine(Path file) throws IOException {
-        return Words.options(wordsInHead(file, TEST_LINE));
+        return Arguments.options(argumentsInHead(file, TEST_LINE));
     }
 
     /** The words in such comments. A backslash at the end of a line joins it with the comment in the next one. */
-    private static List<String> wordsInHead(Path file, Pattern pattern) throws IOException {
+    private static List<String> argumentsInHead(Path file, Pattern pattern) throws IOException {
         ListIterator<String> lines = LenientText.head(file, HEAD_BYTES).lines().map(LenientText::plain).toList()
                 .listIterator();
         List<String> words = new ArrayList<>();
@@ -82,8 +82,9 @@ public record OwnTest(String source, List<String> options) {
 
     /** The workload that a script is for: its test line says so, or its name. */
     public static Optional<String> workload(Path home, Path file) throws IOException {
-        Words words = new Words(Files.isRegularFile(file) && Files.isReadable(file) ? testLine(file) : List.of());
-        Optional<String> workload = words.value("-w").or(() -> words.value("--workload"));
+        boolean isReadable = Files.isRegularFile(file) && Files.isReadable(file);
+        Arguments line = new Arguments(isReadable ? testLine(file) : List.of());
+        Optional<String> workload = line.value("-w").or(() -> line.value("--workload"));
         return workload.isPresent() ? workload : workloadInName(home, file);
     }
 

@@ -2,7 +2,7 @@ package bench.engine;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.engine.Engine.Request;
 import bench.engine.jepsen.JepsenEngine;
 import bench.engine.jepsen.RealMaelstrom;
@@ -100,7 +100,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
         @Override
         public Optional<String> refusal(Request request) {
             return request.options().nemesis().stream().filter(Faults.OF_CLOCKS::contains).findFirst()
-                    .map(fault -> Words.invalid("--nemesis", fault,
+                    .map(fault -> Arguments.invalid("--nemesis", fault,
                             "All processes share the clock of this machine; --engine sim gives each node its own"));
         }
 

@@ -1,7 +1,7 @@
 package bench.report;
 
 import module java.base;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.check.Status;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
@@ -36,7 +36,7 @@ public final class RunSummary {
     record Subject(TestOptions options, Path script) {
 
         static Subject of(StoredCommand stored) {
-            Words command = new Words(stored.command());
+            Arguments command = new Arguments(stored.command());
             Path script = command.args().reversed().stream().map(Path::of).filter(Path::isAbsolute).findFirst()
                     .orElse(Path.of(command.value("--bin").orElseThrow()));
             return new Subject(CommandReader.optionsIn(command.all()).identity(), script);
@@ -88,7 +88,7 @@ public final class RunSummary {
 
     /** The options of a command for a list of runs, without those that differ between runs of the same test. */
     private static String describe(StoredCommand stored) {
-        return new Words(stored.command()).without("--seed", "--require", "--bin").options().stream().skip(1)
+        return new Arguments(stored.command()).without("--seed", "--require", "--bin").options().stream().skip(1)
                 .collect(Collectors.joining(" "));
     }
 

@@ -4,7 +4,7 @@ import static bench.base.UsageException.require;
 
 import module java.base;
 import bench.base.UsageException;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.base.text.Misspelling;
 import bench.run.TestOption;
 import bench.run.TestOptions;
@@ -31,7 +31,7 @@ public final class CommandReader {
 
     private static TestOptions read(List<String> arguments, Consumer<String> others) {
         Map<String, List<String>> texts = new HashMap<>();
-        Deque<String> rest = new ArrayDeque<>(new Words(arguments).options());
+        Deque<String> rest = new ArrayDeque<>(new Arguments(arguments).options());
         while (!rest.isEmpty()) {
             String argument = rest.remove();
             String[] parts = argument.split("=|(?<=^-w)(?=.)", 2); // --rate=5, or -wecho

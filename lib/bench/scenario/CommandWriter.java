@@ -1,7 +1,7 @@
 package bench.scenario;
 
 import module java.base;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 
@@ -32,14 +32,14 @@ public final class CommandWriter {
      * @param args    those of the nodes
      */
     public static List<String> write(TestOptions options, boolean hasSeed, List<String> more, List<String> args) {
-        return new Words(write(hasSeed ? options : options.reset(TestOption.SEED))).with(more).withArgs(args).all();
+        return new Arguments(write(hasSeed ? options : options.reset(TestOption.SEED))).with(more).withArgs(args).all();
     }
 
     /** The command of a test's identity in every order of {@code --without}, sorted first. Releases wrote any. */
     public static Stream<List<String>> spellings(TestOptions options, List<String> args) {
         return permutations(options.without().stream().sorted().toList())
                 .map(order -> respell(write(options.identity()), TestOption.WITHOUT, order))
-                .map(command -> new Words(command).withArgs(args).all());
+                .map(command -> new Arguments(command).withArgs(args).all());
     }
 
     private static Stream<String> permutations(List<String> names) {

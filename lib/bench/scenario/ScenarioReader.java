@@ -2,7 +2,7 @@ package bench.scenario;
 
 import module java.base;
 import bench.base.io.LenientText;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.history.ClockStep;
 import bench.history.FaultTarget;
 import bench.history.Partition;
@@ -53,13 +53,13 @@ final class ScenarioReader {
     }
 
     Scenario read(List<String> lines) {
-        List<Consumer<String>> parts = List.of(line -> command.addAll(Words.pasted(line)), this::step,
+        List<Consumer<String>> parts = List.of(line -> command.addAll(Arguments.pasted(line)), this::step,
                 line -> expected.add(Reason.parse(line).toString()));
         int part = 0;
         for (int i = 0; i < lines.size(); i++) {
             String line = QUOTED.matcher(LenientText.plain(lines.get(i))).replaceFirst("").strip();
             String said = LenientText.withoutComment(line);
-            if (line.startsWith("#") || part == 0 && command.isEmpty() && !Words.isCommand(line)
+            if (line.startsWith("#") || part == 0 && command.isEmpty() && !Arguments.isCommand(line)
                     && !line.isEmpty() && !line.startsWith(CODE) && !LenientText.isRule(line)) {
                 title.add(lines.get(i).replaceFirst("^[^\\w#]*#", "").strip());
             } else if (LenientText.isRule(line)) {
@@ -85,7 +85,7 @@ final class ScenarioReader {
             throw new LenientText.Unreadable(file, 1, "the steps need a test in front of them, as in: "
                     + "test -w echo --nodes n0,n1");
         }
-        List<String> words = Stream.concat(Stream.of("test"), Words.options(command).stream()).toList();
+        List<String> words = Stream.concat(Stream.of("test"), Arguments.options(command).stream()).toList();
         calls.sort(Comparator.comparingLong(Plan.Call::nanos));
         faults.sort(Comparator.comparingLong(Plan.FaultChange::nanos));
         return new Scenario(String.join("\n", title), words, new Plan(calls, faults, mishaps, null),

@@ -1,7 +1,7 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -114,7 +114,7 @@ class ExpectedOutputTest {
     }
 
     private Shell.Result runHere(String command, boolean withProcesses) {
-        String[] arguments = Words.pasted(command).toArray(String[]::new);
+        String[] arguments = Arguments.pasted(command).toArray(String[]::new);
         return withProcesses ? MaelstromCommand.runWithProcesses(shell, arguments)
                 : MaelstromCommand.run(shell, arguments);
     }

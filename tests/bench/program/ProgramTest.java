@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.cli.options.Validation;
 import bench.cli.test.TestCommand;
 import bench.node.preload.ShimBuild;
@@ -225,7 +225,7 @@ class ProgramTest {
     }
 
     private static Optional<String> complaint(String... stray) {
-        return TEST.misplaced("./kv", List.of(stray), new Words(List.of(stray)));
+        return TEST.misplaced("./kv", List.of(stray), new Arguments(List.of(stray)));
     }
 
     /** A node may have an option of the same name, so this is no mistake. */
@@ -238,7 +238,7 @@ class ProgramTest {
             hello.java                       | |
             """)
     void anOptionOfTheTestInTheQuotesOfTheProgramIsNoticed(String bin, String option, String meant) {
-        Optional<String> note = TEST.quotedOptions(bin, new Words(List.of("--bin", bin)));
+        Optional<String> note = TEST.quotedOptions(bin, new Arguments(List.of("--bin", bin)));
         assertEquals(option != null, note.isPresent());
         note.ifPresent(text -> assertTrue(text.startsWith(option + " is inside the quotes of --bin")
                 && text.endsWith("close the quote before it: " + meant), text));
@@ -247,7 +247,7 @@ class ProgramTest {
     @Test
     void anOptionOfTheTestAndOfTheProgramIsNoMistake() {
         String bin = "my-node -w broadcast";
-        Words typed = new Words(List.of("-w", "broadcast", "--bin", bin));
+        Arguments typed = new Arguments(List.of("-w", "broadcast", "--bin", bin));
         assertEquals(Optional.empty(), TEST.quotedOptions(bin, typed));
     }
 

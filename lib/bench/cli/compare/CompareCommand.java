@@ -4,7 +4,7 @@ import static bench.base.UsageException.require;
 import static bench.base.UsageException.requireRange;
 
 import module java.base;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.check.Status;
 import bench.cli.Subcommand;
 import bench.cli.compare.Comparison.Judgement;
@@ -70,7 +70,7 @@ public final class CompareCommand extends Subcommand {
     private Path resume;
 
     /** A node, named as it was given, and its test: the options, and after {@code --} the node's arguments. */
-    private record Subject(String name, Path file, Words test) {
+    private record Subject(String name, Path file, Arguments test) {
 
         String options() {
             return String.join(" ", test.all());
@@ -129,11 +129,11 @@ public final class CompareCommand extends Subcommand {
                 .filter(challenge -> challenge.isPlayedBy(context().home(), file))
                 .map(challenge -> subject(challenge, given, file)).toList();
         return !subjects.isEmpty() ? subjects : OwnTest.of(context().home(), List.of(file)).stream()
-                .map(own -> new Subject(given.toString(), file, new Words(own.options()))).toList();
+                .map(own -> new Subject(given.toString(), file, new Arguments(own.options()))).toList();
     }
 
     private static Subject subject(Challenge challenge, Path shown, Path file) {
-        return new Subject(shown + " (" + challenge.level() + ")", file, new Words(challenge.options()));
+        return new Subject(shown + " (" + challenge.level() + ")", file, new Arguments(challenge.options()));
     }
 
     /** Runs a node on the real Maelstrom and on the bench, and collects both judgements. */

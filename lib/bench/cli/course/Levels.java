@@ -2,7 +2,7 @@ package bench.cli.course;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.base.term.TerminalStream;
 import bench.base.text.Printable;
 import bench.course.Catalogue;
@@ -74,7 +74,7 @@ public final class Levels {
         out.println("\n" + lesson.statement());
         String script = challenge.isFlyIos() ? challenge.script() : challenge.workload().replace('-', '_') + ".java";
         out.println("\nThe official test: maelstrom test " + String.join(" ",
-                new Words(challenge.options()).options()));
+                new Arguments(challenge.options()).options()));
         if (WorkshopFolder.isMarked(here)) {
             out.println("Work on it:        maelstrom watch " + challenge.level());
         } else {

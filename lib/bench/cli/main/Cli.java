@@ -7,7 +7,7 @@ import bench.base.Version;
 import bench.base.io.LenientText;
 import bench.base.os.CommandLauncher;
 import bench.base.os.ShutdownHook;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.check.Status;
 import bench.cli.RootCommand;
 import bench.cli.compare.CompareCommand;
@@ -38,12 +38,12 @@ import bench.course.Catalogue;
 import bench.engine.jepsen.RealMaelstrom;
 import bench.program.Cache;
 import bench.verify.Breakdown;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine;
 
 /** The command {@code maelstrom} with its subcommands. Errors are one line; exit statuses are Maelstrom's. */
 @Command(name = "maelstrom", mixinStandardHelpOptions = true, scope = ScopeType.INHERIT,
@@ -98,7 +98,7 @@ public final class Cli extends RootCommand {
 
     /** If there is a typographic character in the command, that is the reason for whatever else is wrong with it. */
     private static int refuse(Context context, String[] words, String why) {
-        return fail(context, Status.REFUSED, LenientText.mistyped(new Words(List.of(words)).options()).orElse(why));
+        return fail(context, Status.REFUSED, LenientText.mistyped(new Arguments(List.of(words)).options()).orElse(why));
     }
 
     private static int fail(Context context, Exception error) {

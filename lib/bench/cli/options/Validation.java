@@ -4,7 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.io.LenientText;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.base.text.Misspelling;
 import bench.net.nemesis.Faults;
 import bench.program.Program;
@@ -26,8 +26,9 @@ public record Validation(CommandSpec spec, Context context) {
      * What is said if {@code --bin} has options of the test in it, because its quote closes too late. An option that
      * was typed for the test as well is meant for the nodes.
      */
-    public Optional<String> quotedOptions(String bin, Words typed) {
-        List<String> words = Program.isCommand(bin, context) ? new Words(ShellWords.split(bin)).options() : List.of();
+    public Optional<String> quotedOptions(String bin, Arguments typed) {
+        List<String> words = Program.isCommand(bin, context) ? new Arguments(ShellWords.split(bin)).options()
+                : List.of();
         return words.stream().skip(1).filter(word -> takesValue(word.replaceFirst("=.*", ""))
                 && !word.startsWith("--bin") // cargo run --bin kv
                 && !typed.options().contains(word)).findFirst().map(option -> {
@@ -44,20 +45,20 @@ public record Validation(CommandSpec spec, Context context) {
     }
 
     /** Refuses words that are in the wrong place, and returns notes on others that are hardly meant so. */
-    public String notes(String bin, Optional<String> onNodes, List<String> stray, Words typed) {
+    public String notes(String bin, Optional<String> onNodes, List<String> stray, Arguments typed) {
         misplaced(bin, stray, typed).ifPresent(complaint -> {
             throw new UsageException(complaint);
         });
         Optional<String> onArguments = stray.isEmpty() ? Optional.empty()
                 : Optional.of("the nodes get as arguments: " + ShellWords.join(stray));
-        Words own = !spec.name().equals("challenge") ? typed // but without the options of the level
-                : new Words(spec.root().commandLine().getParseResult().originalArgs());
+        Arguments own = !spec.name().equals("challenge") ? typed // but without the options of the level
+                : new Arguments(spec.root().commandLine().getParseResult().originalArgs());
         return Stream.of(quotedOptions(bin, own), onNodes, onArguments).flatMap(Optional::stream)
                 .map("Note: %s%n"::formatted).collect(Collectors.joining());
     }
 
     /** What is wrong with words before {@code --} that are no options; empty if they can be arguments of the nodes. */
-    public Optional<String> misplaced(String bin, List<String> stray, Words typed) {
+    public Optional<String> misplaced(String bin, List<String> stray, Arguments typed) {
         if (stray.isEmpty()) {
             return Optional.empty();
         }

@@ -2,7 +2,7 @@ package bench.cli.print;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.program.ShellWords;
@@ -66,7 +66,7 @@ public record SweepPrinter(Context context, boolean isShard) {
                     out.println("Note        " + String.join(" ", FindingText.of(note).text())));
         boolean isScenario = tally.command().stream().anyMatch(word -> word.startsWith("--scenario"));
         tally.failures().stream().map(Tally.Failure::seed).findFirst().ifPresent(seed -> out.println("Repeat      "
-                + ShellWords.join(new Words(tally.command()).startingWith("maelstrom").with(isScenario
+                + ShellWords.join(new Arguments(tally.command()).startingWith("maelstrom").with(isScenario
                         ? List.of("--seeds", seed + ".." + seed)
                         : List.of("--engine", "sim", "--seed", Long.toString(seed))).all())));
     }

@@ -3,7 +3,7 @@ package bench.cli.print;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.ShutdownHook;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.base.term.TerminalStream;
 import bench.check.Status;
 import bench.engine.Engine;
@@ -79,7 +79,7 @@ public final class TestPrinter implements TestListener {
      *
      * @param why the command that explains a run of this test, without a seed
      */
-    public void printNextStep(TestResult result, Words why) {
+    public void printNextStep(TestResult result, Arguments why) {
         if (result.ending() != Status.INVALID || search.filter(SearchResult::showsBug).isPresent()) {
             return;
         }

@@ -2,7 +2,7 @@ package bench.cli.scorecard;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.base.term.TerminalStream;
 import bench.base.text.Printable;
 import bench.course.Catalogue;
@@ -94,7 +94,7 @@ final class ScorecardPrinter extends NotePrinter {
 
     /** The command that runs a test again, with the same seed if the test had a search. */
     private String repeatCommand(Challenge level, Submission submission, TestResult result) throws IOException {
-        Words command = new Words(submission.challenge(level, top)).with(engineOption).startingWith("maelstrom")
+        Arguments command = new Arguments(submission.challenge(level, top)).with(engineOption).startingWith("maelstrom")
                 .with(result.search().map(search -> List.of("--search-seed", Long.toString(search.seed())))
                         .orElse(List.of()));
         return (Files.isSameFile(top, context.absoluteFolder()) ? ""

@@ -4,7 +4,7 @@ import static bench.base.UsageException.require;
 
 import module java.base;
 import bench.base.UsageException;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.cli.Subcommand;
 import bench.cli.course.Levels;
 import bench.cli.options.Completions;
@@ -67,34 +67,34 @@ public final class ChallengeCommand extends Subcommand {
     /** What was typed, over the options and arguments that the level has for this program. */
     private TestInput input(Challenge challenge, TestOptions defaults) throws IOException {
         int operands = flags.bin == null ? 2 : 1;
-        Words own = withoutOperands(typed().without("--bin"), operands);
+        Arguments own = withoutOperands(typed().without("--bin"), operands);
         String bin = Optional.ofNullable(flags.bin != null ? flags.bin : file).orElseThrow(() -> new UsageException(
                 "The script comes right after the level: maelstrom challenge %s my_script.java %s"
                         .formatted(challenge.level(), own.all().getFirst())));
         Path script = context().resolve(Program.isCommand(bin, context()) ? bin.substring(bin.lastIndexOf(' ') + 1)
                 : bin);
-        Words official = challenge.optionsFor(context().home(), script).with(challenge.requireOption());
+        Arguments official = challenge.optionsFor(context().home(), script).with(challenge.requireOption());
         List<String> args = Stream.concat(flags.args.stream().skip(operands),
                 own.all().contains("--") ? Stream.empty() : official.args().stream()).toList();
         return new TestInput(flags, bin, own.after(official.all()).startingWith("--bin", bin), defaults, args);
     }
 
     /** Commands that repeat a run are printed as {@code test} or {@code why}, which have no LEVEL and FILE. */
-    private Words withoutOperands(Words words, int count) {
-        List<String> rest = new ArrayList<>(words.all());
+    private Arguments withoutOperands(Arguments arguments, int count) {
+        List<String> rest = new ArrayList<>(arguments.all());
         flags.args.stream().limit(count).forEach(operand -> IntStream.range(0, rest.size())
                 .filter(at -> rest.get(at).equals(operand))
                 .filter(at -> at == 0 || !new Validation(spec, context()).takesValue(rest.get(at - 1)))
                 .findFirst().ifPresent(rest::remove));
-        return new Words(rest);
+        return new Arguments(rest);
     }
 
     /** Says what the test is, and returns the level if the test can pass it. */
     private Optional<String> announce(Challenge challenge, Optional<String> change) {
-        PrintStream out = flags.hunt.isShard() ? context().err() : context().out();
+        PrintStream out = flags.search.isShard() ? context().err() : context().out();
         out.println("Level " + challenge.level() + change
                 .map(" with changes: %s is not part of it, so this run does not count as passed."::formatted)
-                .orElse(": maelstrom test " + String.join(" ", new Words(challenge.options()).options())));
+                .orElse(": maelstrom test " + String.join(" ", new Arguments(challenge.options()).options())));
         return change.isEmpty() ? Optional.of(challenge.level()) : Optional.empty();
     }
 
@@ -104,7 +104,7 @@ public final class ChallengeCommand extends Subcommand {
         if (!test.required().containsAll(official.required())) {
             return Optional.of("--require");
         }
-        return flags.hunt.changeOfTest().or(() -> flags.test.given().stream()
+        return flags.search.changeOfTest().or(() -> flags.test.given().stream()
                 .filter(option -> !Objects.equals(test.identity().get(option), official.identity().get(option)))
                 .findFirst().map(TestOption::toString));
     }

@@ -3,7 +3,7 @@ package bench.cli.test;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.ShutdownHook;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.base.term.StatusLine.ProgressBar;
 import bench.check.Status;
 import bench.cli.RootCommand;
@@ -31,13 +31,13 @@ import bench.verify.TestService.Prepared;
  *
  * @param command repeats one of the runs, once it has a seed
  */
-record ManyRuns(RootCommand cli, Prepared test, HuntOptions hunt, Words command) {
+record ManyRuns(RootCommand cli, Prepared test, HuntOptions search, Arguments command) {
 
     Status run() throws IOException, InterruptedException {
         TestOptions options = test.spec().options();
-        if (hunt.exhaustive().isPresent()) {
-            return exhaust(hunt.exhaustive().get());
-        } else if (hunt.seeds().isEmpty()) {
+        if (search.exhaustive().isPresent()) {
+            return exhaust(search.exhaustive().get());
+        } else if (search.seeds().isEmpty()) {
             DeterminismCheck check = DeterminismCheck.run(() -> crew(Variants.only(options)), options.seed());
             new DeterminismPrinter(cli.context.out()).print(check);
             return check.status();
@@ -47,7 +47,7 @@ record ManyRuns(RootCommand cli, Prepared test, HuntOptions hunt, Words command)
         Map.Entry<Long, Path> first = sweep.stored().firstEntry();
         if (first != null && test.spec().shrinkTime().isPresent()) {
             investigate(runs.test(first.getKey())).shrink(first.getValue());
-        } else if (first != null && options.hasPlan() && !hunt.isShard()) {
+        } else if (first != null && options.hasPlan() && !search.isShard()) {
             investigate(runs.test(first.getKey())).show(first.getValue());
         }
         return sweep.tally().worst().ending();
@@ -85,10 +85,10 @@ record ManyRuns(RootCommand cli, Prepared test, HuntOptions hunt, Words command)
 
     private Sweep.Result sweep(Variants runs) throws IOException, InterruptedException {
         Context context = cli.context;
-        Seeds seeds = hunt.seeds().orElseThrow();
+        Seeds seeds = search.seeds().orElseThrow();
         ProgressBar bar = new ProgressBar(context.out(), seeds.count(), "seeds");
-        SweepPrinter printer = new SweepPrinter(context, hunt.isShard());
-        Sweep sweep = new Sweep(command.all(), seeds, hunt.keepsGoing(), bar::update);
+        SweepPrinter printer = new SweepPrinter(context, search.isShard());
+        Sweep sweep = new Sweep(command.all(), seeds, search.keepsGoing(), bar::update);
         try (Crew crew = crew(runs)) {
             Sweep.Result result;
             try (ShutdownHook _ = ShutdownHook.onSignal(() -> {

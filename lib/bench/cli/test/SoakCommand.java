@@ -9,7 +9,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.os.ShutdownHook;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.base.term.StatusLine.ProgressBar;
 import bench.base.text.Nouns;
 import bench.cli.Subcommand;
@@ -140,7 +140,7 @@ public final class SoakCommand extends Subcommand {
                     Stream.concat(Faults.NAMES.stream(), Stream.of(ALL)).toList()));
         }
         Validation test = new Validation(spec.root().subcommands().get("test").getCommandSpec(), context());
-        Optional.ofNullable(bin).flatMap(program -> test.quotedOptions(program, new Words(List.of())))
+        Optional.ofNullable(bin).flatMap(program -> test.quotedOptions(program, new Arguments(List.of())))
                 .ifPresent(note -> context().err().println("Note: " + note));
         List<Soak.Task> tasks = new ArrayList<>();
         for (String level : !levels.isEmpty() ? levels
@@ -178,12 +178,12 @@ public final class SoakCommand extends Subcommand {
      */
     static Optional<Soak.Task> task(Context context, List<String> command) {
         return command.size() < 2 ? Optional.empty() : Catalogue.named(command.get(1)).map(challenge -> {
-            Words words = new Words(command);
+            Arguments words = new Arguments(command);
             Path script = context.absoluteFolder().relativize(context.home().toAbsolutePath()
                     .resolve(challenge.script()));
             Optional<String> own = words.value("--bin");
             Optional<SequencedSet<String>> more = words.value(NEMESIS).map(SoakCommand::faults);
-            Words test = new Words(challenge.options());
+            Arguments test = new Arguments(challenge.options());
             TestOptions level = CommandReader.parse(test.all());
             more.ifPresent(faults -> faults.removeAll(level.nemesis()));
             String title = challenge.level() + " " + challenge.name() + own.map(bin -> ", " + bin).orElse("")

@@ -47,7 +47,7 @@ final class TestFlags {
     String engine;
 
     @Mixin
-    HuntOptions hunt;
+    HuntOptions search;
 
     @Option(names = "--serve", hidden = true,
             description = OURS + "runs the tests that it reads from stdin, as a worker for --seeds and soak.")
@@ -64,10 +64,10 @@ final class TestFlags {
     }
 
     /** Parses arguments that come from a file. An error names their source. */
-    static TestFlags parse(String source, List<String> words, Context context) {
+    static TestFlags parse(String source, List<String> arguments, Context context) {
         TestFlags flags = new TestFlags();
         try {
-            flags.parser().registerConverter(Path.class, context::resolve).parseArgs(words.toArray(String[]::new));
+            flags.parser().registerConverter(Path.class, context::resolve).parseArgs(arguments.toArray(String[]::new));
         } catch (ParameterException e) {
             throw new UsageException(source + ": " + Validation.explain(e, "test"));
         }
@@ -87,7 +87,7 @@ final class TestFlags {
     /** @param complaint what to say if there is neither {@code --bin} nor a script that belongs behind it */
     String requireBin(String command, String complaint, Context context) {
         return Optional.ofNullable(bin).orElseThrow(() -> new UsageException(args.stream()
-                .filter(word -> Files.isRegularFile(context.resolve(word)) && !word.endsWith(".scenario")).findFirst()
+                .filter(arg -> Files.isRegularFile(context.resolve(arg)) && !arg.endsWith(".scenario")).findFirst()
                 .map(script -> "The script needs --bin in front of it: maelstrom " + command + " --bin " + script)
                 .orElse(complaint)));
     }

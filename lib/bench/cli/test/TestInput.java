@@ -5,7 +5,7 @@ import static bench.base.UsageException.require;
 import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.cli.options.Validation;
 import bench.course.OwnTest;
 import bench.engine.EngineKind;
@@ -26,15 +26,15 @@ final class TestInput {
     final TestFlags flags;
     final String bin;
     /** The arguments with which {@code maelstrom test} does the same, for the commands that the output suggests. */
-    final Words typed;
+    final Arguments typed;
     private TestOptions defaults;
     private List<String> nodeArgs;
 
-    TestInput(TestFlags flags, String bin, Words typed) {
+    TestInput(TestFlags flags, String bin, Arguments typed) {
         this(flags, bin, typed, TestOptions.DEFAULTS, flags.args);
     }
 
-    TestInput(TestFlags flags, String bin, Words typed, TestOptions defaults, List<String> nodeArgs) {
+    TestInput(TestFlags flags, String bin, Arguments typed, TestOptions defaults, List<String> nodeArgs) {
         this.flags = flags;
         this.bin = bin;
         this.typed = typed;
@@ -59,7 +59,7 @@ final class TestInput {
     /** Adds the defaults of the scenario, or those of the program if no workload is given. Returns notes on them. */
     private String addDefaults(Program program, Validation validation) throws IOException {
         Context context = validation.context();
-        Optional<Scenario> scenario = flags.hunt.scenario(null);
+        Optional<Scenario> scenario = flags.search.scenario(null);
         if (scenario.isPresent()) {
             List<String> command = scenario.get().command();
             String note = addDefaults("the command of the scenario", command.subList(1, command.size()), context);
@@ -87,7 +87,7 @@ final class TestInput {
         } catch (UsageException e) {
             throw new UsageException(source + ": " + e.getMessage());
         }
-        List<String> ofNodes = new Words(arguments).args();
+        List<String> ofNodes = new Arguments(arguments).args();
         List<String> stray = file.args.subList(0, file.args.size() - ofNodes.size());
         nodeArgs = Stream.of(stray, nodeArgs, typed.all().contains("--") ? List.<String>of() : ofNodes)
                 .flatMap(List::stream).toList();
@@ -101,7 +101,7 @@ final class TestInput {
 
     /** The first option that only the simulator understands. */
     Optional<String> simOnly() {
-        return flags.hunt.simOnly().or(() -> has(TestOption.STRESS) ? Optional.of("--stress") : Optional.empty());
+        return flags.search.simOnly().or(() -> has(TestOption.STRESS) ? Optional.of("--stress") : Optional.empty());
     }
 
     /** Somebody who names a run wants only that one, and no search. */
@@ -117,12 +117,12 @@ final class TestInput {
     TestSpec toSpec(Optional<String> simOnly, Context context) throws IOException {
         TestOptions base = has(TestOption.WORKLOAD) ? defaults : defaults.with(TestOption.WORKLOAD, "own");
         // The steps decide whether the workload may have any name, and are then checked against the valid options.
-        Plan unchecked = flags.hunt.scenario(null).map(Scenario::plan).orElse(null);
+        Plan unchecked = flags.search.scenario(null).map(Scenario::plan).orElse(null);
         TestOptions given = flags.test.over(base).withPlan(unchecked).validated().withPlan(null);
-        TestOptions options = flags.hunt.scenario(given).map(each -> given.withPlan(each.plan())).orElse(given);
+        TestOptions options = flags.search.scenario(given).map(each -> given.withPlan(each.plan())).orElse(given);
         TestSpec spec = TestSpec.of(bin, options).withArgs(nodeArgs).withTestCount(flags.testCount)
                 .withFlags(flags.output.flags());
-        spec = flags.hunt.configure(spec, singleRun(simOnly), context);
+        spec = flags.search.configure(spec, singleRun(simOnly), context);
         spec = flags.watch || has(TestOption.SEED) ? spec.avoidingUpstream() : spec;
         spec = flags.output.isNested() ? spec.thorough() : spec;
         return engine(spec, simOnly).map(spec::withEngine).orElse(spec);

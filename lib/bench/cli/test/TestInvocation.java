@@ -5,7 +5,7 @@ import static bench.base.UsageException.require;
 import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.check.Status;
 import bench.cli.RootCommand;
 import bench.cli.Subcommand;
@@ -52,16 +52,16 @@ final class TestInvocation {
 
     /** What was typed, as a name. It is the same in the next run, so a pipeline can compare the two. */
     String name() {
-        String words = ShellWords.join(input.typed
+        String arguments = ShellWords.join(input.typed
                 .without(Set.of("--bin", "--junit", "--json", "--search-seed"), validation::takesValue).all());
-        return words.isEmpty() ? "test" : words;
+        return arguments.isEmpty() ? "test" : arguments;
     }
 
     /** If the action fails, a pipeline still gets its files, with a test of this name. */
     int reportingErrors(Supplier<String> name, Action action) throws IOException, InterruptedException {
-        input.flags.output.check(input.flags.hunt.ofMany());
+        input.flags.output.check(input.flags.search.ofMany());
         try {
-            input.flags.hunt.check(input.singleRun(input.simOnly()));
+            input.flags.search.check(input.singleRun(input.simOnly()));
             return action.run();
         } catch (IOException | RuntimeException e) {
             input.flags.output.writeFiles(context, TestResult.refused(name.get(), input.bin, e));
@@ -75,12 +75,12 @@ final class TestInvocation {
         if (input.flags.watch) {
             return watch(notes, grading);
         }
-        HuntOptions hunt = input.flags.hunt;
+        HuntOptions search = input.flags.search;
         TestSpec spec = grading.apply(spec(input.simOnly()));
         if (spec.policy() == Policy.DEBUG) {
             Prepared test = service.prepare(spec);
             if (!test.request().usesHelper()) {
-                String advice = hunt.aboutDebuggers(spec.options().settings().nodes().size());
+                String advice = search.aboutDebuggers(spec.options().settings().nodes().size());
                 return runOne(spec, notes + advice).ending().status();
             } else if (awaitsDebugger(test)) {
                 return debug("test", test);
@@ -88,7 +88,7 @@ final class TestInvocation {
         }
         boolean isMany;
         try {
-            isMany = hunt.exhaustive().isPresent() || hunt.seeds().isPresent() || hunt.ofMany().isPresent();
+            isMany = search.exhaustive().isPresent() || search.seeds().isPresent() || search.ofMany().isPresent();
         } catch (UsageException e) {
             announce(notes); // it says where the options have come from
             throw e;
@@ -96,26 +96,27 @@ final class TestInvocation {
         if (isMany) {
             Prepared test = service.prepare(spec);
             announce(notes);
-            return manyRuns(hunt, test).run().status();
+            return manyRuns(search, test).run().status();
         }
         return runOne(spec, notes).ending().status();
     }
 
     int explain() throws IOException, InterruptedException {
         String notes = input.complete(validation);
-        HuntOptions hunt = input.flags.hunt;
-        hunt.check(input.singleRun(Optional.of("why")));
+        HuntOptions search = input.flags.search;
+        search.check(input.singleRun(Optional.of("why")));
         require(!input.flags.watch, "--watch cannot be combined with why");
-        Prepared test = service.prepare(spec(Optional.of("why")).withShrinkTime(hunt.shrinkTime()));
+        Prepared test = service.prepare(spec(Optional.of("why")).withShrinkTime(search.shrinkTime()));
         if (awaitsDebugger(test)) {
             require(test.request().usesHelper(), "why --debug needs a script that uses the helper: other programs "
                     + "are debugged in real time, with maelstrom test --debug");
             return debug("why", test);
         }
         announce(notes);
-        require(hunt.exhaustive().isEmpty(), "why explains one run: test --exhaustive finds it and keeps its scenario");
-        ManyRuns many = manyRuns(hunt, test);
-        Optional<Prepared> failing = hunt.seeds().isPresent() ? many.firstFailure() : Optional.of(test);
+        require(search.exhaustive().isEmpty(),
+                "why explains one run: test --exhaustive finds it and keeps its scenario");
+        ManyRuns many = manyRuns(search, test);
+        Optional<Prepared> failing = search.seeds().isPresent() ? many.firstFailure() : Optional.of(test);
         if (failing.isEmpty()) {
             return Status.VALID.status();
         }
@@ -130,7 +131,7 @@ final class TestInvocation {
 
     private TestResult runOne(TestSpec spec, String preface) throws IOException, InterruptedException {
         // The scenario may be in store/latest, which is another folder after the run.
-        Optional<String> expected = input.flags.hunt.scenario(null).map(Scenario::expected)
+        Optional<String> expected = input.flags.search.scenario(null).map(Scenario::expected)
                 .filter(verdict -> !verdict.isEmpty());
         TestPrinter printer = new TestPrinter(context, preface);
         TestResult result = printer.print(service, spec);
@@ -146,23 +147,23 @@ final class TestInvocation {
             new FailingRun(cli.engines, service.prepare(spec.withOptions(result.run().orElseThrow().test())))
                     .shrink(result.store().orElseThrow());
         } else {
-            printer.printNextStep(result, wordsOfOneRun("--seed", "--watch", "--junit", "--json", "--test-count")
+            printer.printNextStep(result, argumentsOfOneRun("--seed", "--watch", "--junit", "--json", "--test-count")
                     .startingWith("maelstrom", "why"));
         }
         return result;
     }
 
     private void announce(String notes) {
-        if (!input.flags.hunt.isShard()) {
+        if (!input.flags.search.isShard()) {
             context.out().print(notes);
         }
     }
 
     /** Many runs are not printed one by one, so this prints what the first would say about fallbacks. */
-    private ManyRuns manyRuns(HuntOptions hunt, Prepared test) {
-        new FindingPrinter(hunt.isShard() ? context.err() : context.out())
+    private ManyRuns manyRuns(HuntOptions search, Prepared test) {
+        new FindingPrinter(search.isShard() ? context.err() : context.out())
                 .printAlone(cli.engines.sim().fallbacks(test.request()));
-        return new ManyRuns(cli, test, hunt, wordsOfOneRun().startingWith("test"));
+        return new ManyRuns(cli, test, search, argumentsOfOneRun().startingWith("test"));
     }
 
     /** Runs the test again and again; its status is the last run's. */
@@ -191,8 +192,8 @@ final class TestInvocation {
     }
 
     /** What was typed, without these options and those that choose among runs or look into one. */
-    private Words wordsOfOneRun(String... without) {
-        Set<String> options = new HashSet<>(input.flags.hunt.names());
+    private Arguments argumentsOfOneRun(String... without) {
+        Set<String> options = new HashSet<>(input.flags.search.names());
         options.remove("--scenario");
         options.add("--engine");
         options.addAll(List.of(without));

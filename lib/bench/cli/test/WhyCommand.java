@@ -3,7 +3,7 @@ package bench.cli.test;
 import module java.base;
 import bench.base.UsageException;
 import bench.base.io.LenientText;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.check.Status;
 import bench.cli.Subcommand;
 import bench.program.ShellWords;
@@ -24,7 +24,7 @@ public final class WhyCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         boolean isAlone = typed().all().isEmpty();
-        Words words = isAlone ? new Words(lastFailure(context().resolve("store"))) : typed();
+        Arguments words = isAlone ? new Arguments(lastFailure(context().resolve("store"))) : typed();
         TestFlags given = isAlone ? TestFlags.parse("the last failing run", words.all(), context()) : flags;
         String bin = given.requireBin("why", "maelstrom why alone explains the last failing run. For another one, "
                 + "give it the options of maelstrom test, with --bin", context());

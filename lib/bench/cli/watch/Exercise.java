@@ -3,10 +3,10 @@ package bench.cli.watch;
 import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.cli.course.WorkshopFolder;
-import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
+import bench.course.Catalogue.Challenge;
 import bench.engine.RunFlag;
 import bench.program.BuildException;
 import bench.program.Program;
@@ -76,7 +76,7 @@ record Exercise(Context context, Challenge challenge, String fileName) {
     }
 
     /** The command that explains a run of the test, without the seed. */
-    Words whyCommand() throws IOException {
+    Arguments whyCommand() throws IOException {
         return challenge.optionsFor(context.home(), file()).with(challenge.requireOption())
                 .startingWith("maelstrom", "why", "--bin", fileName);
     }

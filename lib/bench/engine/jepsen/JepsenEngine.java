@@ -5,7 +5,7 @@ import bench.base.Context;
 import bench.base.Lazy;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import bench.check.SafetyChecker;
 import bench.check.Status;
 import bench.check.Verdict;
@@ -65,12 +65,12 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
     @Override
     public Optional<String> refusal(Request request) {
         if (!request.options().without().isEmpty()) {
-            return Optional.of(Words.invalid("--engine", name(),
+            return Optional.of(Arguments.invalid("--engine", name(),
                     "Upstream Maelstrom always tries all operations; --without needs sim or live"));
         }
         return request.options().nemesis().stream()
                 .filter(fault -> maelstrom.isEmpty() && !fault.equals(EVERY_VERSIONS_FAULT)).findFirst()
-                .map(fault -> Words.invalid("--nemesis", fault,
+                .map(fault -> Arguments.invalid("--nemesis", fault,
                         "Upstream Maelstrom 0.2.4 has only the fault partition; --engine sim has all faults"));
     }
 

@@ -1,9 +1,9 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
+import bench.base.shell.Arguments;
 import bench.base.shell.ShellQuoting;
 import bench.base.shell.ShellSplitter;
-import bench.base.shell.Words;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +31,6 @@ class ShellSplitterTest {
     @Test
     void aPastedCommandMayHaveEscapesAndVariables() {
         assertEquals(List.of("test", "--bin", "$HOME/my node"),
-                Words.pasted("$ ./maelstrom test --bin $HOME/my\\ node \\"));
+                Arguments.pasted("$ ./maelstrom test --bin $HOME/my\\ node \\"));
     }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
-import bench.base.shell.Words;
+import bench.base.shell.Arguments;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -96,7 +96,7 @@ class RaceSearchTest {
     }
 
     private Shell.Result run(String command) {
-        return MaelstromCommand.run(shell, Words.pasted(command).toArray(String[]::new));
+        return MaelstromCommand.run(shell, Arguments.pasted(command).toArray(String[]::new));
     }
 
     @ParameterizedTest

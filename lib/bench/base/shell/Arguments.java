@@ -2,8 +2,8 @@ package bench.base.shell;
 
 import module java.base;
 
-/** The words after {@code maelstrom test}, as typed by the user. */
-public record Words(List<String> all) {
+/** The arguments after {@code maelstrom test}, as typed by the user. */
+public record Arguments(List<String> all) {
 
     private static final String END_OF_OPTIONS = "--";
 
@@ -12,7 +12,7 @@ public record Words(List<String> all) {
             "^(?:.*\\bmaelstrom\\s+(?=(?:test|why)\\s+-)|(?:[$%>]\\s+)?(?:(?:\\S*/)?maelstrom\\s+)?)");
     private static final Pattern COMMAND = Pattern.compile("(?i:test)|(?:\\w+\\s+)?--?\\w.*");
 
-    /** The words of a command in a file, or of a line of it that may go on behind a backslash. */
+    /** The arguments of a command in a file, or of a line of it that may go on behind a backslash. */
     public static List<String> pasted(String line) {
         String command = PROGRAM.matcher(line).replaceFirst("").replaceFirst("\\s*\\\\$", "");
         return ShellSplitter.split(command, _ -> { }); // its --bin is not used, and may contain variables
@@ -24,7 +24,7 @@ public record Words(List<String> all) {
         while (first < command.size() && command.get(first).matches("[$%>]|(.*/)?maelstrom|(?i:test|why)")) {
             first++;
         }
-        return new Words(command.subList(first, command.size())).without("--bin").all();
+        return new Arguments(command.subList(first, command.size())).without("--bin").all();
     }
 
     /** Whether a line is the beginning of a command, and no prose. */
@@ -33,67 +33,67 @@ public record Words(List<String> all) {
     }
 
     /** The same with these options in front. Typed options override them. */
-    public Words after(List<String> defaults) {
-        Words before = new Words(defaults);
+    public Arguments after(List<String> defaults) {
+        Arguments before = new Arguments(defaults);
         return joined(List.of(before.options(), options(), all.contains(END_OF_OPTIONS) ? rest() : before.rest()));
     }
 
-    /** The same with more words in front. */
-    public Words startingWith(String... first) {
+    /** The same with more arguments in front. */
+    public Arguments startingWith(String... first) {
         return joined(List.of(List.of(first), all));
     }
 
     /** The same with more options, which override the earlier ones. */
-    public Words with(List<String> more) {
+    public Arguments with(List<String> more) {
         return joined(List.of(options(), more, rest()));
     }
 
     /** The same options with other arguments for the nodes. */
-    public Words withArgs(List<String> args) {
-        return args.isEmpty() ? new Words(options()) : joined(List.of(options(), List.of(END_OF_OPTIONS), args));
+    public Arguments withArgs(List<String> args) {
+        return args.isEmpty() ? new Arguments(options()) : joined(List.of(options(), List.of(END_OF_OPTIONS), args));
     }
 
-    private static Words joined(List<List<String>> parts) {
-        return new Words(parts.stream().flatMap(List::stream).toList());
+    private static Arguments joined(List<List<String>> parts) {
+        return new Arguments(parts.stream().flatMap(List::stream).toList());
     }
 
     /** The same without these options, each of which has a value. */
-    public Words without(String... options) {
+    public Arguments without(String... options) {
         return without(Set.of(options), _ -> true);
     }
 
-    public Words without(Set<String> options, Predicate<String> takesValue) {
-        List<String> words = new ArrayList<>();
+    public Arguments without(Set<String> options, Predicate<String> takesValue) {
+        List<String> arguments = new ArrayList<>();
         Iterator<String> typed = options().iterator();
         while (typed.hasNext()) {
-            String word = typed.next();
-            if (!options.contains(word.replaceFirst("=.*", ""))) {
-                words.add(word);
-            } else if (!word.contains("=") && takesValue.test(word) && typed.hasNext()) {
+            String argument = typed.next();
+            if (!options.contains(argument.replaceFirst("=.*", ""))) {
+                arguments.add(argument);
+            } else if (!argument.contains("=") && takesValue.test(argument) && typed.hasNext()) {
                 typed.next();
             }
         }
-        return joined(List.of(words, rest()));
+        return joined(List.of(arguments, rest()));
     }
 
     /** The value of an option; empty if it is not there. */
     public Optional<String> value(String option) {
-        return options().stream().dropWhile(word -> !word.equals(option)).skip(1).findFirst();
+        return options().stream().dropWhile(argument -> !argument.equals(option)).skip(1).findFirst();
     }
 
-    /** What stands in front of a word: an option without a value, or a value. */
-    public String before(String word) {
-        int at = options().indexOf(word);
+    /** What stands in front of an argument: an option without a value, or a value. */
+    public String before(String argument) {
+        int at = options().indexOf(argument);
         return at < 1 ? "" : all.get(at - 1).replaceFirst("^-.*=", "");
     }
 
-    /** The words before {@code --}. */
+    /** The arguments before {@code --}. */
     public List<String> options() {
         int end = all.indexOf(END_OF_OPTIONS);
         return end < 0 ? all : all.subList(0, end);
     }
 
-    /** The words after {@code --}: the arguments of nodes. */
+    /** The arguments after {@code --}, which are for the nodes. */
     public List<String> args() {
         return rest().stream().skip(1).toList();
     }
