@@ -171,7 +171,7 @@ public final class RunSummary {
 
     /** A run gets its report last. Without one and without results, it is going on, or somebody has stopped it. */
     private String verdict() {
-        return run.ending().filter(_ -> run.has("results.edn") || run.has("report.html")).map(Status::toString)
-                .orElse("unfinished");
+        Optional<Status> ending = run.has("results.edn") || run.has("report.html") ? run.ending() : Optional.empty();
+        return ending.map(Status::toString).orElse("unfinished");
     }
 }

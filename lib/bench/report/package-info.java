@@ -1,5 +1,5 @@
 /**
- * Tells the user about a finished run: why it failed, on the console and as a web page. {@link FinishedRun} is what is
- * told, and {@link StoredRun} reads it back from a folder. Uses {@code run} and what is below it.
+ * Says why a run failed, in sentences and as a web page. {@link RunReport} explains a run that has just ended, and
+ * {@link StoredRun} reads one back from its folder.
  */
 package bench.report;

@@ -365,8 +365,9 @@ public final class TestRun {
         try {
             cluster.start(node);
         } catch (UncheckedIOException e) {
-            abort(node, "cannot be started: " + e.getCause().getMessage()
-                    + " (does the interpreter in its first line exist?)");
+            String reason = String.valueOf(e.getCause().getMessage());
+            abort(node, "cannot be started: " + reason
+                    + (reason.contains("No such file") ? " (does the interpreter in its first line exist?)" : ""));
         }
     }
 

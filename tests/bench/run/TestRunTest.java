@@ -25,8 +25,8 @@ class TestRunTest {
                     }
                     return (_, _) -> { };
                 });
-        assertEquals(new NodeFailure("n0", "cannot be started: Text file busy (does the interpreter in its first "
-                + "line exist?)"), run.outcome().failure().orElseThrow());
+        assertEquals(new NodeFailure("n0", "cannot be started: Text file busy "),
+                run.outcome().failure().orElseThrow());
     }
 
     /** It was killed and started again, and its first message was on the way when it was paused. */

@@ -131,7 +131,7 @@ public final class Children {
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         int status = process.onExit().join().exitValue();
         MARKS.remove(process);
-        return Optional.of(said).filter(_ -> status != 0);
+        return status == 0 ? Optional.empty() : Optional.of(said);
     }
 
     /** Kills a process and all that it has started. */

@@ -39,7 +39,10 @@ public record FaultPeriod(String fault, Op start, long endNanos) {
         return endNanos - start.time();
     }
 
-    /** Whether the fault was active at any moment between these two. */
+    /**
+     * Whether the fault was active at any moment between these two. Its last moment counts if the span ends there too:
+     * a fault that is never stopped ends with the history's last operation, and was active for that.
+     */
     public boolean overlaps(long fromNanos, long toNanos) {
         return start.time() <= toNanos && fromNanos < endNanos || endNanos == toNanos;
     }

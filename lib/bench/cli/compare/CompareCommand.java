@@ -155,7 +155,7 @@ public final class CompareCommand extends Subcommand {
         TestResult judged = test(subject, EngineKind.JEPSEN);
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
         Judgement judge = judgement(judged);
-        Optional<Path> store = judged.store().filter(_ -> judge.verdict().isJudged());
+        Optional<Path> store = judge.verdict().isJudged() ? judged.store() : Optional.empty();
         Judgement sameHistory = store.isPresent() ? ofHistory(options, store.get()) : null;
         List<Judgement> own = new ArrayList<>();
         List<Judgement> replays = List.of();

@@ -144,7 +144,7 @@ final class GoTrace {
         List<Attempt> latestFirst = List.copyOf(attempts.get(blocked.lock).reversed());
         long joined = latestFirst.stream().takeWhile(attempt -> attempt.kind == Kind.BUSY_READ_LOCK).count();
         return latestFirst.stream().skip(joined).findFirst().filter(first -> first.kind == Kind.READ_LOCK)
-                .or(() -> latestFirst.stream().findFirst().filter(_ -> joined <= 1))
+                .or(() -> joined <= 1 ? latestFirst.stream().findFirst() : Optional.empty())
                 .map(last -> new LockHolder(last.stack, last.goroutine == blocked.goroutine
                         ? LockHolder.Status.SAME_THREAD
                         : alive.containsKey(last.goroutine) ? LockHolder.Status.ALIVE : LockHolder.Status.ENDED));

@@ -29,7 +29,7 @@ public final class Hints {
     /** What to do about an id that was given out twice; empty if nobody can tell from the id. */
     static Optional<Hint> ofId(Object id) {
         return id == null ? Optional.of(Hint.named("no-id"))
-                : Optional.of(Hint.named("rounded")).filter(_ -> id instanceof Number number && isRounded(number));
+                : id instanceof Number n && isRounded(n) ? Optional.of(Hint.named("rounded")) : Optional.empty();
     }
 
     /** Whether a whole number has the digits with which a double is printed, and not all of them are sure. */

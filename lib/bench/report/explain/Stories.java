@@ -333,11 +333,12 @@ public final class Stories {
                 .mapToLong(Op::time).min().orElseThrow();
         long to = violation.operations().stream().mapToLong(Op::time).max().orElseThrow();
         List<String> lines = new ArrayList<>();
-        run.faults.cuts.stream().filter(_ -> !run.sharesNothing()) // otherwise a partition takes nothing from them
-                .filter(past -> past.overlaps(from, to) && !past.cut().isEmpty())
-                .min(Comparator.comparingLong(FaultHistory.PastCut::fromNanos))
-                .ifPresent(past -> lines.add("Meanwhile the network was partitioned: %s, %s.".formatted(
-                        past.cut().describe(run.nodes()), past.span())));
+        if (!run.sharesNothing()) { // otherwise a partition takes nothing from them
+            run.faults.cuts.stream().filter(past -> past.overlaps(from, to) && !past.cut().isEmpty())
+                    .min(Comparator.comparingLong(FaultHistory.PastCut::fromNanos))
+                    .ifPresent(past -> lines.add("Meanwhile the network was partitioned: %s, %s.".formatted(
+                            past.cut().describe(run.nodes()), past.span())));
+        }
         run.nodes().stream().flatMap(node -> run.faults.outages(node, from, to)).findFirst()
                 .ifPresent(outage -> lines.add("Meanwhile " + outage.describe() + "."));
         run.faults.clockStep(run.nodes(), from, to).ifPresent(step -> lines.add("Meanwhile " + step.describe() + "."));

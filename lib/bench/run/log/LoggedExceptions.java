@@ -91,7 +91,7 @@ public final class LoggedExceptions {
     private Optional<String> exceptionAt(String line) {
         if (inTraceback) {
             inTraceback = line.isBlank() || Character.isWhitespace(line.charAt(0));
-            return Optional.of(line).filter(_ -> !inTraceback);
+            return inTraceback ? Optional.empty() : Optional.of(line);
         } else if (report != null) {
             return reported(line);
         } else if (RUST.matcher(last).matches() && last.endsWith(":")) {

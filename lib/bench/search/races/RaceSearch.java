@@ -58,7 +58,7 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
         Set<Set<String>> seen = new HashSet<>();
         boolean hasWorked = runs.stream().anyMatch(run -> run.broken.isEmpty() || !run.races.isEmpty());
         return new RaceResult(runs.size(), unseen(races, seen), unseen(withMoreClients, seen),
-                runs.getFirst().broken.filter(_ -> !hasWorked)
+                hasWorked ? Optional.empty() : runs.getFirst().broken
                         .map(broken -> "node %s %s".formatted(broken.node(), broken.reason())));
     }
 

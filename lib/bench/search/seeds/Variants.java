@@ -79,8 +79,8 @@ public record Variants(List<TestOptions> all) {
         });
         SequencedSet<String> together = new LinkedHashSet<>(more);
         together.addAll(level.nemesis());
-        List<String> mixes = Stream.concat(more.stream(), Stream.of(String.join(",", together))).distinct()
-                .filter(_ -> !more.isEmpty()).toList();
+        List<String> mixes = more.isEmpty() ? List.of()
+                : Stream.concat(more.stream(), Stream.of(String.join(",", together))).distinct().toList();
         for (String mix : mixes) {
             boolean isSlow = mix.contains("slow") && level.latency().meanMillis() == 0;
             boolean stops = mix.contains("pause") || mix.contains("kill");

@@ -140,7 +140,7 @@ public record Shrinker(Predicate<TestOptions> fails, BooleanSupplier isTimeOver)
     private static Stream<Plan.FaultChange> without(String node, Plan.FaultChange change) {
         return change.target() instanceof Partition cut ? Stream.of(new Plan.FaultChange(change.nanos(), change.fault(),
                 change.begins(), cut.without(node)))
-                : Stream.of(change).filter(_ -> !change.target().nodes().contains(node));
+                : change.target().nodes().contains(node) ? Stream.empty() : Stream.of(change);
     }
 
     private TestOptions shorter(TestOptions scenario) {

@@ -40,10 +40,12 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
             return Optional.empty();
         }
         List<Object> ids = ids(SAMPLE, test, player);
-        return odds(ids, requests)
-                // Numbers that only look random are the same in each run.
-                .filter(_ -> Collections.disjoint(ids, ids(FEWEST, test.withSeed(~test.seed()), player)))
-                .map(odds -> new IdEntropyEstimator(odds, dependOnChance(ids, ids(FEWEST, test, player.withTwins()))));
+        Optional<String> odds = odds(ids, requests);
+        if (odds.isEmpty() || !Collections.disjoint(ids, ids(FEWEST, test.withSeed(~test.seed()), player))) {
+            return Optional.empty(); // numbers that only look random are the same in each run
+        }
+        boolean areProven = dependOnChance(ids, ids(FEWEST, test, player.withTwins()));
+        return Optional.of(new IdEntropyEstimator(odds.get(), areProven));
     }
 
     /** About so many ids, from a run that is as long as the test: ids can begin with the time. */

@@ -37,7 +37,7 @@ public record SwarmResult(int played, int unjudged, int givenUp, List<Failure> f
 
     /** The failure that may be chance. */
     public Optional<Failure> suspect() {
-        return failures.stream().findFirst().filter(_ -> isChance);
+        return isChance ? failures.stream().findFirst() : Optional.empty();
     }
 
     /** What speaks most against the node. It is an error if it {@linkplain #showsBug shows a bug}. */

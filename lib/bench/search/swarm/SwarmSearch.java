@@ -113,7 +113,7 @@ public final class SwarmSearch {
         RecordedRun run = RecordedRun.of(plan.run(index), player);
         Status status = status(run.result(), plan.official());
         return new Ended(status, run.result().gaveUp(), costs.millis(run.result()),
-                Optional.of(run).filter(_ -> status.isFailure()));
+                status.isFailure() ? Optional.of(run) : Optional.empty());
     }
 
     /**

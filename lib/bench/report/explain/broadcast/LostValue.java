@@ -96,7 +96,7 @@ public final class LostValue {
         } else if (!missing.isEmpty() && missing.stream().allMatch(this::lostInKill)) {
             return Optional.of("forgotten");
         }
-        return Optional.of("arrived").filter(_ -> hasArrived());
+        return hasArrived() ? Optional.of("arrived") : Optional.empty();
     }
 
     /** What the sender did after its messages were lost, or why the node that acknowledged the value sent none. */
@@ -119,8 +119,8 @@ public final class LostValue {
             return Optional.of("untold");
         }
         boolean areValuesVisible = !run.valueFields().ofNodes().isEmpty() || run.faults.cuts.isEmpty();
-        return Optional.of("not-passed-on").filter(_ -> !untold.isEmpty() && untold.equals(missing)
-                && areValuesVisible && run.usesNoService());
+        return !untold.isEmpty() && untold.equals(missing) && areValuesVisible && run.usesNoService()
+                ? Optional.of("not-passed-on") : Optional.empty();
     }
 
     /** Whether a node had the value, and a kill then emptied its memory. */

@@ -37,9 +37,14 @@ final class GossipExplainer {
      */
     static Optional<RootCause> behind(Op wrong, long difference, CausalIncrements run, Retries retries) {
         return run.readings.stream().filter(reading -> reading.read().index() == wrong.index()).findFirst()
-                .map(reading -> new GossipExplainer(run, reading, retries))
-                .filter(lost -> lost.gap(lost.last) * difference >= 0) // otherwise the journal lacks messages
-                .flatMap(lost -> lost.gap(lost.last) == 0 ? lost.neverHeard() : lost.firstWrong());
+                .flatMap(reading -> new GossipExplainer(run, reading, retries).explain(difference));
+    }
+
+    private Optional<RootCause> explain(long difference) {
+        if (gap(last) * difference < 0) {
+            return Optional.empty(); // the journal lacks messages
+        }
+        return gap(last) == 0 ? neverHeard() : firstWrong();
     }
 
     private long gap(Reading reading) {
@@ -52,28 +57,28 @@ final class GossipExplainer {
         return run.between(last.known().additions(), run.all()).stream()
                 .filter(addition -> addition.op.isOk() && addition.op.index() < last.read().index())
                 .min(Comparator.comparing(addition -> addition.op.index())).map(first -> {
-                    List<Loss> lost = run.losses.stream().filter(loss -> loss.news().dest().equals(node)
+                    List<Loss> dropped = run.losses.stream().filter(loss -> loss.news().dest().equals(node)
                             && loss.nanos() <= last.read().time()
                             && run.isKnown(first, loss.news().known().additions())).toList();
                     String what = "%s never heard of the %d that %s added at %s.".formatted(node, first.delta(),
                             first.node, Times.seconds(first.op.time()));
-                    return !lost.isEmpty() ? lost(first, what, lost)
+                    return !dropped.isEmpty() ? allDropped(first, what, dropped)
                             : new RootCause(List.of(what, "No message that could have carried it reached %s."
                                     .formatted(node)), List.of(), List.of(first.op.index()), "not-told")
                                     .and(retries.silence(first.node, node));
                 });
     }
 
-    private RootCause lost(Addition addition, String what, List<Loss> lost) {
-        News news = lost.getFirst().news();
-        String how = lost.getFirst().delivery().fate();
-        List<Delivery> attempts = lost.stream().map(Loss::delivery).toList();
+    private RootCause allDropped(Addition addition, String what, List<Loss> dropped) {
+        News news = dropped.getFirst().news();
+        String how = dropped.getFirst().delivery().fate();
+        List<Delivery> attempts = dropped.stream().map(Loss::delivery).toList();
         boolean isLastRound = run.between(run.none(), run.all()).stream()
                 .allMatch(each -> each.op.index() < last.read().index()); // otherwise more attempts may follow
-        return new RootCause(List.of(what, lost.size() == 1
+        return new RootCause(List.of(what, dropped.size() == 1
                 ? "Only one message could have carried it, from %s, and that was %s.".formatted(news.describe(), how)
                 : "%d messages could have carried it, and none arrived. The first, from %s, was %s.".formatted(
-                        lost.size(), news.describe(), how)),
+                        dropped.size(), news.describe(), how)),
                 List.of(news.id()), List.of(addition.op.index()), null)
                 .and(isLastRound ? retries.after(attempts) : Optional.empty());
     }
@@ -93,9 +98,11 @@ final class GossipExplainer {
         });
         Reading first = wrong.values().stream().min(Comparator.comparing(reading -> reading.read().index()))
                 .orElseThrow();
-        return Optional.of(first).filter(_ -> sign < 0).flatMap(this::traced).or(() -> Optional.of(first)
-                .filter(_ -> sign > 0 || right.values().stream().anyMatch(this::knowsOthers))
-                .map(_ -> shown(first, right.get(first.node()))));
+        Optional<RootCause> merged = sign < 0 ? traced(first) : Optional.empty();
+        if (merged.isEmpty() && (sign > 0 || right.values().stream().anyMatch(this::knowsOthers))) {
+            return Optional.of(shown(first, right.get(first.node())));
+        }
+        return merged;
     }
 
     /** Whether a right read had additions of other nodes in it. If so, messages tell all that their sender knows. */
@@ -105,8 +112,8 @@ final class GossipExplainer {
     }
 
     /**
-     * Goes back from a read to the message at which its number went wrong, if nodes tell each other their sums: of two
-     * sums a node then has kept one.
+     * Goes back from a read to the message at which its number went wrong, if nodes tell each other their sums. A node
+     * that merges two sums by keeping one of them loses the other.
      */
     private Optional<RootCause> traced(Reading read) {
         State state = new State(read.node(), read.value(), read.known());

@@ -1,2 +1,2 @@
-/** Finds exceptions and the causes of crashes in the nodes' logs. */
+/** Explains how a node broke a run, from its log and its last messages. */
 package bench.report.explain.log;

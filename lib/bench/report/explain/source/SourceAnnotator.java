@@ -152,7 +152,8 @@ public final class SourceAnnotator {
     private Optional<SourceExcerpt> sender(Sent message, Subject subject) {
         List<Line> frames = messages.specificFrames(message);
         if (frames.isEmpty()) {
-            return message.request().filter(_ -> message.isFromNode()).flatMap(request -> handler(request, subject));
+            return message.isFromNode() ? message.request().flatMap(request -> handler(request, subject))
+                    : Optional.empty();
         }
         Line line = frames.getFirst();
         String caller = frames.stream().filter(frame -> !isNear(frame, line)).findFirst()

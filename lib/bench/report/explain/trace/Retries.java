@@ -80,8 +80,8 @@ public final class Retries {
         long later = writeTimes(sender).stream().filter(nanos -> nanos > last.nanos()).count();
         String line = "After %s, %s sent %s nothing except replies, although it acknowledged %s from clients."
                 .formatted(Times.seconds(last.nanos()), sender, peers, Nouns.count(later, "more write"));
-        return Optional.of(new RootCause(List.of(line), List.of(last.id()), "fell-silent"))
-                .filter(_ -> later >= fewestWrites);
+        return later < fewestWrites ? Optional.empty()
+                : Optional.of(new RootCause(List.of(line), List.of(last.id()), "fell-silent"));
     }
 
     /** When the writes began that a node acknowledged. An addition of 0 changes nothing, so it is not among them. */

@@ -84,8 +84,8 @@ record MissedWrite(Op writer, Op reader, Object key, Object seen) {
         if (node.equals(run.nodeOf(writer))) {
             boolean overlap = run.history.invocationOf(reader).time() < writer.time()
                     && run.history.invocationOf(writer).time() < reader.time();
-            return Optional.of(new RootCause(List.of("Both ran on %s at the same time.".formatted(node)), List.of(),
-                    "interleaved")).filter(_ -> overlap && isInPart());
+            return !overlap || !isInPart() ? Optional.empty() : Optional.of(new RootCause(
+                    List.of("Both ran on %s at the same time.".formatted(node)), List.of(), "interleaved"));
         }
         Version missed = version(key);
         Optional<Delivery> late = run.copies.first(node, missed);
