@@ -25,7 +25,7 @@ class TestRunTest {
                     }
                     return (_, _) -> { };
                 });
-        assertEquals(new NodeFailure("n0", "cannot be started: Text file busy "),
+        assertEquals(new NodeFailure("n0", "cannot be started: Text file busy"),
                 run.outcome().failure().orElseThrow());
     }
 

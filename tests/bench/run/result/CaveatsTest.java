@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.finding.Finding;
+import bench.report.explain.FindingText;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -28,9 +29,10 @@ class CaveatsTest {
         Scripts.Run run = FakeNode.run("-w kafka --node-count 1 --rate 50 --time-limit 2 --stress",
                 () -> (node, message) -> kafka(node, message, logs));
         assertEquals(List.of(), run.complaints());
-        assertTrue(Explainer.texts(run.outcome(), Finding.Kind.CAVEAT).stream().anyMatch(note -> note.matches(
-                "polls named key .*, but never with a message. Upstream Maelstrom gives no verdict .*")),
-                Explainer.texts(run.outcome(), Finding.Kind.CAVEAT)::toString);
+        String note = FindingText.of(run.outcome().test().newWorkload().upstreamCaveat(run.outcome().history())
+                .orElseThrow()).title();
+        assertTrue(note.matches("polls named key .*, but never with a message. Upstream Maelstrom gives no verdict .*"),
+                note);
     }
 
     /** Names every key in every poll, with an empty list if it has nothing new or was not asked for. */
