@@ -1,6 +1,7 @@
 package bench.node.jvm;
 
 import module java.base;
+import bench.program.java.HelperClasses;
 import java.lang.classfile.Attributes;
 
 /** Reads the classes of a script and of its libraries, and finds out whether nodes in one JVM can share them. */
@@ -13,7 +14,7 @@ final class ClassFiles {
 
     /** All classes in a jar or a folder, except the helper's, which come from the bench. */
     static List<ClassModel> in(Path jarOrFolder) {
-        return walk(jarOrFolder, files -> files.filter(file -> !isHelper(name(file)))
+        return walk(jarOrFolder, files -> files.filter(file -> !isHelper(file, jarOrFolder))
                 .map(file -> ClassFile.of().parse(bytes(file))).toList());
     }
 
@@ -24,7 +25,7 @@ final class ClassFiles {
 
     /** Whether a jar or a folder has no other version of the helper than the bench. */
     static boolean hasHelperOf(ClassLoader bench, Path jarOrFolder) {
-        return walk(jarOrFolder, files -> files.filter(file -> isHelper(name(file))).allMatch(file -> {
+        return walk(jarOrFolder, files -> files.filter(file -> isHelper(file, jarOrFolder)).allMatch(file -> {
             try (InputStream own = bench.getResourceAsStream(name(file))) {
                 return own != null && Arrays.equals(own.readAllBytes(), bytes(file));
             } catch (IOException e) {
@@ -36,7 +37,8 @@ final class ClassFiles {
     /** Whether a script names a top-level class of the helper other than the main one. Those are not public. */
     static boolean namesHelperExtras(Path jarOrFolder) {
         return in(jarOrFolder).stream().flatMap(type -> StreamSupport.stream(type.constantPool().spliterator(), false))
-                .anyMatch(entry -> entry instanceof ClassEntry type && type.asInternalName().matches(HELPER + "\\w+"));
+                .anyMatch(entry -> entry instanceof ClassEntry type && type.asInternalName().matches(HELPER + "\\w+")
+                        && HelperClasses.contains(type.asInternalName()));
     }
 
     /** The same class file with the access flag {@code public}. */
@@ -57,9 +59,10 @@ final class ClassFiles {
                 .filter(file -> bench.getResource(file.toString().substring(1)) != null).isPresent());
     }
 
-    /** Whether this is the name of one of the helper's classes, or of its class file. */
-    static boolean isHelper(String name) {
-        return name.startsWith(HELPER);
+    /** The helper has no package, so its files are at the top. */
+    private static boolean isHelper(Path file, Path jarOrFolder) {
+        boolean isAtTop = file.getNameCount() == 1 || file.getParent().equals(jarOrFolder);
+        return isAtTop && HelperClasses.containsFile(name(file));
     }
 
     private static String name(Path file) {

@@ -1,6 +1,7 @@
 package bench.node.jvm;
 
 import module java.base;
+import bench.program.java.HelperClasses;
 
 /** Explains a node whose running handler needs a lock that a waiting handler holds. Neither can ever continue. */
 record DeadlockDetector(Script script) {
@@ -32,7 +33,7 @@ record DeadlockDetector(Script script) {
 
     /** The method of the helper in which a handler waits, such as {@code node.rpc}. */
     private static Optional<String> waitingCall(StackTraceElement[] trace) {
-        return Stream.of(trace).filter(frame -> ClassFiles.isHelper(frame.getClassName()))
+        return Stream.of(trace).filter(frame -> HelperClasses.contains(frame.getClassName()))
                 .map(StackTraceElement::getMethodName).dropWhile(name -> !name.equals("await")).skip(1)
                 .filter(name -> !name.startsWith("lambda$")).findFirst().map("node."::concat);
     }

@@ -5,6 +5,7 @@ import bench.node.NodeContext;
 import bench.node.NodeFactory;
 import bench.node.SimulatedNode;
 import bench.node.jvm.rewrite.Machine;
+import bench.program.java.HelperClasses;
 import java.sql.Driver;
 import tools.jackson.databind.ObjectMapper;
 
@@ -45,7 +46,7 @@ public final class Script implements NodeFactory {
             this.helper = bench;
             forgetEarlierScripts();
         } else {
-            this.helper = new Loader(bench, ClassFiles::isHelper);
+            this.helper = new Loader(bench, HelperClasses::contains);
         }
         Loader loader = scriptLoader();
         this.shared = hasStaticState(classpath, loader) ? null : loader;
@@ -67,7 +68,7 @@ public final class Script implements NodeFactory {
 
     /** Loads a copy of the script's classes. */
     private Loader scriptLoader() {
-        Loader loader = new Loader(helper, name -> !name.contains(".") && !ClassFiles.isHelper(name));
+        Loader loader = new Loader(helper, name -> !name.contains(".") && !HelperClasses.contains(name));
         loader.setPackageAssertionStatus(null, true); // a test that ignores a failed assertion is none
         loader.setDefaultAssertionStatus(options.checkLibraries());
         return loader;
@@ -211,7 +212,7 @@ public final class Script implements NodeFactory {
          */
         @Override
         protected Class<?> findClass(String name) throws ClassNotFoundException {
-            if (!own.test(name) || !ClassFiles.isHelper(name)) {
+            if (!own.test(name) || !HelperClasses.contains(name)) {
                 return define(name, classes.find(name));
             }
             URL file = Optional.ofNullable(findResource(name + ".class")).or(() ->

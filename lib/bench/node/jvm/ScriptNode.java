@@ -10,6 +10,7 @@ import bench.node.NodeFailure;
 import bench.node.SimulatedNode;
 import bench.node.SimulationAbortedException;
 import bench.node.jvm.rewrite.Machine;
+import bench.program.java.HelperClasses;
 import java.lang.reflect.Proxy;
 
 /**
@@ -144,7 +145,7 @@ final class ScriptNode extends SimulatedNode {
                 .filter(frame -> !frame.getClassName().startsWith(Machine.class.getPackageName())
                         && !frame.getClassName().equals(NodeMachine.class.getName())).findFirst()
                 .map(StackTraceElement::getClassName)
-                .filter(name -> !name.startsWith("Maelstrom") && !name.contains("ScriptNode")).isPresent();
+                .filter(name -> !HelperClasses.contains(name) && !name.contains("ScriptNode")).isPresent();
     }
 
     // ---- the script's side ----

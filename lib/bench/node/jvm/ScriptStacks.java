@@ -5,6 +5,7 @@ import bench.finding.Frame;
 import bench.node.stack.StackListener;
 import bench.node.stack.ThreadState;
 import bench.node.stack.ThreadState.Kind;
+import bench.program.java.HelperClasses;
 
 /** Reports the stacks of a script that runs in this JVM. */
 record ScriptStacks(StackListener listener) {
@@ -25,7 +26,7 @@ record ScriptStacks(StackListener listener) {
     }
 
     private static Predicate<StackTraceElement> inHelper(String method) {
-        return frame -> frame.getClassName().startsWith("Maelstrom") && frame.getMethodName().equals(method);
+        return frame -> HelperClasses.contains(frame.getClassName()) && frame.getMethodName().equals(method);
     }
 
     /** Leaves out the frames of the JDK and of the bench. A class file knows only the name of its source file. */

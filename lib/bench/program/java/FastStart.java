@@ -122,7 +122,7 @@ public final class FastStart {
     /** Their names and checksums. */
     private static Map<String, Long> helperClasses(Path jar) throws IOException {
         try (JarFile file = new JarFile(jar.toFile())) {
-            return file.stream().filter(entry -> entry.getName().matches("Maelstrom.*\\.class"))
+            return file.stream().filter(entry -> HelperClasses.containsFile(entry.getName()))
                     .collect(Collectors.toMap(JarEntry::getName, JarEntry::getCrc));
         }
     }

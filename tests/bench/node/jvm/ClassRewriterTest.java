@@ -136,4 +136,16 @@ class ClassRewriterTest {
         assertTrue(failure.reason().contains("waits in node.rpc at script.java:3. Remove " + lock), failure.reason());
         assertFalse(failure.isUnproven());
     }
+
+    @Test
+    void aClassThatIsNamedLikeTheHelperIsRewrittenAndNotShared() throws IOException {
+        Scripts.compile(List.of(Files.writeString(folder.resolve("MaelstromIds.java"), """
+                public class MaelstromIds {
+                    static long count;
+                    public static String next() { return count++ + " " + java.time.Year.now(); }
+                }""")), folder);
+        Scripts scripts = compile("", logging(List.of("MaelstromIds.next()")), folder);
+        assertEquals("0 2033", log(scripts, 1, "n0").getFirst());
+        assertEquals("0 2033", log(scripts, 1, "n1").getFirst());
+    }
 }
