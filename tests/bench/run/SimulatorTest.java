@@ -1,6 +1,7 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -330,6 +331,7 @@ class SimulatorTest {
         assertEquals("red=blue ", firstLines().get("n0"));
         assertTrue(outcome.failure().orElseThrow().reason().contains("AssertionError: checked"),
                 outcome.failure().orElseThrow().reason());
+        assertNull(System.getProperty("colour"), "a later script would see it");
     }
 
     @Test

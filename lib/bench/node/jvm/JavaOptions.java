@@ -26,8 +26,11 @@ public record JavaOptions(List<String> words) {
         return words.stream().anyMatch(ASSERTIONS::contains);
     }
 
-    void setProperties() {
+    /** The system properties that a node starts with. */
+    Properties newProperties() {
+        Properties properties = (Properties) System.getProperties().clone();
         words.stream().map(PROPERTY::matcher).filter(Matcher::matches)
-                .forEach(property -> System.setProperty(property.group(1), property.group(2)));
+                .forEach(property -> properties.setProperty(property.group(1), property.group(2)));
+        return properties;
     }
 }

@@ -2,7 +2,6 @@ package bench.node.jvm;
 
 import module java.base;
 import bench.base.io.Paragraph;
-import bench.node.jvm.rewrite.Redirects;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.constantpool.MethodRefEntry;
 
@@ -58,7 +57,6 @@ public final class Purity {
     private static boolean isImpure(MethodRefEntry call) {
         ClassDesc owner = call.owner().asSymbol();
         return owner.packageName().startsWith("java.")
-                && !Redirects.covers(owner, call.name().stringValue(), call.typeSymbol())
                 && reason(owner, call.name().stringValue(), parameters(call.typeSymbol())) != null;
     }
 
@@ -73,8 +71,7 @@ public final class Purity {
         for (CodeElement element : code) {
             switch (element) {
                 case LineNumber number -> line = number.line();
-                case InvokeInstruction call
-                        when !Redirects.covers(call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol()) ->
+                case InvokeInstruction call ->
                         check(call.owner().asSymbol(), call.name().stringValue(), parameters(call.typeSymbol()));
                 case InvokeDynamicInstruction lambda -> { // Thread::start is not a call, but will become one
                     for (ConstantDesc argument : lambda.bootstrapArgs()) {

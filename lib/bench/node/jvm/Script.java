@@ -39,7 +39,6 @@ public final class Script implements NodeFactory {
         this.mainClass = mainClass;
         this.args = args;
         this.options = options;
-        options.setProperties();
         ClassLoader bench = Script.class.getClassLoader();
         Path script = classpath.getFirst();
         if (ClassFiles.hasHelperOf(bench, script) && !ClassFiles.namesHelperExtras(script)) {
@@ -91,6 +90,10 @@ public final class Script implements NodeFactory {
                 .getDeclaredField(isFormer ? "CURRENT" : "HOST");
         key.setAccessible(true);
         return key;
+    }
+
+    JavaOptions options() {
+        return options;
     }
 
     public boolean sharesClasses() {

@@ -304,6 +304,7 @@ final class ScriptNode extends SimulatedNode {
         private final int salt = hashes.nextInt();
         private final Map<Object, Integer> hashCodes = new IdentityHashMap<>();
         private final Map<Long, Long> threadIds = new HashMap<>();
+        private final Properties properties = script.options().newProperties();
 
         @Override
         protected long nanoTime() {
@@ -332,6 +333,11 @@ final class ScriptNode extends SimulatedNode {
         @Override
         protected RandomGenerator random() {
             return around.random();
+        }
+
+        @Override
+        protected Properties properties() {
+            return properties;
         }
 
         @Override

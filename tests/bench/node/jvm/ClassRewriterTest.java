@@ -148,4 +148,14 @@ class ClassRewriterTest {
         assertEquals("0 2033", log(scripts, 1, "n0").getFirst());
         assertEquals("0 2033", log(scripts, 1, "n1").getFirst());
     }
+
+    @Test
+    void eachNodeHasItsOwnSystemProperties() throws IOException {
+        Scripts scripts = compile("", logging(List.of("System.setProperty(\"size\", \"0x10\")",
+                "Integer.getInteger(\"size\")", "Long.getLong(\"size\", 1)", "Long.getLong(\"os.name\", 1)")));
+        for (String node : List.of("n0", "n1")) {
+            assertEquals(List.of("null", "16", "16", "1"), log(scripts, 1, node).subList(0, 4));
+        }
+        assertFalse(System.getProperties().containsKey("size"));
+    }
 }

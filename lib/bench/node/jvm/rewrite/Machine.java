@@ -45,6 +45,10 @@ public class Machine {
         return ThreadLocalRandom.current();
     }
 
+    protected Properties properties() {
+        return System.getProperties();
+    }
+
     protected int identityHashCode(Object object) {
         return System.identityHashCode(object);
     }

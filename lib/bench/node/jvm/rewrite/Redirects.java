@@ -3,7 +3,7 @@ package bench.node.jvm.rewrite;
 import module java.base;
 
 /** Decides which calls of the JDK are redirected, and emits the instructions that replace them. */
-public final class Redirects {
+final class Redirects {
 
     private static final ClassDesc TIME = describe(TimeSubstitutes.class);
     private static final ClassDesc RANDOM = describe(RandomSubstitutes.class);
@@ -22,7 +22,8 @@ public final class Redirects {
 
     static {
         Stream.of(TimeSubstitutes.class, RandomSubstitutes.class, CollectionSubstitutes.class,
-                        CollectionSubstitutes.Maps.class).flatMap(type -> Stream.of(type.getDeclaredMethods()))
+                        CollectionSubstitutes.Maps.class, PropertySubstitutes.class)
+                .flatMap(type -> Stream.of(type.getDeclaredMethods()))
                 .filter(method -> method.isAnnotationPresent(Replaces.class)).forEach(Redirects::addSubstitute);
         addConstructorArgument(Random.class, RANDOM, "seed");
         addConstructorArgument(SplittableRandom.class, RANDOM, "seed");
@@ -33,7 +34,7 @@ public final class Redirects {
     }
 
     /** Whether a call of this method or constructor is redirected. */
-    public static boolean covers(ClassDesc owner, String name, MethodTypeDesc type) {
+    static boolean covers(ClassDesc owner, String name, MethodTypeDesc type) {
         return find(owner, name, type).isPresent();
     }
 
