@@ -158,4 +158,13 @@ class ClassRewriterTest {
         }
         assertFalse(System.getProperties().containsKey("size"));
     }
+
+    @Test
+    void aSeededSecureRandomGivesTheSameNumbersAsInAProcess() throws Exception {
+        SecureRandom real = SecureRandom.getInstance("SHA1PRNG");
+        real.setSeed(42);
+        Scripts scripts = compile("", "var ids = SecureRandom.getInstance(\"SHA1PRNG\"); ids.setSeed(42);"
+                + logging(List.of("ids.nextLong()")));
+        assertEquals(Long.toString(real.nextLong()), log(scripts, 1, "n0").getFirst());
+    }
 }

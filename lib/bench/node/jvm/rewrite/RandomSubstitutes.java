@@ -45,14 +45,18 @@ public final class RandomSubstitutes {
 
     @Replaces(SecureRandom.class)
     public static SecureRandom getInstance(String algorithm) throws NoSuchAlgorithmException {
-        SecureRandom.getInstance(algorithm); // throws if there is no such algorithm
-        return new NodeSecureRandom();
+        return onNode(SecureRandom.getInstance(algorithm));
     }
 
     @Replaces(SecureRandom.class)
     public static SecureRandom getInstance(String algorithm, String provider) throws GeneralSecurityException {
-        SecureRandom.getInstance(algorithm, provider); // throws if either is unknown
-        return new NodeSecureRandom();
+        return onNode(SecureRandom.getInstance(algorithm, provider));
+    }
+
+    /** Of the JDK's algorithms, only SHA1PRNG repeats its numbers for a seed. The others mix in entropy. */
+    private static SecureRandom onNode(SecureRandom original) {
+        return original.getAlgorithm().equalsIgnoreCase("SHA1PRNG")
+                ? new NodeSecureRandom(new Seedable(original), original.getProvider()) : new NodeSecureRandom();
     }
 
     @Replaces(SecureRandom.class)
@@ -82,8 +86,40 @@ public final class RandomSubstitutes {
         return Machine.current().random().nextLong();
     }
 
+    /** A generator that gets a seed from the node, unless the script gives it one before the first use. */
+    private static final class Seedable extends SecureRandomSpi {
+
+        private final SecureRandom original;
+        private boolean isSeeded;
+
+        Seedable(SecureRandom original) {
+            this.original = original;
+        }
+
+        @Override
+        protected void engineSetSeed(byte[] seed) {
+            original.setSeed(seed);
+            isSeeded = true;
+        }
+
+        @Override
+        protected void engineNextBytes(byte[] bytes) {
+            if (!isSeeded) {
+                engineSetSeed(getSeed(Long.BYTES));
+            }
+            original.nextBytes(bytes);
+        }
+
+        @Override
+        protected byte[] engineGenerateSeed(int length) {
+            return getSeed(length);
+        }
+    }
+
     /** Created and extended in place of its superclass, so it has the same constructors. */
     public static class NodeSecureRandom extends SecureRandom {
+
+        private boolean hasOwnAlgorithm;
 
         public NodeSecureRandom() {
         }
@@ -94,11 +130,16 @@ public final class RandomSubstitutes {
 
         protected NodeSecureRandom(SecureRandomSpi implementation, Provider provider) {
             super(implementation, provider);
+            hasOwnAlgorithm = true;
         }
 
         @Override
         public void nextBytes(byte[] bytes) {
-            Machine.current().random().nextBytes(bytes);
+            if (hasOwnAlgorithm) {
+                super.nextBytes(bytes);
+            } else {
+                Machine.current().random().nextBytes(bytes);
+            }
         }
 
         @Override
