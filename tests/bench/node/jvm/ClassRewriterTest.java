@@ -167,4 +167,13 @@ class ClassRewriterTest {
                 + logging(List.of("ids.nextLong()")));
         assertEquals(Long.toString(real.nextLong()), log(scripts, 1, "n0").getFirst());
     }
+
+    @Test
+    void threadLocalRandomIsReplacedAsATypeButNotInText() throws IOException {
+        String text = "see java/util/concurrent/ThreadLocalRandom.html";
+        Scripts scripts = compile("ThreadLocalRandom[] kept = {ThreadLocalRandom.current()};",
+                logging(List.of('"' + text + '"', "kept[0].nextDouble(2.5)")));
+        assertEquals(text, log(scripts, 1, "n0").getFirst());
+        assertEquals(log(scripts, 1, "n0"), log(scripts, 1, "n0"));
+    }
 }

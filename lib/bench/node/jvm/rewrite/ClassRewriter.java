@@ -21,7 +21,7 @@ public final class ClassRewriter implements ClassTransform {
     private final Map<DirectMethodHandleDesc, String> bridges = new LinkedHashMap<>();
 
     private ClassRewriter(byte[] classFile, boolean isScript) {
-        this.model = FILES.parse(NodeLocalRandom.substituteIn(classFile));
+        this.model = FILES.parse(new TypeRenamer(ThreadLocalRandom.class, NodeLocalRandom.class).rename(classFile));
         this.isScript = isScript;
         this.hasRedirects = StreamSupport.stream(model.constantPool().spliterator(), false)
                 .anyMatch(entry -> entry instanceof MemberRefEntry call && !(entry instanceof FieldRefEntry)
