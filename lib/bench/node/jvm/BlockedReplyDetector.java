@@ -2,6 +2,7 @@ package bench.node.jvm;
 
 import module java.base;
 import bench.net.Message;
+import bench.net.StdoutLine;
 
 /**
  * Notices a {@code Thread.sleep} that keeps a node from reading a reply that it needs. That is so if the reply is
@@ -14,7 +15,7 @@ final class BlockedReplyDetector {
     /** Bounds the work for a handler that sends and sleeps for ever. */
     private static final int MAX_LINES = 100;
 
-    private final List<String> sent = new ArrayList<>();
+    private final List<StdoutLine> sent = new ArrayList<>();
     private Duration slept = Duration.ZERO;
     private boolean hasReported;
 
@@ -24,7 +25,7 @@ final class BlockedReplyDetector {
         slept = Duration.ZERO;
     }
 
-    void noteSent(String line) {
+    void noteSent(StdoutLine line) {
         if (sent.size() < MAX_LINES) {
             sent.add(line);
         }
@@ -42,9 +43,9 @@ final class BlockedReplyDetector {
     }
 
     private boolean isAwaited(Message message) {
-        String address = "\"dest\":\"" + message.src() + "\"";
-        List<String> requests = sent.stream().filter(line -> line.contains(address)).toList();
+        List<String> requests = sent.stream().filter(line -> message.src().equals(line.dest()))
+                .map(StdoutLine::text).toList();
         return slept.compareTo(MAX_SLEEP) < 0 ? Set.copyOf(requests).size() < requests.size()
-                : !requests.isEmpty() || Message.isReply(message.text());
+                : !requests.isEmpty() || message.body().json().hasNonNull("in_reply_to");
     }
 }

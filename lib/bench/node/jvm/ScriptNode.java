@@ -181,8 +181,9 @@ final class ScriptNode extends SimulatedNode {
                 if (stacks.isPresent()) {
                     stacks.get().sent((String) args[0]);
                 }
-                blockedReplies.noteSent((String) args[0]);
-                around.output().line(console.takeUnfinished() + args[0]);
+                StdoutLine line = StdoutLine.parse(console.takeUnfinished() + args[0]);
+                blockedReplies.noteSent(line);
+                around.output().hear(line);
                 yield null;
             }
             case "log" -> {
