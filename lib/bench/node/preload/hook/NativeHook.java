@@ -8,6 +8,7 @@ import bench.finding.Frame;
 import bench.node.LaunchSpec;
 import bench.node.preload.ShimBuild;
 import bench.program.Cache;
+import bench.program.ElfFile;
 
 /**
  * Records the stacks of a compiled program with debug information, such as one in C or Rust. {@code stack_hook.c}
@@ -16,16 +17,6 @@ import bench.program.Cache;
 final class NativeHook extends StackHook {
 
     private static final Pattern LOCATION = Pattern.compile("(.+):(\\d{1,9})(?: \\(discriminator \\d+\\))?");
-
-    /** Offsets in a 64-bit little-endian ELF file and in its section headers. Source: elf(5). */
-    private static final byte[] ELF_MAGIC = {0x7f, 'E', 'L', 'F', 2, 1};
-    private static final int SECTIONS_OFFSET = 0x28;
-    private static final int SECTION_HEADER_SIZE = 0x3a;
-    private static final int NAMES_SECTION_INDEX = 0x3e;
-    private static final int SECTION_OFFSET = 0x18;
-    private static final int SECTION_SIZE = 0x20;
-    private static final int HEADER_BYTES = 0x40;
-    private static final int MAX_NAMES_BYTES = 1 << 16;
 
     private final Context context;
     private final Path program;
@@ -56,31 +47,9 @@ final class NativeHook extends StackHook {
      * nothing about the script among its arguments.
      */
     static boolean suits(LaunchSpec launch) {
-        List<String> sections = sectionNames(program(launch));
+        List<String> sections = ElfFile.sectionNames(program(launch));
         return sections.contains(".debug_line") && !sections.contains(".go.buildinfo")
                 && launch.words().stream().skip(1).noneMatch(word -> word.matches(".*\\.(?:[cm]?[jt]s|jar|rb|pl|lua)"));
-    }
-
-    private static List<String> sectionNames(Path program) {
-        try (FileChannel file = FileChannel.open(program)) {
-            ByteBuffer header = read(file, 0, HEADER_BYTES);
-            if (!Arrays.equals(header.array(), 0, ELF_MAGIC.length, ELF_MAGIC, 0, ELF_MAGIC.length)) {
-                return List.of();
-            }
-            ByteBuffer names = read(file, header.getLong(SECTIONS_OFFSET)
-                    + (long) header.getChar(SECTION_HEADER_SIZE) * header.getChar(NAMES_SECTION_INDEX), HEADER_BYTES);
-            ByteBuffer text = read(file, names.getLong(SECTION_OFFSET),
-                    Math.clamp(names.getLong(SECTION_SIZE), 0, MAX_NAMES_BYTES));
-            return List.of(new String(text.array(), StandardCharsets.ISO_8859_1).split("\0"));
-        } catch (IOException e) {
-            return List.of(); // it may be executable, but not readable
-        }
-    }
-
-    private static ByteBuffer read(FileChannel file, long position, int size) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
-        file.read(bytes, Math.max(0, position));
-        return bytes;
     }
 
     @Override
