@@ -15,6 +15,9 @@ public final class ExecDiagnostics {
     /** How to come from a file that no system starts to one that it does, by the ending of its name. */
     private static final Map<String, String> INSTEAD = paragraph(1);
 
+    /** How to build a source file of a compiled language, by the ending of its name. */
+    private static final Map<String, String> BUILDS = paragraph(2);
+
     /** Such as {@code broadcast.java.txt}: some editors, and Windows, add an ending that they do not show. */
     private static final Pattern HIDDEN_ENDING = Pattern.compile("(.+\\.(?:java|py|js|rb|go|sh))\\.txt");
 
@@ -77,6 +80,8 @@ public final class ExecDiagnostics {
                 || !system(begin).isEmpty() && !ending.equals(DOTNET_LIBRARY);
         if (INSTEAD.containsKey(ending) && !startsItself) {
             return Optional.of(" " + INSTEAD.get(ending).formatted(word));
+        } else if (BUILDS.containsKey(ending) && !startsItself) {
+            return Optional.of(" must be compiled: " + BUILDS.get(ending).formatted(word));
         }
         Optional<String> interpreter = interpreter(file, context);
         Optional<String> command = interpreter.map(words -> "--bin '" + words + " " + word + "'");
@@ -101,7 +106,10 @@ public final class ExecDiagnostics {
                     + "'s/\\r%s' on it").formatted(isOldMac ? "old Mac" : "Windows", // sed differs on a Mac
                             isOldMac ? "/\\n/g" : "$//"));
         }
-        return command.filter(_ -> !startsItself).map(other -> " needs the first line #!/usr/bin/env "
+        if (startsItself) {
+            return Optional.empty();
+        }
+        return command.map(other -> " needs the first line #!/usr/bin/env "
                 + (interpreter.orElseThrow().contains(" ") ? "-S " : "") + interpreter.orElseThrow()
                 + ", because otherwise a shell runs it; or type " + other);
     }
@@ -119,10 +127,10 @@ public final class ExecDiagnostics {
             return foreign(file, context).isPresent() ? Optional.empty() : Optional.of(List.of());
         }
         if (ending.equals(DOTNET_LIBRARY)) { // others are parts of a program
-            return Optional.of(List.of("dotnet")).filter(_ -> Files.exists(Path.of(file.toString()
-                    .replaceFirst("dll$", "runtimeconfig.json"))));
+            Path configuration = Path.of(file.toString().replaceFirst("dll$", "runtimeconfig.json"));
+            return Files.exists(configuration) ? Optional.of(List.of("dotnet")) : Optional.empty();
         } else if (ending.equals(".jar")) {
-            return Optional.of(List.of("java", "-jar")).filter(_ -> hasMainClass(file));
+            return hasMainClass(file) ? Optional.of(List.of("java", "-jar")) : Optional.empty();
         }
         return namedInFirstLine(begin, context).or(() -> usualInterpreter(file, context));
     }
@@ -178,8 +186,7 @@ public final class ExecDiagnostics {
 
     /** Whether a program comes out of this file when it is compiled, or was built for another system. */
     public static boolean isUnbuilt(Path file, Context context) {
-        return INSTEAD.getOrDefault(ending(file), "").startsWith("must be compiled") || foreign(file, context)
-                .isPresent();
+        return BUILDS.containsKey(ending(file)) || foreign(file, context).isPresent();
     }
 
     /** Other machines have their interpreters elsewhere: {@code /opt/homebrew/bin/python3}. */

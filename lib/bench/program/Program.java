@@ -208,8 +208,8 @@ public sealed interface Program {
         if (name.endsWith(".java")) {
             return script(context.absoluteFolder().resolve(name), own);
         }
-        JBang.Alias alias = Optional.of(name).filter(_ -> !isFile(name, context))
-                .flatMap(_ -> JBang.alias(name, context))
+        Optional<JBang.Alias> found = isFile(name, context) ? Optional.empty() : JBang.alias(name, context);
+        JBang.Alias alias = found
                 .orElseThrow(() -> new BuildException("--bin: jbang " + name + " cannot be prepared here: it is "
                         + "neither a .java file nor an alias. If it is a file that starts with JBang's first line, "
                         + "make it executable and give its path without jbang"));

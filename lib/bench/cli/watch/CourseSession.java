@@ -164,7 +164,7 @@ final class CourseSession implements WatchLoop.Session {
         Optional<String> typed = choice.map(prefix -> prefix + Character.toLowerCase(key));
         List<Challenge> matches = Catalogue.levels().stream()
                 .filter(each -> typed.filter(each.level()::startsWith).isPresent()).toList();
-        choice = typed.filter(_ -> matches.size() > 1);
+        choice = matches.size() > 1 ? typed : Optional.empty();
         if (matches.size() == 1) {
             enter(matches.getFirst());
         } else if (choice.isPresent()) {

@@ -1,18 +1,22 @@
 package bench.course.discover;
 
 import module java.base;
-import bench.course.Catalogue.Challenge;
 import bench.course.Catalogue;
+import bench.course.Catalogue.Challenge;
 
 /** Reads levels from the names of programs and folders: {@code ch3a}, {@code kafka_b}, {@code txn-single-node}. */
 final class LevelNames {
 
     /** A challenge's number with the letters of its parts: {@code 3a}, {@code 03-c}, {@code 6bc}, {@code 3b2}. */
-    private static final Pattern NUMBERED = Pattern.compile(
-            "(?<![0-9])0?([356])(?:-([a-e])|((?=[a-e])a?b?c?d?e?))(?=[0-9]?\\b|\\1[a-e]\\b)");
+    private static final Pattern NUMBERED = Pattern.compile("""
+            (?<![0-9]) 0? (?<challenge>[356])
+            (?<parts> -[a-e] | a?b?c?d?e? )      # one letter after a hyphen, or several in their order
+            (?= [0-9]? \\b                       # the word ends, perhaps with a version: 3b2
+              | \\k<challenge> [a-e] \\b )       # or with another part: 3d3e
+            """, Pattern.COMMENTS);
 
     /** Only the letters, as the last word of a name. */
-    private static final Pattern LETTERS = Pattern.compile("(?:^|-)((?=[a-e])a?b?c?d?e?)$");
+    private static final Pattern LETTERS = Pattern.compile("(?:^|-)(a?b?c?d?e?)$");
 
     /** A name that has only a number. Inside the folder of a workload, it counts the parts of that challenge. */
     static final Pattern PART = Pattern.compile("(?i)part[-_ ]?0?([1-5])(\\.\\w+)?");
@@ -79,8 +83,8 @@ final class LevelNames {
     }
 
     private static boolean hasNumber(String name, String level) {
-        return NUMBERED.matcher(name).results().anyMatch(match -> level.startsWith(match.group(1))
-                && Objects.requireNonNullElse(match.group(2), match.group(3)).contains(level.substring(1)));
+        return NUMBERED.matcher(name).results().anyMatch(match -> level.startsWith(match.group("challenge"))
+                && match.group("parts").contains(level.substring(1)));
     }
 
     private static boolean hasLetter(String name, String level) {

@@ -11,9 +11,9 @@ import bench.program.ExecDiagnostics;
 import bench.program.Program;
 import bench.program.StaleBinary;
 import bench.program.discover.NodeRecognizer;
+import bench.program.discover.ProgramFinder;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.ProgramFinder.Sign;
-import bench.program.discover.ProgramFinder;
 import bench.program.go.GoBuildInfo;
 import bench.program.go.GoSource;
 
@@ -202,8 +202,9 @@ public final class SubmissionFinder {
             Candidate byName = named.get(probed.program());
             probed.workloads().stream().filter(workload -> byName == null || !byName.workload().equals(workload))
                     .forEach(workload -> candidates.add(Candidate.probed(top, probed.program(), workload)));
-            probed.problem().filter(_ -> byName == null).ifPresent(problem -> untested.computeIfAbsent(problem,
-                    _ -> new ArrayList<>()).add(probed.program()));
+            if (byName == null && probed.problem().isPresent()) {
+                untested.computeIfAbsent(probed.problem().get(), _ -> new ArrayList<>()).add(probed.program());
+            }
         }
         hasUntestedNode |= !untested.isEmpty();
         untested.forEach((problem, same) -> note("was not tested: " + problem, same));

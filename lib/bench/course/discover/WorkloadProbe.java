@@ -47,7 +47,7 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     private static final Duration TICK = Duration.ofMillis(250);
 
     /** Each probe starts up to six processes. */
-    private static final int MOST_PROBES = 12;
+    private static final int MAX_PROBES = 12;
     /** A larger binary is mostly debug information, which comes last. */
     private static final int LARGEST_PROGRAM_BYTES = 16 << 20;
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -64,7 +64,7 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     static <T> List<T> inParallel(Context context, String activity, List<Callable<T>> probes)
             throws InterruptedException {
         List<T> results = new ArrayList<>();
-        try (ExecutorService threads = Executors.newFixedThreadPool(MOST_PROBES);
+        try (ExecutorService threads = Executors.newFixedThreadPool(MAX_PROBES);
                 var _ = context.activities().begin(activity)) {
             for (Future<T> result : threads.invokeAll(probes)) {
                 results.add(SimulationPool.await(result));

@@ -193,10 +193,11 @@ public final class ProgramFinder {
         Optional<Found> program = ExecDiagnostics.starter(file, context).map(starter -> found(file,
                 Stream.concat(starter.stream(), Stream.of(file.toString())).toList(),
                 ExecDiagnostics.isProgram(file) ? Sign.CERTAIN : Sign.SOURCE));
-        return program.isPresent() ? program.filter(_ -> !isTester(file))
-                : ExecDiagnostics.isUnbuilt(file, context) ? Optional.of(found(file, List.of(file.toString()),
-                Sign.UNBUILT))
-                        : Optional.empty();
+        if (program.isPresent()) {
+            return isTester(file) ? Optional.empty() : program;
+        }
+        return ExecDiagnostics.isUnbuilt(file, context)
+                ? Optional.of(found(file, List.of(file.toString()), Sign.UNBUILT)) : Optional.empty();
     }
 
     /** .NET builds each program twice: as an assembly, and as an executable that starts it. */

@@ -14,7 +14,7 @@ public final class WatchedFiles {
     private static final Pattern SOURCE = Pattern.compile(".*\\.(?:py|rb|pl|php|lua|jl|[cm]?[jt]sx?|exs?|erl|gleam|go"
             + "|clj[cs]?|rs|java|kts?|scala|cs|fsx?|[ch]|cc|[ch]pp|hs|zig|swift|mli?|nim|cr|dart|lisp|scm|rkt|sh"
             + "|toml)");
-    private static final int MOST_FILES = 500;
+    private static final int MAX_FILES = 500;
     private static final int DEEPEST = 8;
 
     private WatchedFiles() {
@@ -37,7 +37,7 @@ public final class WatchedFiles {
 
     /** The source files in and below a folder. */
     public static List<Path> sourcesIn(Path folder) {
-        return in(folder, DEEPEST).limit(MOST_FILES).toList();
+        return in(folder, DEEPEST).limit(MAX_FILES).toList();
     }
 
     /** Whether a file lies where the system looks for programs. */

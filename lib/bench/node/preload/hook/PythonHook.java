@@ -19,7 +19,7 @@ final class PythonHook extends StackHook {
     private static final Pattern THREAD = Pattern.compile("(?m)^(?:Current thread|Thread) 0x.*$");
 
     /** A process dumps its threads within milliseconds, unless it blocks or handles the signal itself. */
-    private static final Duration DUMP_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration DUMP_TIMEOUT = Duration.ofSeconds(2);
 
     /**
      * What a thread does, by its innermost frames and the text of its current line. Python's stacks do not show calls
@@ -65,7 +65,7 @@ final class PythonHook extends StackHook {
         }
         try {
             Children.complaint(new ProcessBuilder("/bin/sh", "-c", "kill -s USR2 " + process.pid()));
-            process.onExit().completeOnTimeout(process, DUMP_PATIENCE.toMillis(), TimeUnit.MILLISECONDS).join();
+            process.onExit().completeOnTimeout(process, DUMP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
             List<ThreadState> threads = new ArrayList<>();
             for (String thread : THREAD.split(new String(Files.readAllBytes(dump), StandardCharsets.UTF_8))) {
                 List<Frame> stack = frames(thread.lines().toList());

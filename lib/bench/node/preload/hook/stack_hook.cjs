@@ -6,7 +6,7 @@
 
 const fs = require("node:fs");
 
-const MOST_FRAMES = 30;
+const MAX_FRAMES = 30;
 
 /**
  * The stack of whoever called this function, one frame a line.
@@ -17,7 +17,7 @@ const MOST_FRAMES = 30;
 function stack(callee) {
   const { stackTraceLimit } = Error;
   const holder = { stack: "" };
-  Error.stackTraceLimit = MOST_FRAMES;
+  Error.stackTraceLimit = MAX_FRAMES;
   Error.captureStackTrace(holder, callee);
   Error.stackTraceLimit = stackTraceLimit;
   return String(holder.stack);
