@@ -28,7 +28,7 @@ final class SavedFiles implements AutoCloseable {
     private final Supplier<List<Path>> files;
     private final FolderEvents events = new FolderEvents();
     private Map<Path, List<Object>> stamps;
-    private Map<Path, ByteBuffer> contents;
+    private Map<Path, ByteBuffer> contents = Map.of();
 
     /** @param files which files to look at: asked at the start, and again after each change */
     SavedFiles(Supplier<List<Path>> files) {
@@ -60,7 +60,8 @@ final class SavedFiles implements AutoCloseable {
     }
 
     private void takeNote() {
-        List<Path> watched = files.get();
+        Set<Path> watched = new LinkedHashSet<>(files.get());
+        contents.keySet().stream().filter(Files::notExists).forEach(watched::add); // no search finds a deleted file
         watched.forEach(file -> events.add(file.toAbsolutePath().getParent()));
         stamps = stampsOf(watched); // before the contents: what is written in between is noticed later
         contents = new LinkedHashMap<>();

@@ -30,9 +30,24 @@ public final class WatchedFiles {
         }
         List<Path> own = program.files().stream().filter(file -> !isInstalled(file, context)).toList();
         boolean isPackage = program instanceof Program.GoPackage && Files.isDirectory(program.file());
-        return !own.isEmpty() && !isPackage ? own
-                : Stream.concat(program.files().stream(), sourcesIn(context.absoluteFolder()).stream())
-                .distinct().toList();
+        if (own.isEmpty() || isPackage) {
+            return Stream.concat(program.files().stream(), sourcesIn(context.absoluteFolder()).stream())
+                    .distinct().toList();
+        }
+        return own.stream().flatMap(file -> withImports(file, context.absoluteFolder())).distinct().toList();
+    }
+
+    /** A file in a Go module may import the packages in all other folders. */
+    private static Stream<Path> withImports(Path file, Path folder) {
+        if (file.toString().endsWith(".go") && Files.exists(folder.resolve("go.mod"))) {
+            return Stream.concat(Stream.of(file), sourcesIn(folder).stream()
+                    .filter(other -> other.toString().endsWith(".go") && !other.getParent().equals(file.getParent())));
+        }
+        return isSource(file) ? LocalImports.of(folder.resolve(file), folder).stream() : Stream.of(file);
+    }
+
+    static boolean isSource(Path file) {
+        return Files.isRegularFile(file) && SOURCE.matcher(file.toString()).matches();
     }
 
     /** The source files in and below a folder. */

@@ -193,4 +193,18 @@ class WatchTest {
             terminal.await("Everything looks good!");
         }
     }
+
+    @Test
+    void anImportedModuleIsWatchedEvenWhileItIsMissing() throws IOException {
+        Python.assumeInstalled();
+        save("node.py", "import util\n" + Python.ECHO);
+        save("util.py", "size = 1\n");
+        try (Terminal terminal = watch("-w echo --bin 'python3 node.py' --node-count 1 --time-limit 1")) {
+            terminal.await(READY);
+            Files.delete(folder.resolve("util.py"));
+            terminal.await("util.py deleted");
+            save("util.py", "size = 2\n");
+            terminal.await("util.py saved");
+        }
+    }
 }

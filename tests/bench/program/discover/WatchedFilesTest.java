@@ -46,4 +46,26 @@ class WatchedFilesTest {
         write("go.mod", "node/main.go", "log/log.go");
         assertEquals(List.of("log/log.go", "node/main.go"), files("go run ./node"));
     }
+
+    @Test
+    void aPythonScriptHasTheModulesThatItImports() throws IOException {
+        write("net/__init__.py", "clock.py", "broadcast.py");
+        Files.writeString(folder.resolve("echo.py"), "import json, util\nkind = 'broadcast'\n");
+        Files.writeString(folder.resolve("util.py"), "import echo\nfrom net.rpc import call\n");
+        Files.writeString(folder.resolve("net/rpc.py"), "from ..clock import now\n");
+        assertEquals(List.of("clock.py", "echo.py", "net/__init__.py", "net/rpc.py", "util.py"), files("sh echo.py"));
+    }
+
+    @Test
+    void javaScriptImportsPaths() throws IOException {
+        write("lib/rpc.mjs", "lib/unused.js", "util.js");
+        Files.writeString(folder.resolve("echo.js"), "require('./util');\nimport {\n call\n} from './lib/rpc.mjs';");
+        assertEquals(List.of("echo.js", "lib/rpc.mjs", "util.js"), files("sh echo.js"));
+    }
+
+    @Test
+    void aFileInGoMayUseThePackagesOfItsModule() throws IOException {
+        write("go.mod", "echo.go", "kafka.go", "log/log.go");
+        assertEquals(List.of("echo.go", "log/log.go"), files("echo.go"));
+    }
 }
