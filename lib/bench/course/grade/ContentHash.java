@@ -2,16 +2,17 @@ package bench.course.grade;
 
 import module java.base;
 import bench.program.Cache;
-import bench.program.discover.WatchedFiles;
+import bench.run.storage.OwnedRun;
 
 /** Hashes the names and contents of files. Timestamps do not count, because collecting a class's work renews them. */
 final class ContentHash {
 
     /** These change without an edit. */
-    private static final Set<String> LEFT_OUT = Set.of(".git", ".maelstrom-progress", "__pycache__");
+    private static final Set<String> LEFT_OUT = Set.of(".git", ".grades", ".maelstrom-progress", "__pycache__");
 
     /** More than a project with its dependencies has. A link may lead to a whole disk. */
     private static final int MAX_FILES = 50_000;
+    private static final int BLOCK_BYTES = 1 << 16;
 
     private ContentHash() {
     }
@@ -21,13 +22,9 @@ final class ContentHash {
         SortedSet<Path> files = new TreeSet<>();
         Files.walkFileTree(top, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
             @Override
-            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-                if (folder.endsWith("store")) { // stored runs, or a package of the program
-                    files.addAll(WatchedFiles.sourcesIn(folder));
-                    return FileVisitResult.SKIP_SUBTREE;
-                }
-                return LEFT_OUT.stream().anyMatch(folder::endsWith) ? FileVisitResult.SKIP_SUBTREE
-                        : FileVisitResult.CONTINUE;
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
+                return LEFT_OUT.stream().anyMatch(folder::endsWith) || isStoredRun(folder.toRealPath())
+                        ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
             }
 
             @Override
@@ -44,12 +41,20 @@ final class ContentHash {
         return files.size() > MAX_FILES ? Optional.empty() : Optional.of(of(files));
     }
 
+    private static boolean isStoredRun(Path folder) {
+        return folder.resolve("../..").normalize().endsWith("store") && OwnedRun.isInPlace(folder);
+    }
+
     static String of(Collection<Path> files) throws IOException {
         List<Object> parts = new ArrayList<>();
         for (Path file : files) {
             MessageDigest content = Cache.sha256();
             if (Files.isRegularFile(file) && Files.isReadable(file)) {
-                Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), content));
+                try (InputStream in = Files.newInputStream(file)) {
+                    for (byte[] part = in.readNBytes(BLOCK_BYTES); part.length > 0; part = in.readNBytes(BLOCK_BYTES)) {
+                        content.update(part);
+                    }
+                }
             }
             parts.addAll(List.of(file, Files.isExecutable(file), content.digest()));
         }

@@ -66,7 +66,8 @@ final class StudentFolder {
         }
         TestResult result = test.runInChild(grader.launcher(), timeout);
         boolean isConclusive = switch (result.ending()) {
-            case VALID, UNKNOWN, INVALID -> true;
+            case VALID -> true;
+            case UNKNOWN, INVALID -> result.engine().equals("sim"); // in real time, load can fail a correct node
             case REFUSED -> isScript; // other builds depend on tools and downloads
             case BROKEN -> false; // such as a timeout, which a busy machine can cause
         };

@@ -20,6 +20,7 @@ class ClassroomTest {
     private final AtomicInteger tests = new AtomicInteger();
     private CommandLauncher launcher = command -> CommandThread.start(command).onExit().join(); // it cannot time out
     private int randomizedRuns = 1;
+    private EngineKind engine = EngineKind.SIM;
 
     @TempDir
     private Path folder;
@@ -40,7 +41,7 @@ class ClassroomTest {
         Grader grader = new Grader(context, command -> {
             tests.incrementAndGet();
             return launcher.start(command);
-        }, test -> test.withEngine(EngineKind.SIM).withRandomizedRuns(randomizedRuns));
+        }, test -> test.withEngine(engine).withRandomizedRuns(randomizedRuns));
         ClassroomTable.Person ada = Classroom.grade(grader, Map.of("ada", folder.resolve("ada")),
                 Duration.ofSeconds(1), GradeListener.NONE).table().people().getFirst();
         assertEquals(expectedTests, tests.getAndSet(0), ada.toString());
@@ -116,6 +117,10 @@ class ClassroomTest {
         assertFalse(Files.exists(started));
         handIn("settings.json", "{}");
         grade(1);
+        handIn("store/config.json", "{}");
+        grade(1);
+        handIn("store/echo/20260101T120000.000/history.edn", "");
+        grade(0);
     }
 
     @Test
@@ -133,6 +138,14 @@ class ClassroomTest {
         handIn("echo.java", solution("echo.java").replace("request", "message"));
         launcher = _ -> new ProcessBuilder("sleep", "600").start();
         assertEquals("The test did not finish within 1 s.", grade(1).story());
+        grade(1);
+    }
+
+    @Test
+    void aFailureInRealTimeIsNotCached() throws Exception {
+        handIn("echo.java", solution("echo.java").replace("request.echo()", "1"));
+        engine = EngineKind.LIVE;
+        assertEquals("1", grade(1).failed());
         grade(1);
     }
 }
