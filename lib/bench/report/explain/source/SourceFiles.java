@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.base.text.Printable;
 import bench.finding.Frame;
 import bench.program.Program;
+import bench.program.java.HelperClasses;
 import bench.program.java.Sources;
 import bench.report.explain.SourceExcerpt;
 
@@ -14,7 +15,7 @@ public final class SourceFiles {
     /** Runtimes, installed packages, and the Maelstrom libraries that people copy beside their programs. */
     private static final Pattern LIBRARY = Pattern.compile("^/usr/(?:local/)?(?:lib|include|share)/|/lib/python\\d"
             + "|/(?:site-packages|node_modules|vendor|pkg/mod|rustc|\\.rustup|\\.cargo|maelstrom/demo/go)/"
-            + "|/(?:Maelstrom\\w*\\.java|maelstrom\\.py)$");
+            + "|/maelstrom\\.py$");
     private static final Pattern SOURCE = Pattern.compile(".*\\.(?:java|go|py|rs|c|cc|cpp|[cm]?js)");
 
     /** A file that every installation of Go has below its {@code src} folder. */
@@ -99,7 +100,7 @@ public final class SourceFiles {
                 return true;
             }
         }
-        return LIBRARY.matcher(file.toString()).find();
+        return LIBRARY.matcher(file.toString()).find() || HelperClasses.containsFile(file.toFile().getName());
     }
 
     private Optional<Path> load(Path file) {
