@@ -1,6 +1,7 @@
 package bench.cli.course;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.io.AtomicFile;
 import bench.base.io.Resource;
@@ -35,44 +36,49 @@ public final class NewCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
+        create(context(), file, workload);
+        return ExitCode.OK;
+    }
+
+    /** @param workload null for the one in the file's name */
+    public static void create(Context context, Path file, String workload) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         if (folder == null || !Files.isDirectory(folder)) {
             throw new UsageException("There is no folder " + folder);
         }
-        WorkloadPage page = page();
-        Path own = context().home().toRealPath().resolve(HELPER);
-        Path helper = folder.toRealPath().startsWith(context().home().toRealPath()) ? own : folder.toRealPath()
+        WorkloadPage page = page(context, file, workload);
+        Path own = context.home().toRealPath().resolve(HELPER);
+        Path helper = folder.toRealPath().startsWith(context.home().toRealPath()) ? own : folder.toRealPath()
                 .resolve(HELPER);
         boolean lacksHelper = file.toString().endsWith(".java") && Files.notExists(helper);
         try {
             new Starter(file, page, helper).write();
             if (lacksHelper) {
-                bringHelper(own, helper);
+                bringHelper(file, own, helper);
             }
         } catch (FileAlreadyExistsException e) {
-            throw new UsageException(context().shown(Path.of(e.getFile())) + " already exists, and is left as it is");
+            throw new UsageException(context.shown(Path.of(e.getFile())) + " already exists, and is left as it is");
         } catch (IllegalArgumentException e) {
             throw new UsageException(e.getMessage());
         } catch (IOException e) {
             throw new IOException(file + " cannot be written: " + Store.reason(e));
         }
-        context().out().println(file + " was created. It already runs, but answers each request with the error TODO.");
+        context.out().println(file + " was created. It already runs, but answers each request with the error TODO.");
         if (lacksHelper) {
-            context().out().println("The helper that it includes is in " + context().shown(helper.getParent())
+            context.out().println("The helper that it includes is in " + context.shown(helper.getParent())
                     + "; keep both together.");
         }
-        context().out().println();
+        context.out().println();
         String typed = ShellWords.join(List.of(file.toString()));
-        context().out().println("Test it:           maelstrom test --bin " + typed);
-        context().out().println("Its messages:      maelstrom help " + page.workload());
+        context.out().println("Test it:           maelstrom test --bin " + typed);
+        context.out().println("Its messages:      maelstrom help " + page.workload());
         Catalogue.levels().stream().filter(challenge -> challenge.workload().equals(page.workload()))
-                .findFirst().ifPresent(challenge -> context().out().println("Its first level:   maelstrom challenge "
+                .findFirst().ifPresent(challenge -> context.out().println("Its first level:   maelstrom challenge "
                         + challenge.level() + " " + typed));
-        return ExitCode.OK;
     }
 
     /** A script elsewhere gets its own helper, so that its folder can be committed and works on another machine. */
-    private void bringHelper(Path from, Path helper) throws IOException {
+    private static void bringHelper(Path file, Path from, Path helper) throws IOException {
         try {
             Files.createDirectories(helper.getParent());
             AtomicFile.write(helper, Files.readAllBytes(from));
@@ -82,8 +88,8 @@ public final class NewCommand extends Subcommand {
         }
     }
 
-    private WorkloadPage page() throws IOException {
-        String name = workload != null ? workload : OwnTest.workloadInName(context().home(), file).orElseThrow(() ->
+    private static WorkloadPage page(Context context, Path file, String workload) throws IOException {
+        String name = workload != null ? workload : OwnTest.workloadInName(context.home(), file).orElseThrow(() ->
                 new UsageException("Which workload is it for? For example: maelstrom new %s -w broadcast (there are %s)"
                         .formatted(ShellWords.join(List.of(file.toString())), String.join(", ", Workloads.names()))));
         return WorkloadPage.of(name).orElseThrow(() -> new UsageException("There is no workload " + name

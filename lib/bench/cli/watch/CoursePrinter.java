@@ -66,6 +66,10 @@ record CoursePrinter(TerminalStream out) {
                 + "others often follow from it. Press r to see it again, or t for the task.", 0));
     }
 
+    void earlierVersion(String name) {
+        out.println("This run is of an earlier version: " + name + " could not be tested as it is now.");
+    }
+
     void keys(Exercise exercise, boolean isPassed) {
         out.printf("%nLevel %s, watching %s.%s%n", exercise.level(), exercise.fileName(),
                 isPassed ? " You have passed it: n next level, s our solution" : "");

@@ -2,9 +2,11 @@ package bench.cli.watch;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.UsageException;
 import bench.base.io.LenientText;
 import bench.check.Status;
 import bench.cli.course.HintPrinter;
+import bench.cli.course.NewCommand;
 import bench.cli.print.TestPrinter;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
@@ -23,7 +25,6 @@ final class CourseSession implements WatchLoop.Session {
 
     private final Context context;
     private final Set<RunFlag> flags;
-    private final Subcommands subcommands;
     private final WatchLoop loop;
     private final CoursePrinter printer;
     private final RunRetention retention;
@@ -37,17 +38,10 @@ final class CourseSession implements WatchLoop.Session {
     /** What has been typed of a level's number; empty unless the list of levels has asked for one. */
     private Optional<String> choice = Optional.empty();
 
-    /** Runs another command of {@code maelstrom}, which prints its own errors. */
-    interface Subcommands {
-        void run(String... arguments);
-    }
-
-    CourseSession(Context context, ProgressFiles progress, Challenge first, Set<RunFlag> flags,
-                  Subcommands subcommands) {
+    CourseSession(Context context, ProgressFiles progress, Challenge first, Set<RunFlag> flags) {
         this.context = context;
         this.progress = progress;
         this.flags = flags;
-        this.subcommands = subcommands;
         this.loop = new WatchLoop(context, this);
         this.printer = new CoursePrinter(context.out());
         this.retention = new RunRetention(context.absoluteFolder().resolve("store"));
@@ -96,13 +90,10 @@ final class CourseSession implements WatchLoop.Session {
     }
 
     private void conclude(Exercise tested, TestResult result) {
-        progress.update(before -> before.withResult(tested.level(), context.shown(tested.file()), result)
-                .withLast(exercise.level())); // the test may have ended just as another level was chosen
-        if (tested.equals(exercise)) {
-            last.ifPresent(before -> ChangePrinter.printMetrics(context.out(), before, result));
-            last = Optional.of(result);
-            hasError = false;
-        }
+        progress.update(before -> before.withResult(tested.level(), context.shown(tested.file()), result));
+        last.ifPresent(before -> ChangePrinter.printMetrics(context.out(), before, result));
+        last = Optional.of(result);
+        hasError = false;
         if (result.isValid() && result.store().isPresent()) {
             try {
                 retention.markPassed(result.store().get(), tested.level());
@@ -129,12 +120,29 @@ final class CourseSession implements WatchLoop.Session {
                 printer.levels(exercise, progress.read());
                 choice = Optional.of("");
             }
-            case 'c' -> subcommands.run("new", exercise.fileName(), "-w", exercise.challenge().workload());
-            case 'o' -> loop.openReport(last);
+            case 'c' -> createStarter();
+            case 'o' -> {
+                noteEarlierVersion();
+                loop.openReport(last);
+            }
             case 'n' -> ifPassed(_ -> exercise.next().ifPresentOrElse(this::enter, printer::noNextLevel));
             case 's' -> ifPassed(this::showSolution);
             case '?' -> printKeys();
             default -> { }
+        }
+    }
+
+    private void createStarter() {
+        try {
+            NewCommand.create(context, context.resolve(exercise.fileName()), exercise.challenge().workload());
+        } catch (IOException | UsageException e) {
+            context.err().println(e.getMessage());
+        }
+    }
+
+    private void noteEarlierVersion() {
+        if (hasError && last.isPresent()) {
+            printer.earlierVersion(exercise.fileName());
         }
     }
 
@@ -153,6 +161,7 @@ final class CourseSession implements WatchLoop.Session {
 
     private void showNodeLogs() {
         context.out().println();
+        noteEarlierVersion();
         List<String> nodes = exercise.challenge().test().settings().nodes();
         last.flatMap(TestResult::store).ifPresentOrElse(run -> new NodeLogPrinter(context).print(run, nodes),
                 () -> context.out().println("There is no run yet."));

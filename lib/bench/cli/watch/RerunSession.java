@@ -58,6 +58,9 @@ public final class RerunSession implements WatchLoop.Session {
             seed++;
             onRerun();
         } else if (key == 'o') {
+            if (!ending.isJudged() && last.isPresent()) {
+                context.out().println("This report is of an earlier run: the last one had no verdict.");
+            }
             loop.openReport(last);
         }
     }

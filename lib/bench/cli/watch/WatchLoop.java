@@ -12,7 +12,7 @@ import bench.verify.TestResult;
 /**
  * The event loop of {@code maelstrom watch} and {@code --watch}: saved files, keys, and results of background tasks.
  *
- * <p>Tasks run one at a time on a worker thread, where an interrupt cancels them. Everything else runs on the loop's
+ * <p>Tasks run one at a time on another thread, where an interrupt cancels them. Everything else runs on the loop's
  * thread, so a session needs no locks, and a cancellation cannot interrupt it while it writes a file.
  */
 final class WatchLoop {
@@ -25,8 +25,9 @@ final class WatchLoop {
     private final Session session;
     private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
     private final Queue<Runnable> tasks = new ArrayDeque<>();
-    private Optional<Thread> worker = Optional.empty();
+    private Optional<Thread> running = Optional.empty();
     private Optional<Thread> watcher = Optional.empty();
+    private boolean isCancelled;
     private boolean quits;
 
     /** What a command does in the loop. */
@@ -44,7 +45,7 @@ final class WatchLoop {
         default void onError(Status status) {
         }
 
-        /** A task was cancelled before it had a result. */
+        /** A task was cancelled. */
         default void onCancelled() {
         }
 
@@ -81,16 +82,22 @@ final class WatchLoop {
         watcher = Optional.of(Thread.ofPlatform().daemon().name("saved-files").start(() -> reportSaves(saved)));
     }
 
-    /** Cancels the running task and those that wait. A task that is just ending may still deliver its result. */
+    /** Cancels the running task and those that wait. None of them delivers a result, even if it has one. */
     void cancelTasks() {
         tasks.clear();
-        worker.ifPresent(Thread::interrupt);
+        isCancelled = true;
+        running.ifPresent(Thread::interrupt);
     }
 
     /** Runs a task after those before it, and hands over its result on the loop's thread. */
     <T> void submit(Callable<T> task, Consumer<T> onResult) {
-        tasks.add(() -> execute(task, onResult));
-        if (worker.isEmpty()) {
+        tasks.add(() -> {
+            FutureTask<T> outcome = new FutureTask<>(task);
+            outcome.run();
+            ShutdownHook.haltIfEnding(); // after Ctrl-C, errors come from the shutdown itself
+            events.add(() -> finish(outcome, onResult));
+        });
+        if (running.isEmpty()) {
             startNextTask();
         }
     }
@@ -102,28 +109,26 @@ final class WatchLoop {
     }
 
     private void startNextTask() {
-        worker = Optional.ofNullable(tasks.poll()).map(Thread.ofPlatform().daemon().name("run")::start);
-        if (worker.isEmpty()) {
+        isCancelled = false;
+        running = Optional.ofNullable(tasks.poll()).map(Thread.ofPlatform().daemon().name("run")::start);
+        if (running.isEmpty()) {
             session.onIdle();
         }
     }
 
-    private <T> void execute(Callable<T> task, Consumer<T> onResult) {
-        try {
-            T result = task.call();
-            events.add(() -> onResult.accept(result));
-        } catch (Exception e) {
-            ShutdownHook.haltIfEnding(); // after Ctrl-C, errors come from the shutdown itself
-            boolean isCancelled = e instanceof CancellationException || e instanceof InterruptedException
-                    || Thread.currentThread().isInterrupted(); // that also fails what was being read, written or built
-            events.add(isCancelled ? session::onCancelled : () -> reportError(e));
-        } finally {
-            events.add(session::onTaskEnded);
-            events.add(this::startNextTask);
+    private <T> void finish(Future<T> outcome, Consumer<T> onResult) {
+        if (isCancelled) {
+            session.onCancelled();
+        } else if (outcome.state() == Future.State.SUCCESS) {
+            onResult.accept(outcome.resultNow());
+        } else {
+            reportError(outcome.exceptionNow());
         }
+        session.onTaskEnded();
+        startNextTask();
     }
 
-    private void reportError(Exception error) {
+    private void reportError(Throwable error) {
         Breakdown breakdown = Breakdown.of(error, context)
                 .orElseGet(() -> new Breakdown(Status.BROKEN, "The bench itself failed: " + error));
         out.println(out.bad(context.shown(breakdown.message())));

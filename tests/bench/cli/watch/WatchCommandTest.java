@@ -40,6 +40,8 @@ class WatchCommandTest {
             terminal.await("reached end of file");
             terminal.press("h");
             terminal.await("Fix the first error above");
+            terminal.press("p");
+            terminal.await("This run is of an earlier version");
             Files.delete(file);
             terminal.await("echo.java is missing");
             terminal.press("s");
