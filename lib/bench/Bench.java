@@ -33,10 +33,10 @@ import bench.base.Context;
 import bench.base.os.CommandLauncher;
 import bench.base.os.ShutdownHook;
 import bench.cli.main.Cli;
+import bench.cli.main.WorkerServer;
 import bench.node.jvm.NodeConsole;
 import bench.run.Simulator;
-import bench.verify.BatchTest;
-import java.nio.file.Path;
+import bench.search.pool.Worker;
 import java.util.Locale;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
@@ -76,8 +76,8 @@ public final class Bench {
     /** Runs the command line. If the bench fails, the status must not be 1: that says a node failed the test. */
     static int run(Context context, CommandLauncher launcher, String... args) {
         try {
-            return args.length == 2 && args[0].equals(BatchTest.CHILD_ARGUMENT)
-                    ? BatchTest.serve(context, Path.of(args[1])) : Cli.run(context, launcher, args);
+            return args.length == 2 && args[0].equals(Worker.ARGUMENT)
+                    ? new WorkerServer(context).serve() : Cli.run(context, launcher, args);
         } catch (Throwable e) {
             context.err().println("maelstrom: the bench itself failed: " + e);
             return BROKEN;

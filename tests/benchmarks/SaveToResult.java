@@ -6,7 +6,7 @@
 //
 //     lib/bin/jbang tests/benchmarks/SaveToResult.java [pairs, 15 by default]
 //
-// With --saves, it shows what a long session costs: heap, threads, the size of store/, and CPU time while idle.
+// With --saves, it shows what a long session costs: the worker's heap and threads, store/, and CPU time while idle.
 //
 //     lib/bin/jbang tests/benchmarks/SaveToResult.java --saves 200 3c broadcast.java
 
@@ -66,23 +66,28 @@ double median(List<Times> times, ToDoubleFunction<Times> part) {
 void longSession(Path file, String level, int saves) throws Exception {
     Process watch = start(file, "watch", level);
     await(watch, "Keys:");
+    ProcessHandle worker = watch.children().findFirst().orElseThrow();
     IO.println("| saves | heap after a full GC (MB) | threads | store/ (MB) |");
     IO.println("| ---: | ---: | ---: | ---: |");
     for (int i = 1; i <= saves; i++) {
         save(watch, file);
         if (i % Math.ceilDiv(saves, SAMPLES) == 0 || i == saves) {
-            String total = jcmd(watch, "GC.class_histogram").getLast(); // collects the garbage first
-            long threads = jcmd(watch, "Thread.print").stream().filter(line -> line.startsWith("\"")).count();
+            String total = jcmd(worker, "GC.class_histogram").getLast(); // collects the garbage first
+            long threads = jcmd(worker, "Thread.print").stream().filter(line -> line.startsWith("\"")).count();
             String kibibytes = output("du", "-sk", file.resolveSibling("store").toString()).getFirst().split("\t")[0];
             IO.println("| %d | %.1f | %d | %.1f |".formatted(i, Long.parseLong(total.split(" +")[2]) / 1e6, threads,
                     Long.parseLong(kibibytes) * 1024 / 1e6));
         }
     }
     Thread.sleep(IDLE); // the JIT compiler finishes its queue
-    Duration before = watch.info().totalCpuDuration().orElseThrow();
+    Duration before = cpuTime(watch.toHandle()).plus(cpuTime(worker));
     Thread.sleep(IDLE);
-    Duration used = watch.info().totalCpuDuration().orElseThrow().minus(before);
+    Duration used = cpuTime(watch.toHandle()).plus(cpuTime(worker)).minus(before);
     IO.println("%nIdle: %.1f %% of one core".formatted(100.0 * used.toMillis() / IDLE.toMillis()));
+}
+
+Duration cpuTime(ProcessHandle process) {
+    return process.info().totalCpuDuration().orElseThrow();
 }
 
 /** Makes a folder with the helper and one of our solutions, and returns the solution's file. */
@@ -131,7 +136,7 @@ Process start(Path file, String... arguments) throws IOException {
             .directory(file.getParent().toFile()).redirectErrorStream(true).start();
 }
 
-List<String> jcmd(Process jvm, String command) throws IOException {
+List<String> jcmd(ProcessHandle jvm, String command) throws IOException {
     return output(System.getProperty("java.home") + "/bin/jcmd", Long.toString(jvm.pid()), command);
 }
 

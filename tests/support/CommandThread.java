@@ -1,6 +1,6 @@
 import module java.base;
 import bench.base.Context;
-import bench.search.pool.Crew;
+import bench.search.pool.SeedPool;
 import java.lang.ProcessBuilder.Redirect;
 
 /**
@@ -29,7 +29,7 @@ final class CommandThread extends Process {
 
     private void run(ProcessBuilder command) {
         Map<String, String> environment = new HashMap<>(command.environment());
-        environment.remove(Crew.Worker.NUMBER); // a worker would bind this whole JVM to one processor
+        environment.remove(SeedPool.WORKER_NUMBER); // a worker would bind this whole JVM to one processor
         Shell shell = new Shell(command.directory().toPath(), environment);
         try (InputStream in = Channels.newInputStream(input.source());
                 OutputStream pipe = Channels.newOutputStream(output.sink());

@@ -5,6 +5,8 @@ import bench.base.Context;
 import bench.base.os.CommandLauncher;
 import bench.cli.print.ActivityPrinter;
 import bench.engine.Engines;
+import bench.search.pool.SeedPool;
+import bench.search.seeds.Variants;
 import bench.verify.TestService;
 
 /** What the command {@code maelstrom} provides to its subcommands. */
@@ -12,11 +14,20 @@ public abstract class RootCommand {
 
     public final Context context;
     public final Engines engines;
-    public final TestProcess processes;
+    public final CommandLauncher launcher;
 
     protected RootCommand(Context context, CommandLauncher launcher) {
         this.context = context.with(new ActivityPrinter(context.err()));
         this.engines = new TestService(this.context).engines();
-        this.processes = new TestProcess(this.context, launcher);
+        this.launcher = launcher;
+    }
+
+    /** Workers for many runs of a program. Only their stderr is shown. */
+    public SeedPool seedPool(String bin, List<String> args, Variants runs) {
+        return new SeedPool(context, launcher, output -> {
+            if (output.isStderr()) {
+                context.err().writeBytes(output.bytes());
+            }
+        }, bin, args, runs);
     }
 }

@@ -9,6 +9,7 @@ import bench.check.Status;
 import bench.program.BuildException;
 import bench.program.InstallException;
 import bench.run.storage.Store;
+import bench.search.pool.Worker;
 
 /** An exception that is no bug of the bench, as a status and a message for the user. */
 public record Breakdown(Status status, String message) {
@@ -19,6 +20,7 @@ public record Breakdown(Status status, String message) {
             case UsageException _, BuildException _, Version.Newer _ -> of(Status.REFUSED, error.getMessage());
             case LenientText.Unreadable _ -> of(Status.REFUSED, context.shown(error.getMessage()));
             case InstallException _ -> of(Status.BROKEN, error.getMessage());
+            case Worker.JobException e -> of(e.status, e.getMessage());
             case IOException e -> of(Status.BROKEN, "maelstrom: " + Store.reason(e));
             case UncheckedIOException e -> of(e.getCause(), context);
             default -> Optional.empty();

@@ -16,7 +16,7 @@ public final class Stty {
     /** The terminal's width. It is asked for again after a second, because the window may have been resized. */
     static synchronized OptionalInt columns() {
         if (columns == null || System.nanoTime() - askedNanos > SECOND_NANOS) {
-            String[] rowsAndColumns = run("size").split(" ");
+            String[] rowsAndColumns = run("size </dev/tty").split(" "); // a worker's stdin is a pipe
             columns = rowsAndColumns.length == 2 && rowsAndColumns[1].matches("[1-9]\\d{0,5}")
                     ? OptionalInt.of(Integer.parseInt(rowsAndColumns[1])) : OptionalInt.empty();
             askedNanos = System.nanoTime();

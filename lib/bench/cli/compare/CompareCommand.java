@@ -28,6 +28,7 @@ import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.result.Judge;
 import bench.scenario.Steps;
+import bench.search.pool.Worker;
 import bench.verify.BatchTest;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
@@ -175,7 +176,9 @@ public final class CompareCommand extends Subcommand {
     private TestResult test(Subject subject, EngineKind kind) throws IOException, InterruptedException {
         TestSpec test = TestSpec.of(subject.file().toString(), TestCommand.parse(subject.test().all()))
                 .withArgs(subject.test().args()).withEngine(kind).with(Policy.ONCE);
-        return new BatchTest(context(), test).runInChild(cli.processes.launcher(), BatchTest.NO_TIMEOUT);
+        try (Worker worker = new Worker(context(), cli.launcher, Worker.Purpose.TESTS, _ -> { })) {
+            return new BatchTest(test).runIn(worker, Worker.NO_TIMEOUT);
+        }
     }
 
     private static Judgement judgement(TestResult run) {

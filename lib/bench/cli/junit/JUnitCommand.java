@@ -5,6 +5,7 @@ import static bench.base.UsageException.require;
 import module java.base;
 import bench.base.io.TemporaryFolder;
 import bench.check.Status;
+import bench.cli.DebugLauncher;
 import bench.cli.Subcommand;
 import bench.program.java.TestScript;
 import bench.testkit.ReportOnFailure;
@@ -32,7 +33,7 @@ public final class JUnitCommand extends Subcommand {
         require(script.toString().endsWith(".java") && Files.isRegularFile(script),
                 context().shown(script) + ": there is no such .java file");
         if (debug && !context().isDebugged()) {
-            return cli.processes.debug(typed().startingWith("junit"), script);
+            return new DebugLauncher(cli.context).run(typed().startingWith("junit"), script);
         }
         OutcomePrinter printer;
         try (TemporaryFolder classes = TemporaryFolder.create("junit-");

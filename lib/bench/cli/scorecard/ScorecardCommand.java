@@ -60,7 +60,7 @@ public final class ScorecardCommand extends Subcommand {
         require(!csv || !json, "--csv and --json cannot be combined");
         require(!csv || !people.isEmpty(), "--csv needs one person's folder, or a folder with one for each person");
         Optional<EngineKind> kind = Optional.ofNullable(engine).map(EngineKind::named);
-        Grader grader = new Grader(context(), cli.processes.launcher(), test ->
+        Grader grader = new Grader(context(), cli.launcher, test ->
                 new HuntOptions().configure(kind.map(test::withEngine).orElse(test), Optional.empty(), context()));
         List<TestResult> results = people.isEmpty() ? ofRepository(grader) : ofClass(grader, people);
         report.ifPresent(file -> file.write(results, context().err()));

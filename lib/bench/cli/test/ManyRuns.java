@@ -16,7 +16,7 @@ import bench.run.TestOptions;
 import bench.search.Deadline;
 import bench.search.exhaustive.Exhaustive;
 import bench.search.exhaustive.ExhaustiveResult;
-import bench.search.pool.Crew;
+import bench.search.pool.SeedPool;
 import bench.search.pool.SimulationPool;
 import bench.search.seeds.DeterminismCheck;
 import bench.search.seeds.Seeds;
@@ -38,7 +38,7 @@ record ManyRuns(RootCommand cli, Prepared test, HuntOptions search, Arguments co
         if (search.exhaustive().isPresent()) {
             return exhaust(search.exhaustive().get());
         } else if (search.seeds().isEmpty()) {
-            DeterminismCheck check = DeterminismCheck.run(() -> crew(Variants.only(options)), options.seed());
+            DeterminismCheck check = DeterminismCheck.run(() -> pool(Variants.only(options)), options.seed());
             new DeterminismPrinter(cli.context.out()).print(check);
             return check.status();
         }
@@ -89,17 +89,17 @@ record ManyRuns(RootCommand cli, Prepared test, HuntOptions search, Arguments co
         ProgressBar bar = new ProgressBar(context.out(), seeds.count(), "seeds");
         SweepPrinter printer = new SweepPrinter(context, search.isShard());
         Sweep sweep = new Sweep(command.all(), seeds, search.keepsGoing(), bar::update);
-        try (Crew crew = crew(runs)) {
+        try (SeedPool pool = pool(runs)) {
             Sweep.Result result;
             try (ShutdownHook _ = ShutdownHook.onSignal(() -> {
                 Tally soFar = sweep.interrupt().tally();
                 bar.clear();
                 printer.printInterrupted(soFar);
             })) {
-                result = sweep.run(crew);
+                result = sweep.run(pool);
             }
             bar.clear();
-            Sweep.storeFailures(result, crew);
+            Sweep.storeFailures(result, pool);
             printer.print(result);
             return result;
         }
@@ -109,8 +109,8 @@ record ManyRuns(RootCommand cli, Prepared test, HuntOptions search, Arguments co
         return cli.engines.sim().player(test.request());
     }
 
-    private Crew crew(Variants runs) {
-        return cli.processes.crew(test.spec().bin(), test.spec().args(), runs);
+    private SeedPool pool(Variants runs) {
+        return cli.seedPool(test.spec().bin(), test.spec().args(), runs);
     }
 
     private FailingRun investigate(TestOptions run) {

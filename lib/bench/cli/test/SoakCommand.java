@@ -25,7 +25,7 @@ import bench.program.ShellWords;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.scenario.CommandReader;
-import bench.search.pool.Crew;
+import bench.search.pool.SeedPool;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Tally;
 import bench.search.seeds.Variants;
@@ -102,7 +102,7 @@ public final class SoakCommand extends Subcommand {
         List<Soak.Task> tasks = tasks();
         Ledger ledger = new Ledger();
         try (LedgerFile file = out == null ? null : LedgerFile.open(out, ledger::add, context().err()::println)) {
-            Crew.Listener sink = file != null ? file::append
+            SeedPool.Listener sink = file != null ? file::append
                     : shard != null ? piece -> context().out().println(piece.toLine()) : _ -> { };
             return run(new Soak(tasks, wanted, ledger, sink));
         }
@@ -116,7 +116,7 @@ public final class SoakCommand extends Subcommand {
             print(bar, soFar, "\nInterrupted after " + soFar.ran() + " of " + soak.runs() + " runs.\n");
         })) {
             Soak.Result result =
-                    soak.run(task -> cli.processes.crew(task.bin(), task.args(), task.variants()), bar::update);
+                    soak.run(task -> cli.seedPool(task.bin(), task.args(), task.variants()), bar::update);
             print(bar, result, "");
             return Reason.worst(result.totals().stream().map(Tally::worst)).ending().status();
         }

@@ -1,16 +1,8 @@
 package bench.cli.test;
 
 import module java.base;
-import bench.check.Status;
 import bench.cli.Subcommand;
-import bench.engine.Engine.Request;
-import bench.engine.EngineKind;
 import bench.run.TestOptions;
-import bench.search.pool.SeedWorker;
-import bench.verify.TestListener;
-import bench.verify.TestRuns;
-import bench.verify.TestService;
-import bench.verify.TestSpec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -25,15 +17,6 @@ public final class TestCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         String bin = flags.requireBin("test", "Missing required option: '--bin=FILE'", context());
-        if (flags.serves) {
-            new SeedWorker(cli.engines.sim(), Request.of(bin, cli.engines.builder(), flags.args, null), test -> {
-                TestSpec spec = TestSpec.of(bin, test).withArgs(flags.args).withEngine(EngineKind.SIM);
-                TestRuns runs = new TestRuns(cli.engines, new TestService(cli.engines).prepare(spec),
-                        TestListener.NONE);
-                return runs.store(runs.explain(runs.simulate(test))).folder();
-            }).serve(context().in(), context().out()::println, context().environment());
-            return Status.VALID.status();
-        }
         TestInvocation invocation = new TestInvocation(this, new TestInput(flags, bin, typed()));
         return invocation.reportingErrors(invocation::name, () -> invocation.test(UnaryOperator.identity()));
     }

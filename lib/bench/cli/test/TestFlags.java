@@ -49,10 +49,6 @@ final class TestFlags {
     @Mixin
     HuntOptions search;
 
-    @Option(names = "--serve", hidden = true,
-            description = OURS + "runs the tests that it reads from stdin, as a worker for --seeds and soak.")
-    boolean serves;
-
     @Parameters(index = "0..*", paramLabel = "ARGS", description = "Arguments after -- are passed to every node.")
     List<String> args = new ArrayList<>();
 

@@ -7,6 +7,7 @@ import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.shell.Arguments;
 import bench.check.Status;
+import bench.cli.DebugLauncher;
 import bench.cli.RootCommand;
 import bench.cli.Subcommand;
 import bench.cli.course.Levels;
@@ -17,6 +18,7 @@ import bench.cli.print.FindingPrinter;
 import bench.cli.print.Summary;
 import bench.cli.print.TestPrinter;
 import bench.cli.watch.RerunSession;
+import bench.cli.watch.WatchRunner;
 import bench.engine.EngineKind;
 import bench.program.Program;
 import bench.program.ShellWords;
@@ -48,6 +50,11 @@ final class TestInvocation {
         this.service = new TestService(cli.engines);
         this.validation = new Validation(command.spec, context);
         this.input = input;
+    }
+
+    private Arguments whyCommand() {
+        return argumentsOfOneRun("--seed", "--watch", "--junit", "--json", "--test-count")
+                .startingWith("maelstrom", "why");
     }
 
     /** What was typed, as a name. It is the same in the next run, so a pipeline can compare the two. */
@@ -130,27 +137,33 @@ final class TestInvocation {
     }
 
     private TestResult runOne(TestSpec spec, String preface) throws IOException, InterruptedException {
-        // The scenario may be in store/latest, which is another folder after the run.
-        Optional<String> expected = input.flags.search.scenario(null).map(Scenario::expected)
-                .filter(verdict -> !verdict.isEmpty());
+        Optional<String> expected = expectedVerdict();
         TestPrinter printer = new TestPrinter(context, preface);
         TestResult result = printer.print(service, spec);
-        spec.level().ifPresent(level ->
-                Levels.conclude(context, level, Program.parse(spec.bin(), context).file(), result));
-        if (input.has(TestOption.SEED) && result.ranOn(EngineKind.LIVE)) {
-            new Summary(context).note("--seed cannot replay a run on live, which uses real time; use --engine sim");
-        }
-        input.flags.output.publish(context, result); // before shrinking, which somebody may not wait for
+        publish(spec, result); // before shrinking, which somebody may not wait for
         expected.ifPresent(verdict ->
                 new CounterexamplePrinter(context).expectation(verdict, result.run().orElseThrow().reason()));
         if (spec.shrinkTime().isPresent() && !result.isValid()) {
             new FailingRun(cli.engines, service.prepare(spec.withOptions(result.run().orElseThrow().test())))
                     .shrink(result.store().orElseThrow());
         } else {
-            printer.printNextStep(result, argumentsOfOneRun("--seed", "--watch", "--junit", "--json", "--test-count")
-                    .startingWith("maelstrom", "why"));
+            printer.printNextStep(result, whyCommand());
         }
         return result;
+    }
+
+    /** Must be read before the run: the scenario may be in store/latest, which is another folder afterwards. */
+    private Optional<String> expectedVerdict() throws IOException {
+        return input.flags.search.scenario(null).map(Scenario::expected).filter(verdict -> !verdict.isEmpty());
+    }
+
+    private void publish(TestSpec spec, TestResult result) throws IOException {
+        spec.level().ifPresent(level ->
+                Levels.conclude(context, level, Program.parse(spec.bin(), context).file(), result));
+        if (input.has(TestOption.SEED) && result.ranOn(EngineKind.LIVE)) {
+            new Summary(context).note("--seed cannot replay a run on live, which uses real time; use --engine sim");
+        }
+        input.flags.output.publish(context, result);
     }
 
     private void announce(String notes) {
@@ -172,10 +185,15 @@ final class TestInvocation {
         input.simOnly().ifPresent(option ->
                 require(option.equals("--scenario"), "--watch cannot be combined with " + option));
         long firstSeed = spec(input.simOnly()).options().seed();
-        return new RerunSession(context, Program.parse(input.bin, context), firstSeed, seed -> {
-            TestSpec spec = grading.apply(spec(input.simOnly()));
-            return runOne(spec.withSeed(seed), "");
-        }).run().status();
+        Program program = Program.parse(input.bin, context);
+        try (WatchRunner runner = new WatchRunner(context, cli.launcher)) {
+            return new RerunSession(context, program, firstSeed, seed -> {
+                TestSpec spec = grading.apply(spec(input.simOnly()));
+                TestResult result = runner.run(spec.withSeed(seed), Optional.of(whyCommand()), expectedVerdict());
+                publish(spec, result);
+                return result;
+            }).run().status();
+        }
     }
 
     private boolean awaitsDebugger(Prepared test) {
@@ -188,7 +206,7 @@ final class TestInvocation {
         cli.engines.sim().refusalInJvm(test.request()).ifPresent(why -> {
             throw new UsageException(why);
         });
-        return cli.processes.debug(input.typed.startingWith(command), test.request().file());
+        return new DebugLauncher(context).run(input.typed.startingWith(command), test.request().file());
     }
 
     /** What was typed, without these options and those that choose among runs or look into one. */

@@ -7,7 +7,6 @@ import bench.base.io.LenientText;
 import bench.check.Status;
 import bench.cli.course.HintPrinter;
 import bench.cli.course.NewCommand;
-import bench.cli.print.TestPrinter;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.Progress;
@@ -16,15 +15,14 @@ import bench.course.ReferenceRun;
 import bench.course.RunRetention;
 import bench.engine.RunFlag;
 import bench.run.storage.Store;
-import bench.verify.TestListener;
 import bench.verify.TestResult;
-import bench.verify.TestService;
 
 /** The state of {@code maelstrom watch}: the current level, and what a save or a key does there. */
 final class CourseSession implements WatchLoop.Session {
 
     private final Context context;
     private final Set<RunFlag> flags;
+    private final WatchRunner runner;
     private final WatchLoop loop;
     private final CoursePrinter printer;
     private final RunRetention retention;
@@ -38,10 +36,11 @@ final class CourseSession implements WatchLoop.Session {
     /** What has been typed of a level's number; empty unless the list of levels has asked for one. */
     private Optional<String> choice = Optional.empty();
 
-    CourseSession(Context context, ProgressFiles progress, Challenge first, Set<RunFlag> flags) {
+    CourseSession(Context context, ProgressFiles progress, Challenge first, Set<RunFlag> flags, WatchRunner runner) {
         this.context = context;
         this.progress = progress;
         this.flags = flags;
+        this.runner = runner;
         this.loop = new WatchLoop(context, this);
         this.printer = new CoursePrinter(context.out());
         this.retention = new RunRetention(context.absoluteFolder().resolve("store"));
@@ -69,24 +68,18 @@ final class CourseSession implements WatchLoop.Session {
         progress.update(before -> before.withLast(entered.level()));
         printer.statement(entered);
         printer.testing(entered.fileName());
-        TestService quiet = new TestService(context);
-        loop.submit(() -> quiet.run(entered.spec(seed, flags), TestListener.NONE), result -> {
+        loop.submit(() -> runner.run(entered.spec(seed, flags), Optional.empty(), Optional.empty()), result -> {
             printer.summary(result);
             conclude(entered, result);
         });
     }
 
-    /** Each test has a service of its own, so that nothing stays in memory of earlier versions of the file. */
     @Override
     public void onRerun() {
         Exercise tested = exercise;
         loop.cancelTasks();
-        loop.submit(() -> {
-            TestPrinter details = new TestPrinter(context, "");
-            TestResult result = details.print(new TestService(context), tested.spec(seed, flags));
-            details.printNextStep(result, tested.whyCommand());
-            return result;
-        }, result -> conclude(tested, result));
+        loop.submit(() -> runner.run(tested.spec(seed, flags), Optional.of(tested.whyCommand()), Optional.empty()),
+                result -> conclude(tested, result));
     }
 
     private void conclude(Exercise tested, TestResult result) {

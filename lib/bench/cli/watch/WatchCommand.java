@@ -34,7 +34,9 @@ public final class WatchCommand extends Subcommand {
         UsageException.require(Exercise.isWorkshop(context()),
                 "This is not a workshop folder. Make one: maelstrom init my-glomers; then run maelstrom watch in it");
         Set<RunFlag> flags = logsStderr ? Set.of(RunFlag.DISPOSABLE, RunFlag.LOG_STDERR) : Set.of(RunFlag.DISPOSABLE);
-        new CourseSession(context(), progress, first, flags).run();
+        try (WatchRunner runner = new WatchRunner(context(), cli.launcher)) {
+            new CourseSession(context(), progress, first, flags, runner).run();
+        }
         return ExitCode.OK;
     }
 

@@ -63,7 +63,7 @@ final class WatchLoop {
         this.session = session;
     }
 
-    /** Returns when the key q is pressed. */
+    /** Returns when the key q has been pressed, and no task runs any more. */
     void run() throws InterruptedException {
         try (Keys _ = new Keys(context.in(), this::press)) {
             session.onStart();
@@ -72,6 +72,10 @@ final class WatchLoop {
             }
         } finally {
             watcher.ifPresent(Thread::interrupt);
+            cancelTasks();
+            if (running.isPresent()) {
+                running.get().join();
+            }
         }
     }
 
@@ -85,8 +89,10 @@ final class WatchLoop {
     /** Cancels the running task and those that wait. None of them delivers a result, even if it has one. */
     void cancelTasks() {
         tasks.clear();
-        isCancelled = true;
-        running.ifPresent(Thread::interrupt);
+        if (!isCancelled) { // a second interrupt would cut short the task's cleanup
+            isCancelled = true;
+            running.ifPresent(Thread::interrupt);
+        }
     }
 
     /** Runs a task after those before it, and hands over its result on the loop's thread. */

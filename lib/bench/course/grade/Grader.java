@@ -11,6 +11,7 @@ import bench.course.ProgressFiles;
 import bench.course.discover.Submission;
 import bench.course.discover.SubmissionFinder;
 import bench.engine.EngineKind;
+import bench.search.pool.Worker;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
 
@@ -51,11 +52,12 @@ public record Grader(Context context, CommandLauncher launcher, UnaryOperator<Te
 
     Scorecard grade(Author author, List<Submission> programs, GradeListener listener) throws IOException {
         listener.found(programs);
-        List<SubmissionRunner> runners = programs.stream().map(program -> new SubmissionRunner(this, author, program))
-                .toList();
         ProgressFiles progress = new ProgressFiles(context.folder(), _ -> { }); // a table has no notes
         List<Grade> grades = new ArrayList<>();
-        try (LevelScheduler scheduler = new LevelScheduler(author instanceof Author.User ? testsAtOnce() : 1)) {
+        try (Worker worker = new Worker(context, launcher, Worker.Purpose.TESTS, _ -> { });
+                LevelScheduler scheduler = new LevelScheduler(author instanceof Author.User ? testsAtOnce() : 1)) {
+            List<SubmissionRunner> runners = programs.stream()
+                    .map(program -> new SubmissionRunner(this, worker, author, program)).toList();
             List<SubmissionRunner.Pending> tests = Catalogue.challenges().stream().flatMap(level -> runners.stream()
                     .filter(runner -> runner.has(level)).map(runner -> runner.schedule(level, scheduler))).toList();
             for (SubmissionRunner.Pending test : tests) {

@@ -3,11 +3,13 @@ package bench.course.grade;
 import module java.base;
 import bench.course.discover.Submission;
 import bench.course.discover.SubmissionFinder;
+import bench.engine.EngineKind;
 import bench.program.Builder;
 import bench.program.Cache;
 import bench.program.discover.WatchedFiles;
 import bench.program.java.Sources;
 import bench.scenario.CommandWriter;
+import bench.search.pool.Worker;
 import bench.verify.BatchTest;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
@@ -54,7 +56,8 @@ final class StudentFolder {
     }
 
     /** Only a self-contained script names all its files. Any other program may use everything in the folder. */
-    TestResult test(Submission program, BatchTest test, Duration timeout) throws IOException, InterruptedException {
+    TestResult test(Submission program, BatchTest test, Worker worker, Duration timeout)
+            throws IOException, InterruptedException {
         boolean isScript = Builder.isSelfContained(program.file(), grader.context());
         Optional<String> files = isScript ? hashOfScript(program) : hash;
         List<String> name = List.of(program.bin(), test.spec().name());
@@ -64,10 +67,10 @@ final class StudentFolder {
         if (known.isPresent()) {
             return known.get();
         }
-        TestResult result = test.runInChild(grader.launcher(), timeout);
+        TestResult result = test.runIn(worker, timeout);
         boolean isConclusive = switch (result.ending()) {
             case VALID -> true;
-            case UNKNOWN, INVALID -> result.engine().equals("sim"); // in real time, load can fail a correct node
+            case UNKNOWN, INVALID -> result.ranOn(EngineKind.SIM); // in real time, load can fail a correct node
             case REFUSED -> isScript; // other builds depend on tools and downloads
             case BROKEN -> false; // such as a timeout, which a busy machine can cause
         };

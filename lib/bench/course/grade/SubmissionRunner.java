@@ -16,6 +16,7 @@ import bench.program.Cache;
 import bench.program.Program;
 import bench.program.go.GoSideEffects;
 import bench.run.TestOptions;
+import bench.search.pool.Worker;
 import bench.verify.BatchTest;
 import bench.verify.FailureMemory;
 import bench.verify.TestResult;
@@ -28,6 +29,7 @@ final class SubmissionRunner {
     private static final long CLASS_SEED = 1;
 
     private final Grader grader;
+    private final Worker worker;
     private final Context context;
     private final Author author;
     private final Submission submission;
@@ -50,8 +52,9 @@ final class SubmissionRunner {
         }
     }
 
-    SubmissionRunner(Grader grader, Author author, Submission submission) {
+    SubmissionRunner(Grader grader, Worker worker, Author author, Submission submission) {
         this.grader = grader;
+        this.worker = worker;
         this.context = grader.context();
         this.author = author;
         this.submission = submission;
@@ -111,7 +114,7 @@ final class SubmissionRunner {
             if (refusal.isPresent()) {
                 return refusal.get().as(spec.name());
             }
-            TestResult result = execute(new BatchTest(context, spec), becomeAlone).named(spec.name(), name);
+            TestResult result = execute(new BatchTest(spec), becomeAlone).named(spec.name(), name);
             if (result.ending() == Status.REFUSED && !result.hasBegun()) {
                 refusal = Optional.of(result);
             }
@@ -121,17 +124,17 @@ final class SubmissionRunner {
 
     private TestResult execute(BatchTest test, Runnable becomeAlone) throws IOException, InterruptedException {
         if (author instanceof Author.Student student) {
-            return student.folder().test(submission, test, student.timeout());
+            return student.folder().test(submission, test, worker, student.timeout());
         }
         if (!submission.file().toString().endsWith(".java")) { // a script could break the JVM that simulates it
             try {
-                return test.run(builds, becomeAlone);
+                return test.run(context, builds, becomeAlone);
             } catch (OutOfMemoryError e) {
                 // The test runs again, with a heap of its own.
             }
         }
         becomeAlone.run();
-        return test.runInChild(grader.launcher(), BatchTest.NO_TIMEOUT);
+        return test.runIn(worker, Worker.NO_TIMEOUT);
     }
 
     /** Only a Go binary shows that it cannot reach files or ports. The tests use the same build. */

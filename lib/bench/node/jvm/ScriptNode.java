@@ -100,6 +100,7 @@ final class ScriptNode extends SimulatedNode {
     @Override
     public void cancel() {
         isCancelled = true;
+        AbandonedThreads.add(List.copyOf(threads));
     }
 
     @Override
@@ -110,7 +111,9 @@ final class ScriptNode extends SimulatedNode {
     @Override
     public void kill() {
         super.kill();
-        if (stacks.isPresent() && !isScriptsTurn) {
+        if (isScriptsTurn) {
+            AbandonedThreads.add(List.copyOf(threads));
+        } else if (stacks.isPresent()) {
             stacks.get().waiting(List.copyOf(threads));
         }
     }

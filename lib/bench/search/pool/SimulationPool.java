@@ -7,7 +7,7 @@ import bench.run.Simulator;
 
 /**
  * Threads that simulate runs of one program in this JVM, each with a {@link Player} of its own. Randomized runs, the
- * exhaustive search and {@code why} use it. {@link Crew} does the same with processes, where runs must be isolated.
+ * exhaustive search and {@code why} use it. {@link SeedPool} does the same with processes, where runs must be isolated.
  */
 public final class SimulationPool implements AutoCloseable {
 

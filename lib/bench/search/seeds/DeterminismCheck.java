@@ -3,7 +3,7 @@ package bench.search.seeds;
 import module java.base;
 import bench.check.Status;
 import bench.program.BuildException;
-import bench.search.pool.Crew;
+import bench.search.pool.SeedPool;
 
 /**
  * Runs one seed in two JVMs and compares the histories event by event. Two runs in one JVM are not enough, because the
@@ -14,14 +14,14 @@ import bench.search.pool.Crew;
  */
 public record DeterminismCheck(long seed, List<String> first, List<String> second) {
 
-    /** @param crews makes a crew, whose processes are new */
-    public static DeterminismCheck run(Supplier<Crew> crews, long seed) throws IOException {
-        return new DeterminismCheck(seed, history(crews, seed), history(crews, seed));
+    /** @param pools makes a pool, whose processes are new */
+    public static DeterminismCheck run(Supplier<SeedPool> pools, long seed) throws IOException, InterruptedException {
+        return new DeterminismCheck(seed, history(pools, seed), history(pools, seed));
     }
 
-    private static List<String> history(Supplier<Crew> crews, long seed) throws IOException {
-        try (Crew crew = crews.get()) {
-            Path run = crew.store(seed).filter(folder -> Files.exists(folder.resolve("results.edn")))
+    private static List<String> history(Supplier<SeedPool> pools, long seed) throws IOException, InterruptedException {
+        try (SeedPool pool = pools.get()) {
+            Path run = pool.store(seed).filter(folder -> Files.exists(folder.resolve("results.edn")))
                     .orElseThrow(() -> new BuildException("--check-determinism: the test broke, so there is nothing to "
                             + "compare. Run it without this option to see why"));
             return Files.readAllLines(run.resolve("history.edn"));

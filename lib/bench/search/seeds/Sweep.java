@@ -3,7 +3,7 @@ package bench.search.seeds;
 import module java.base;
 import bench.base.os.ShutdownHook;
 import bench.search.SearchProgress;
-import bench.search.pool.Crew;
+import bench.search.pool.SeedPool;
 
 /** Runs a test on a range of seeds: all of them, or up to the first that fails, whichever process is the quickest. */
 public final class Sweep {
@@ -32,9 +32,9 @@ public final class Sweep {
         this.progress = progress;
     }
 
-    public Result run(Crew crew) throws IOException, InterruptedException {
+    public Result run(SeedPool pool) throws IOException, InterruptedException {
         try {
-            crew.play(seeds.stream().takeWhile(seed -> seed <= last).mapToObj(Seeds::only), _ -> { }, this::add);
+            pool.run(seeds.stream().takeWhile(seed -> seed <= last).mapToObj(Seeds::only), _ -> { }, this::add);
         } finally {
             ShutdownHook.haltIfEnding();
         }
@@ -42,9 +42,9 @@ public final class Sweep {
     }
 
     /** Repeats the first failing runs to store their files, and adds their folders to the result. */
-    public static void storeFailures(Result result, Crew crew) throws IOException {
+    public static void storeFailures(Result result, SeedPool pool) throws IOException, InterruptedException {
         for (Tally.Failure failure : result.tally.failures().stream().limit(MOST_STORED).toList()) {
-            crew.store(failure.seed()).ifPresent(folder -> result.stored.put(failure.seed(), folder));
+            pool.store(failure.seed()).ifPresent(folder -> result.stored.put(failure.seed(), folder));
         }
     }
 

@@ -12,7 +12,7 @@ import bench.node.NodeFailure;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
 import bench.run.result.StricterCheck;
-import bench.search.pool.Crew;
+import bench.search.pool.SeedPool;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.JsonNode;
@@ -61,7 +61,7 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
 
         /** Whether a signal may have ended it, and not the node. */
         boolean mayBeInterrupted() {
-            return cause.equals(Crew.Worker.PROCESS_ENDED);
+            return cause.equals(SeedPool.PROCESS_ENDED);
         }
 
         /** Whether the checkers came to no conclusion. Such a run is not valid, but shows no violation either. */

@@ -6,7 +6,7 @@ import bench.check.Status;
 import bench.program.ShellWords;
 import bench.scenario.CommandWriter;
 import bench.search.SearchProgress;
-import bench.search.pool.Crew;
+import bench.search.pool.SeedPool;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Tally;
 import bench.search.seeds.Variants;
@@ -16,7 +16,7 @@ public final class Soak {
 
     private final Map<Task, List<Seeds>> work = new LinkedHashMap<>();
     private final Ledger ledger;
-    private final Crew.Listener sink;
+    private final SeedPool.Listener sink;
     private final long all;
     private final long startNanos = System.nanoTime();
     /** The runs of pieces that have not ended, by their numbers. */
@@ -55,7 +55,7 @@ public final class Soak {
      * @param ledger what has run before; this is not repeated
      * @param sink   takes finished pieces, too
      */
-    public Soak(List<Task> work, Seeds wanted, Ledger ledger, Crew.Listener sink) {
+    public Soak(List<Task> work, Seeds wanted, Ledger ledger, SeedPool.Listener sink) {
         work.forEach(task -> this.work.put(task, ledger.remaining(task.command(), wanted)));
         this.ledger = ledger;
         this.sink = sink;
@@ -67,12 +67,13 @@ public final class Soak {
         return all;
     }
 
-    /** @param crews makes the processes that do the runs of a task */
-    public Result run(Function<Task, Crew> crews, SearchProgress progress) throws IOException, InterruptedException {
+    /** @param pools makes the processes that do the runs of a task */
+    public Result run(Function<Task, SeedPool> pools, SearchProgress progress)
+            throws IOException, InterruptedException {
         for (Map.Entry<Task, List<Seeds>> each : work.entrySet()) {
             Task task = each.getKey();
-            try (Crew crew = crews.apply(task)) {
-                crew.play(each.getValue().stream(), run -> ran(task, run, progress), piece -> finished(task, piece));
+            try (SeedPool pool = pools.apply(task)) {
+                pool.run(each.getValue().stream(), run -> ran(task, run, progress), piece -> finished(task, piece));
             }
         }
         ShutdownHook.haltIfEnding();

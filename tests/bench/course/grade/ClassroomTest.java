@@ -11,6 +11,7 @@ import bench.course.grade.Grader;
 import bench.course.grade.ShippedSolutions;
 import bench.engine.EngineKind;
 import bench.report.ClassroomTable;
+import bench.search.pool.Worker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ClassroomTest {
 
     private final AtomicInteger tests = new AtomicInteger();
-    private CommandLauncher launcher = command -> CommandThread.start(command).onExit().join(); // it cannot time out
+    private CommandLauncher launcher = CommandThread::start;
+    private Duration timeout = Worker.NO_TIMEOUT;
     private int randomizedRuns = 1;
     private EngineKind engine = EngineKind.SIM;
 
@@ -43,7 +45,7 @@ class ClassroomTest {
             return launcher.start(command);
         }, test -> test.withEngine(engine).withRandomizedRuns(randomizedRuns));
         ClassroomTable.Person ada = Classroom.grade(grader, Map.of("ada", folder.resolve("ada")),
-                Duration.ofSeconds(1), GradeListener.NONE).table().people().getFirst();
+                timeout, GradeListener.NONE).table().people().getFirst();
         assertEquals(expectedTests, tests.getAndSet(0), ada.toString());
         return ada;
     }
@@ -137,6 +139,7 @@ class ClassroomTest {
     void aTimeoutIsNotCached() throws Exception {
         handIn("echo.java", solution("echo.java").replace("request", "message"));
         launcher = _ -> new ProcessBuilder("sleep", "600").start();
+        timeout = Duration.ofSeconds(1);
         assertEquals("The test did not finish within 1 s.", grade(1).story());
         grade(1);
     }

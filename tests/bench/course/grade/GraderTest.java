@@ -13,6 +13,7 @@ import bench.course.grade.GradeListener;
 import bench.course.grade.Grader;
 import bench.course.grade.Scorecard;
 import bench.engine.EngineKind;
+import bench.search.pool.WorkerMessage;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
@@ -56,6 +57,12 @@ class GraderTest {
         assertEquals("echo.java", new ProgressFiles(context().folder(), _ -> { }).read().passed().get("1").file());
     }
 
+    /** A worker whose answer is there before its timeout begins. */
+    private static Process answered(ProcessBuilder command) throws IOException {
+        String result = TestResult.unfinished("", "", Status.VALID, "", Duration.ZERO).toJson();
+        return command.command("printf", "%s", new WorkerMessage.Done(result).toLine()).start().onExit().join();
+    }
+
     @Test
     void aStudentsLaterLevelsRunAfterATimeout() throws Exception {
         copy("broadcast.java", "broadcast_bc.java");
@@ -65,12 +72,12 @@ class GraderTest {
             if (started.getAndIncrement() == 0) {
                 return new ProcessBuilder("sleep", "600").start();
             }
-            return CommandThread.start(command).onExit().join(); // it has ended before its timeout begins
+            return answered(command);
         };
         List<TestResult> results = Classroom.grade(new Grader(context(), firstHangs, QUICK), Map.of("ada", folder),
-                Duration.ofSeconds(1), GradeListener.NONE).results();
+                Duration.ofSeconds(5), GradeListener.NONE).results();
         assertEquals(List.of("3b broken", "3c valid"),
                 results.stream().map(result -> result.test() + " " + result.ending()).toList());
-        assertEquals(List.of("The test did not finish within 1 s."), results.getFirst().story());
+        assertEquals(List.of("The test did not finish within 5 s."), results.getFirst().story());
     }
 }

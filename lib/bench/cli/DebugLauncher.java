@@ -1,0 +1,29 @@
+package bench.cli;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.os.Children;
+import bench.base.shell.Arguments;
+import bench.program.ShellWords;
+
+/** {@code --debug}: starts the same command in a JVM that waits for a debugger. A breakpoint stops all nodes. */
+public record DebugLauncher(Context context) {
+
+    public int run(Arguments words, Path script) throws IOException, InterruptedException {
+        int port = freePort();
+        Arguments command = words.startingWith(context.home().resolve("lib/bin/maelstrom").toString());
+        ProcessBuilder builder = context.process(command.all()).inheritIO();
+        builder.environment().put(Context.JAVA_OPTIONS,
+                "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:" + port);
+        context.out().println("Debugger: waiting on port " + port + " once Java says so. Attach an IDE (remote JVM, "
+                + "localhost:" + port + "), or: jdb -sourcepath "
+                + ShellWords.join(List.of(script.toAbsolutePath().getParent().toString())) + " -attach " + port);
+        return Children.await(Children.start(builder));
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+}

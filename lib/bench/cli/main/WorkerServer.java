@@ -1,0 +1,163 @@
+package bench.cli.main;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.os.BackgroundTask;
+import bench.base.os.CpuAffinity;
+import bench.base.os.ShutdownHook;
+import bench.base.term.TerminalStream;
+import bench.check.Status;
+import bench.cli.print.ActivityPrinter;
+import bench.cli.watch.WatchJob;
+import bench.engine.Engine.Request;
+import bench.engine.EngineKind;
+import bench.engine.Engines;
+import bench.engine.sim.NodeRuntime;
+import bench.engine.sim.Player;
+import bench.history.Journal;
+import bench.node.jvm.AbandonedThreads;
+import bench.program.BuildMemo;
+import bench.run.TestOptions;
+import bench.run.result.RunResult;
+import bench.search.pool.SeedPool;
+import bench.search.pool.SeedPool.SeedJob;
+import bench.search.pool.WorkerMessage;
+import bench.search.pool.WorkerMessage.Done;
+import bench.search.pool.WorkerMessage.Failed;
+import bench.search.pool.WorkerMessage.Job;
+import bench.search.pool.WorkerMessage.Output;
+import bench.search.pool.WorkerMessage.Ready;
+import bench.search.pool.WorkerMessage.Spoiled;
+import bench.search.seeds.Tally;
+import bench.verify.BatchTest;
+import bench.verify.Breakdown;
+import bench.verify.TestListener;
+import bench.verify.TestRuns;
+import bench.verify.TestService;
+import bench.verify.TestService.Prepared;
+import bench.verify.TestService.SearchRole;
+import bench.verify.TestSpec;
+
+/** The process behind a {@link Worker}: runs the jobs on stdin until it ends. A failure of the bench ends it, too. */
+public final class WorkerServer {
+
+    private final Context process;
+
+    /** An empty element stands for the end of stdin. */
+    private final BlockingQueue<Optional<FutureTask<String>>> jobs = new LinkedBlockingQueue<>();
+
+    /** Null until the first seed. All seeds use that build, even if the source is edited meanwhile. */
+    private LoadedProgram program;
+
+    private record LoadedProgram(Engines engines, Prepared test, Player player) {
+    }
+
+    public WorkerServer(Context process) {
+        this.process = process;
+    }
+
+    /** Returns the exit status. */
+    public int serve() throws Throwable {
+        BackgroundTask<Void> reader = BackgroundTask.start(this::readJobs);
+        send(new Ready());
+        for (var job = jobs.take(); job.isPresent(); job = jobs.take()) {
+            job.get().run();
+            Thread.interrupted(); // a cancellation is meant for that job only
+            ShutdownHook.haltIfEnding(); // a signal has killed the nodes, so the result means nothing
+            if (AbandonedThreads.pollRunning()) {
+                send(new Spoiled());
+            }
+            send(answer(job.get()));
+        }
+        reader.await();
+        return Status.VALID.status();
+    }
+
+    /** Anything that follows a job cancels it, if it still runs. */
+    private Void readJobs() throws IOException {
+        BufferedReader in = new BufferedReader(new InputStreamReader(process.in(), StandardCharsets.UTF_8));
+        Optional<FutureTask<String>> last = Optional.empty();
+        try {
+            while (in.readLine() instanceof String line) {
+                last.ifPresent(task -> task.cancel(true));
+                if (WorkerMessage.parse(line) instanceof Job job) {
+                    last = Optional.of(new FutureTask<>(() -> run(job)));
+                    jobs.add(last);
+                }
+            }
+            return null;
+        } finally {
+            last.ifPresent(task -> task.cancel(true));
+            jobs.add(Optional.empty());
+        }
+    }
+
+    private WorkerMessage answer(Future<String> job) throws Throwable {
+        if (job.isCancelled()) {
+            return new Failed(Status.BROKEN, "The test was cancelled.");
+        } else if (job.state() == Future.State.SUCCESS) {
+            return new Done(job.resultNow());
+        }
+        Breakdown why = Breakdown.of(job.exceptionNow(), process).orElseThrow(job::exceptionNow);
+        return new Failed(why.status(), why.message());
+    }
+
+    private String run(Job job) throws IOException, InterruptedException {
+        return switch (job) {
+            case WatchJob test -> test.run(jobContext(test.isTerminal())).toJson();
+            case BatchTest test -> test.run(jobContext(false), BuildMemo.NONE, () -> { }).toJson();
+            case SeedJob seed -> runSeed(seed);
+            default -> throw new IllegalArgumentException("unknown job: " + job);
+        };
+    }
+
+    private String runSeed(SeedJob job) throws IOException, InterruptedException {
+        TestOptions test = job.test().options();
+        if (program == null) {
+            program = load(job, test);
+        }
+        if (job.isToBeStored()) {
+            TestRuns runs = new TestRuns(program.engines, program.test.withOptions(test), TestListener.NONE);
+            return runs.store(runs.explain(runs.simulate(test))).folder().toString();
+        }
+        RunResult run = program.player.play(test, Journal.NOBODY);
+        return Tally.of(job.run(), job.isVariant() ? run.asVariant() : run).toLine();
+    }
+
+    private LoadedProgram load(SeedJob job, TestOptions test) throws IOException, InterruptedException {
+        Engines engines = new TestService(jobContext(false)).engines();
+        Request request = Request.of(job.bin(), engines.builder(), job.args(), test);
+        Player player = engines.sim().player(request);
+        String number = process.environment().get(SeedPool.WORKER_NUMBER);
+        if (number != null && !(engines.sim().runtime(request) instanceof NodeRuntime.SharedJvm)) {
+            CpuAffinity.stay(Integer.parseInt(number));
+        }
+        TestSpec spec = TestSpec.of(job.bin(), test).withArgs(job.args()).withEngine(EngineKind.SIM);
+        return new LoadedProgram(engines, new Prepared(spec, request, engines.sim(), SearchRole.NONE, List.of()),
+                player);
+    }
+
+    /** A context whose output becomes messages. */
+    private Context jobContext(boolean isTerminal) {
+        TerminalStream out = TerminalStream.of(forwarding(false), isTerminal, process.environment());
+        TerminalStream err = out.redirectedTo(forwarding(true));
+        return new Context(process.folder(), process.environment(), InputStream.nullInputStream(), out, err,
+                process.installation(), process.processors(), process.limits(), new ActivityPrinter(err));
+    }
+
+    private OutputStream forwarding(boolean isStderr) {
+        return new ByteArrayOutputStream() {
+            @Override
+            public synchronized void flush() {
+                if (size() > 0) {
+                    send(new Output(toByteArray(), isStderr));
+                    reset();
+                }
+            }
+        };
+    }
+
+    private void send(WorkerMessage message) {
+        process.out().print(message.toLine());
+    }
+}

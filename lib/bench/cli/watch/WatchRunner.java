@@ -1,0 +1,37 @@
+package bench.cli.watch;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.os.CommandLauncher;
+import bench.base.shell.Arguments;
+import bench.search.pool.PortableOptions;
+import bench.search.pool.Worker;
+import bench.verify.TestResult;
+import bench.verify.TestSpec;
+
+/** Runs the tests of a session in a {@link Worker}, so that no version of a script can disturb the next. */
+public final class WatchRunner implements AutoCloseable {
+
+    private final Context context;
+    private final Worker worker;
+
+    public WatchRunner(Context context, CommandLauncher launcher) {
+        this.context = context;
+        this.worker = new Worker(context, launcher, Worker.Purpose.WATCH,
+                output -> (output.isStderr() ? context.err() : context.out()).writeBytes(output.bytes()));
+    }
+
+    /** The parameters are those of {@link WatchJob}. Under a debugger, the test stays in the JVM that it can stop. */
+    public TestResult run(TestSpec spec, Optional<Arguments> why, Optional<String> expected)
+            throws IOException, InterruptedException {
+        PortableOptions options = PortableOptions.of(spec.options());
+        WatchJob job = new WatchJob(spec.withOptions(options.withoutPlan()), options, why.map(Arguments::all), expected,
+                context.out().isTerminal());
+        return context.isDebugged() ? job.run(context) : TestResult.fromJson(worker.run(job, Worker.NO_TIMEOUT));
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+    }
+}

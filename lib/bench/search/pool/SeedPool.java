@@ -1,0 +1,123 @@
+package bench.search.pool;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.os.CommandLauncher;
+import bench.run.TestOptions;
+import bench.search.seeds.Seeds;
+import bench.search.seeds.Tally;
+import bench.search.seeds.Variants;
+
+/**
+ * Workers that make the runs of a test and its variants. The simulator uses one core, so there is one process for
+ * each core. Each takes the next piece of work as soon as it is free.
+ */
+public final class SeedPool implements AutoCloseable {
+
+    /** Nothing else is known of such a run. Maybe a signal meant for all has ended the process. */
+    public static final String PROCESS_ENDED = "a node ended the whole process";
+
+    /** The variable that tells a worker which of them it is, from 0. */
+    public static final String WORKER_NUMBER = "MAELSTROM_WORKER";
+
+    private final String bin;
+    private final List<String> args;
+    private final Variants variants;
+    private final List<Worker> workers;
+    private volatile Throwable trouble;
+
+    /** Is told what has ended, by all workers at the same time. */
+    public interface Listener {
+        void hear(Tally ended) throws IOException;
+    }
+
+    /**
+     * One run. Its result is a {@link Tally}, or the folder of the stored run.
+     *
+     * @param run       its number, which is not always its seed
+     * @param isVariant whether its test differs from the one that was asked for
+     */
+    public record SeedJob(String bin, List<String> args, long run, PortableOptions test, boolean isVariant,
+                          boolean isToBeStored) implements WorkerMessage.Job {
+    }
+
+    /** @param listener gets what the processes print */
+    public SeedPool(Context context, CommandLauncher launcher, Consumer<WorkerMessage.Output> listener, String bin,
+                    List<String> args, Variants variants) {
+        this.bin = bin;
+        this.args = args;
+        this.variants = variants;
+        this.workers = IntStream.range(0, context.processors())
+                .mapToObj(number -> context.with(WORKER_NUMBER, Integer.toString(number)))
+                .map(numbered -> new Worker(numbered, launcher, Worker.Purpose.SEEDS, listener)).toList();
+    }
+
+    /**
+     * Makes the runs with these numbers, each piece in one process, which keeps running.
+     *
+     * @param ofRuns   is told each run
+     * @param ofPieces is told the sum of each piece
+     */
+    public void run(Stream<Seeds> pieces, Listener ofRuns, Listener ofPieces)
+            throws IOException, InterruptedException {
+        Iterator<Seeds> waiting = pieces.iterator();
+        List<Thread> threads = new ArrayList<>();
+        for (Worker worker : workers) {
+            threads.add(Thread.ofPlatform().name("seeds").start(() -> work(worker, waiting, ofRuns, ofPieces)));
+        }
+        for (Thread thread : threads) {
+            thread.join();
+        }
+        switch (trouble) {
+            case null -> { }
+            case IOException e -> throw e;
+            case Throwable e -> throw new IllegalStateException("a worker broke", e);
+        }
+    }
+
+    private void work(Worker worker, Iterator<Seeds> waiting, Listener ofRuns, Listener ofPieces) {
+        try {
+            for (Seeds piece = next(waiting); piece != null; piece = next(waiting)) {
+                List<Tally> runs = new ArrayList<>();
+                for (long run : piece.stream().toArray()) {
+                    runs.add(ask(worker, run, false).map(Tally::parse).orElse(Tally.ofBroken(run, PROCESS_ENDED)));
+                    ofRuns.hear(runs.getLast());
+                }
+                ofPieces.hear(Tally.sum(piece, runs));
+            }
+        } catch (Throwable e) { // otherwise this thread would end in silence, and its work be missing from the result
+            trouble = e;
+        }
+    }
+
+    private synchronized Seeds next(Iterator<Seeds> waiting) {
+        return trouble == null && waiting.hasNext() ? waiting.next() : null;
+    }
+
+    /** Repeats a run and stores all its files, while no process works. Returns their folder, if it came to one. */
+    public Optional<Path> store(long run) throws IOException, InterruptedException {
+        return ask(workers.getFirst(), run, true).map(Path::of);
+    }
+
+    /** Empty if the run has ended the process. */
+    private Optional<String> ask(Worker worker, long run, boolean isToBeStored)
+            throws IOException, InterruptedException {
+        TestOptions test = variants.test(run);
+        boolean isVariant = !test.equals(variants.requested(run));
+        try {
+            return Optional.of(worker.run(
+                    new SeedJob(bin, args, run, PortableOptions.of(test), isVariant, isToBeStored), Worker.NO_TIMEOUT));
+        } catch (Worker.ExitException e) {
+            if (e.wasReady) {
+                return Optional.empty();
+            }
+            throw new IOException("a process that should run seeds ended"
+                    + (e.lastLine.isEmpty() ? "" : ", and said: " + e.lastLine));
+        }
+    }
+
+    @Override
+    public void close() {
+        workers.forEach(Worker::close);
+    }
+}

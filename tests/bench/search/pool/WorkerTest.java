@@ -1,0 +1,91 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.os.Children;
+import bench.check.Status;
+import bench.engine.EngineKind;
+import bench.run.TestOptions;
+import bench.search.pool.Worker;
+import bench.verify.BatchTest;
+import bench.verify.TestSpec;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A worker keeps its process, unless something of a script would outlive its test. */
+class WorkerTest {
+
+    private static final String ENDLESS_STREAM = "Stream.generate(() -> 1).anyMatch(n -> n == 0);";
+
+    private final List<Process> started = new CopyOnWriteArrayList<>();
+    private Worker worker;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void createWorker() {
+        Context context = Contexts.in(folder).with(Context.JAVA_OPTIONS, "-Dbench.patience=3");
+        worker = new Worker(context, command -> {
+            started.add(Children.start(command));
+            return started.getLast();
+        }, Worker.Purpose.TESTS, _ -> { });
+    }
+
+    @AfterEach
+    void closeWorker() {
+        worker.close();
+        assertFalse(started.stream().anyMatch(Process::isAlive));
+    }
+
+    /** Tests an echo whose handler begins with this statement. */
+    private Status test(String directive, String statement) throws IOException, InterruptedException {
+        Files.writeString(folder.resolve("echo.java"), directive + "\n"
+                + Files.readString(Shell.home().resolve("echo.java"))
+                        .replace("lib/Maelstrom.java", Shell.home().resolve("lib/Maelstrom.java").toString())
+                        .replace("new EchoOk(request.echo())",
+                                "{" + statement + "return new EchoOk(request.echo());}"));
+        TestOptions options = TestOptions.builder("echo").nodeCount(1).timeLimitSeconds(2).build();
+        TestSpec spec = TestSpec.of("echo.java", options).withEngine(EngineKind.SIM).withRandomizedRuns(0);
+        return new BatchTest(spec).runIn(worker, Worker.NO_TIMEOUT).ending();
+    }
+
+    @Test
+    void versionsShareTheProcessButNoProperty() throws Exception {
+        String bug = "if (!Boolean.getBoolean(\"fixed\")) { return new EchoOk(\"wrong\"); }";
+        assertEquals(Status.VALID, test("//JAVA_OPTIONS -Dfixed=true", bug));
+        assertEquals(Status.REFUSED, test("", "does not compile"));
+        assertEquals(Status.INVALID, test("", bug));
+        assertEquals(1, started.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {ENDLESS_STREAM, "System.class.getMethod(\"exit\", int.class).invoke(null, 0);"})
+    void aSpoiledProcessIsReplaced(String statement) throws Exception {
+        assertEquals(Status.BROKEN, test("", statement));
+        assertFalse(started.getFirst().isAlive());
+        assertEquals(Status.VALID, test("", ""));
+    }
+
+    @Test
+    void aCancelledTestLeavesNothingRunning() throws Exception {
+        Path looping = folder.resolve("looping");
+        FutureTask<Status> test = new FutureTask<>(() -> test("", """
+                if (System.getProperty("bench.home") != null) { new File("%s").mkdir(); }
+                """.formatted(looping) + ENDLESS_STREAM));
+        Thread thread = Thread.ofPlatform().start(test);
+        while (Files.notExists(looping) && thread.isAlive()) {
+            Thread.sleep(10);
+        }
+        thread.interrupt();
+        thread.join();
+        assertInstanceOf(InterruptedException.class, test.exceptionNow());
+        assertFalse(started.getFirst().isAlive());
+    }
+}
