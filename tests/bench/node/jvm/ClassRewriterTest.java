@@ -176,4 +176,18 @@ class ClassRewriterTest {
         assertEquals(text, log(scripts, 1, "n0").getFirst());
         assertEquals(log(scripts, 1, "n0"), log(scripts, 1, "n0"));
     }
+
+    @Test
+    void aFieldOfABodyIsNotTakenForTheDestination() throws IOException {
+        List<String> log = new ArrayList<>();
+        compile("record Route(String dest) {}", """
+                if (peer.equals("n1")) {
+                    node.send(peer, new Ping());
+                    node.send("n2", new Route(peer));
+                    node.send("n2", new Route(peer));
+                    Thread.sleep(20);
+                }""").run("script", List.of("-w", "echo", "--node-count", "3", "--rate", "20", "--time-limit", "1"), 1,
+                (node, line) -> log.add(node + " " + line));
+        assertEquals(List.of(), log.stream().filter(line -> line.startsWith("n0")).toList());
+    }
 }
