@@ -6,6 +6,7 @@ import bench.base.os.ShutdownHook;
 import bench.base.shell.Arguments;
 import bench.base.term.StatusLine.ProgressBar;
 import bench.check.Status;
+import bench.cli.FailingRun;
 import bench.cli.RootCommand;
 import bench.cli.options.HuntOptions;
 import bench.cli.print.DeterminismPrinter;

@@ -8,6 +8,7 @@ import bench.base.UsageException;
 import bench.base.shell.Arguments;
 import bench.check.Status;
 import bench.cli.DebugLauncher;
+import bench.cli.FailingRun;
 import bench.cli.RootCommand;
 import bench.cli.Subcommand;
 import bench.cli.course.Levels;

@@ -3,6 +3,7 @@ package bench.cli.watch;
 import module java.base;
 import bench.base.Context;
 import bench.base.shell.Arguments;
+import bench.cli.FailingRun;
 import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.TestPrinter;
 import bench.search.pool.PortableOptions;
@@ -34,7 +35,11 @@ public record WatchJob(TestSpec spec, PortableOptions options, Optional<List<Str
         TestResult result = printer.print(service, test);
         expected.ifPresent(verdict ->
                 new CounterexamplePrinter(context).expectation(verdict, result.run().orElseThrow().reason()));
-        printer.printNextStep(result, new Arguments(why.get()));
+        if (test.shrinkTime().isPresent() && !result.isValid()) {
+            new FailingRun(service.engines(), service.prepare(test)).shrink(result.store().orElseThrow());
+        } else {
+            printer.printNextStep(result, new Arguments(why.get()));
+        }
         return result;
     }
 }

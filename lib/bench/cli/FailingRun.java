@@ -1,4 +1,4 @@
-package bench.cli.test;
+package bench.cli;
 
 import module java.base;
 import bench.base.Context;
@@ -23,7 +23,7 @@ import bench.verify.TestSpec;
 import bench.verify.WhyText;
 
 /** What {@code why}, {@code --shrink} and the searches over scenarios do with a failing run, and print about it. */
-final class FailingRun {
+public final class FailingRun {
 
     private static final String SHRUNK = "shrunk.scenario";
     private static final String FAILING = "failing.scenario";
@@ -34,7 +34,7 @@ final class FailingRun {
     private final Investigation investigation;
     private final CounterexamplePrinter printer;
 
-    FailingRun(Engines engines, Prepared test) {
+    public FailingRun(Engines engines, Prepared test) {
         this.context = engines.context();
         this.spec = test.spec();
         this.runs = new TestRuns(engines, test, new ProgressPrinter(context));
@@ -43,7 +43,7 @@ final class FailingRun {
     }
 
     /** Shrinks a stored run, and adds the smaller scenario to its folder. */
-    void shrink(Path folder) throws IOException {
+    public void shrink(Path folder) throws IOException {
         RecordedRun run = investigation.record();
         Reason cause = run.result().cause();
         if (cause.isValid()) {
@@ -60,19 +60,19 @@ final class FailingRun {
     }
 
     /** Shows the scenario of a stored run, and adds it to its folder. */
-    void show(Path folder) throws IOException {
+    public void show(Path folder) throws IOException {
         keep(showScenario(investigation.explain(spec.options()), investigation.record().result().reason()),
                 folder.resolve(FAILING));
     }
 
     /** Stores a run that has failed for this reason, and shows its scenario. */
-    void store(Reason reason) throws IOException, InterruptedException {
+    public void store(Reason reason) throws IOException, InterruptedException {
         RunReport report = runs.explain(runs.simulate(spec.options()));
         store(report, showScenario(report, reason), FAILING);
     }
 
     /** Finds the step at which the run went wrong, and stores the run as small as it can be. */
-    TestResult explain() throws IOException, InterruptedException {
+    public TestResult explain() throws IOException, InterruptedException {
         RecordedRun run = investigation.record();
         Reason cause = run.result().cause();
         WhyPrinter.replayed(context.out(), spec.options(), cause);
