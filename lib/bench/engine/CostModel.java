@@ -36,7 +36,7 @@ public enum CostModel {
     private static final int USUAL_CHARACTERS = 100;
 
     /** A client waits for each reply, so it gets no more operations done in a second of virtual time. */
-    private static final int MOST_OPERATIONS_OF_A_CLIENT = 1_600;
+    private static final int MAX_OPERATIONS_OF_A_CLIENT = 1_600;
     /** The messages that each further node adds to the request and the reply of an operation. */
     private static final double REPLICATION = 0.5;
     /** About how long a scenario lasts, in seconds. */
@@ -104,7 +104,7 @@ public enum CostModel {
 
     /** What a run will cost if its nodes send few messages. */
     public double millis(TestOptions test) {
-        double rate = Math.min(test.rate(), test.settings().concurrency() * MOST_OPERATIONS_OF_A_CLIENT);
+        double rate = Math.min(test.rate(), test.settings().concurrency() * MAX_OPERATIONS_OF_A_CLIENT);
         double operations = test.hasPlan() ? test.plan().calls().size() : seconds(test) * rate;
         return millis(test, operations * (2 + (test.settings().nodes().size() - 1) * REPLICATION));
     }

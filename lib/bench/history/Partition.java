@@ -13,7 +13,7 @@ import bench.history.format.Keyword;
 public record Partition(String shape, Map<String, Set<String>> drops) implements FaultTarget {
 
     /** If more nodes than these do not hear all, the first one is enough of an example. */
-    private static final int MOST_NODES = 6;
+    private static final int MAX_NODES = 6;
 
     /** Reads the value of a partition in a history: its shape, and what each node drops. Any other cuts nothing. */
     public static Partition of(Object value) {
@@ -121,7 +121,7 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
                     : sides.stream().map(side -> String.join(" ", side)).collect(Collectors.joining(" | "));
         }
         List<String> some = nodes.stream().filter(node -> !drops.getOrDefault(node, Set.of()).isEmpty()).toList();
-        int shown = some.size() <= MOST_NODES ? some.size() : 1;
+        int shown = some.size() <= MAX_NODES ? some.size() : 1;
         return some.stream().limit(shown).map(node -> node + " does not hear "
                         + nodes.stream().filter(drops.get(node)::contains).collect(Collectors.joining(" ")))
                 .collect(Collectors.joining("; "))

@@ -13,7 +13,7 @@ import bench.net.Message;
 import bench.node.NodeFailure;
 import bench.report.explain.Stories;
 import bench.report.explain.Traffic;
-import bench.run.result.Coverage;
+import bench.run.result.FaultCoverage;
 import bench.run.result.Judge;
 import bench.run.result.RunResult;
 import bench.run.result.StricterCheck;
@@ -61,7 +61,7 @@ record Diagnosis(RunResult run, Stories stories) {
             }
         }
         if (!run.test().hasPlan() && run.reason().ending() != Status.INVALID) {
-            Coverage.gap(run.test(), run.history(), run.verdicts()).ifPresent(all::add);
+            FaultCoverage.gap(run.test(), run.history(), run.verdicts()).ifPresent(all::add);
         }
         return all;
     }

@@ -25,7 +25,7 @@ public final class RunSummary {
     private static final DateTimeFormatter SHOWN = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
     /** So many runs are looked at, at most, before a verdict is printed. */
-    private static final int MOST_BEFORE = 100;
+    private static final int MAX_BEFORE = 100;
 
     private final StoredRun run;
     private final Set<String> troubles = new LinkedHashSet<>();
@@ -101,7 +101,7 @@ public final class RunSummary {
         if (subject.isEmpty() || !subject.get().options().has(TestOption.WORKLOAD) || !isCorrect(results)) {
             return Optional.empty();
         }
-        return run.before().stream().limit(MOST_BEFORE).map(RunSummary::new)
+        return run.before().stream().limit(MAX_BEFORE).map(RunSummary::new)
                 .filter(other -> other.subject.equals(subject)).map(RunSummary::results).filter(RunSummary::isCorrect)
                 .findFirst().map(before -> Figures.of(before).msgsPerOp());
     }

@@ -18,7 +18,7 @@ import bench.workload.Workloads;
  */
 public final class ScenarioValidator {
 
-    private static final int MOST_NAMED = 10;
+    private static final int MAX_NAMED = 10;
 
     private final String workload;
     private final Settings settings;
@@ -76,7 +76,7 @@ public final class ScenarioValidator {
     private static void require(String what, Object name, List<String> all) {
         if (!all.contains(name)) {
             throw new IllegalArgumentException("there is no %s %s, only %s".formatted(what, name,
-                    all.size() <= MOST_NAMED ? String.join(", ", all) : all.getFirst() + " to " + all.getLast()));
+                    all.size() <= MAX_NAMED ? String.join(", ", all) : all.getFirst() + " to " + all.getLast()));
         }
     }
 

@@ -36,8 +36,8 @@ public record FailureMemory(Context context, Path stem, Consumer<Finding> notes)
         Path folder = context.resolve(FOLDER).resolve(folderName(program));
         String prefix = spec.level().orElse(request.options().workload());
         List<FailureMemory> candidates = CommandWriter.spellings(request.options(), request.args())
-                .map(test -> spec.level().filter(_ -> request.args().isEmpty())
-                        .orElse("%s-%08x".formatted(prefix, test.hashCode())))
+                .map(test -> spec.level().isPresent() && request.args().isEmpty() ? prefix
+                        : "%s-%08x".formatted(prefix, test.hashCode()))
                 .map(name -> new FailureMemory(context, folder.resolve(name), notes)).toList();
         return candidates.stream().filter(each -> Files.exists(each.commandFile()) || Files.exists(each.scenarioFile()))
                 .findFirst().orElse(candidates.getFirst());

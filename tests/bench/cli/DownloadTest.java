@@ -27,22 +27,23 @@ class DownloadTest {
     Path home;
     Path repository;
     Path maelstrom;
-    Machine machine;
+    BareMachine machine;
     Shell shell;
     LoopbackMirror mirror;
 
     @BeforeAll
     static void findWhatToServe(@TempDir Path folder) {
-        Shell user = new Machine(folder).shell();
-        String picocli = output(user.run("", Machine.BIN.resolve("jbang"), "--fresh", "info", "classpath",
+        Shell user = new BareMachine(folder).shell();
+        String picocli = output(user.run("", BareMachine.BIN.resolve("jbang"), "--fresh", "info", "classpath",
                 "--deps-only", "info.picocli:picocli:4.7.7"));
         upstream = Path.of(picocli.substring(0, picocli.indexOf(PICOCLI)));
-        jbangJar = Path.of(output(Machine.withCommon(user, "find_cache; ls \"$cache\"/jbang-" + VERSION + "-*/*.jar")));
+        jbangJar = Path.of(output(BareMachine.withCommon(user, "find_cache; ls \"$cache\"/jbang-" + VERSION
+                + "-*/*.jar")));
     }
 
     @BeforeEach
     void aFreshClone() throws Exception {
-        machine = new Machine(home);
+        machine = new BareMachine(home);
         maelstrom = machine.smallBench();
         repository = Files.createDirectory(home.resolve(".m2")).resolve("repository");
         mirror = new LoopbackMirror(upstream, home);
@@ -71,7 +72,7 @@ class DownloadTest {
     @Test
     void thePinnedLibrariesAreThoseThatTheBenchDeclares() throws Exception {
         Shell.Result resolved = Shell.in(Shell.home())
-                .run("", Machine.BIN.resolve("jbang"), "info", "classpath", "--deps-only", "lib/bench/Bench.java");
+                .run("", BareMachine.BIN.resolve("jbang"), "info", "classpath", "--deps-only", "lib/bench/Bench.java");
         assertEquals(0, resolved.status(), resolved.err());
         List<Path> pinned = Files.readAllLines(Shell.home().resolve("lib/bench/libraries.sha256")).stream()
                 .map(line -> Path.of(line.split(" +")[1])).toList();
@@ -191,7 +192,7 @@ class DownloadTest {
     private void installMaven() throws IOException {
         install("mvn");
         synchronized (DownloadTest.class) {
-            output(Shell.in(home).run("", "mvn", "--quiet", "--file", Machine.BIN.resolve("jbang-pom.xml"),
+            output(Shell.in(home).run("", "mvn", "--quiet", "--file", BareMachine.BIN.resolve("jbang-pom.xml"),
                     "-Djbang.version=" + VERSION, "-Dmaven.repo.local=" + upstream));
         }
     }

@@ -12,17 +12,17 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(1)
 class LaunchersTest {
 
-    private static final Path BIN = Machine.BIN;
+    private static final Path BIN = BareMachine.BIN;
 
     @TempDir
     Path folder;
-    Machine machine;
+    BareMachine machine;
     Shell shell;
 
     @BeforeEach
     void aMachineWithoutJBang() throws IOException {
         folder = folder.toRealPath();
-        machine = new Machine(folder);
+        machine = new BareMachine(folder);
         shell = machine.shell();
     }
 
@@ -31,7 +31,7 @@ class LaunchersTest {
     }
 
     private Shell.Result withCommon(String script) {
-        return Machine.withCommon(shell, script);
+        return BareMachine.withCommon(shell, script);
     }
 
     /** Nix's JDK for macOS has such a link. The heap is too small for the compiler, and the collector is not ours. */

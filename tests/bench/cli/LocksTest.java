@@ -25,7 +25,7 @@ class LocksTest {
 
     /** As if there were no /proc, which only Linux has. */
     private Path commonWithoutProc() throws IOException {
-        String common = Files.readString(Machine.BIN.resolve("common.sh"));
+        String common = Files.readString(BareMachine.BIN.resolve("common.sh"));
         return Files.writeString(folder.resolve("common.sh"), common.replace("/proc/", "/nowhere/"));
     }
 
@@ -43,7 +43,7 @@ class LocksTest {
     void whatRunsIsSeenWithAnyPs() throws IOException {
         boolean isLinux = Files.isReadable(Path.of("/proc/self/cmdline"));
         Shell shell = isLinux ? with(BUSYBOX_PS) : Shell.in(folder);
-        String command = ". " + Machine.BIN.resolve("common.sh") + "; processes";
+        String command = ". " + BareMachine.BIN.resolve("common.sh") + "; processes";
         assertTrue(shell.run("", "sh", "-c", command, "a_build_in_use").out().contains("a_build_in_use"));
     }
 

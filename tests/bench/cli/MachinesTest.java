@@ -14,13 +14,13 @@ class MachinesTest {
 
     @TempDir
     Path folder;
-    Machine machine;
+    BareMachine machine;
     Shell shell;
 
     @BeforeEach
     void aMachineWithoutJBang() throws IOException {
         folder = folder.toRealPath();
-        machine = new Machine(folder);
+        machine = new BareMachine(folder);
         shell = machine.shell();
     }
 
@@ -38,7 +38,7 @@ class MachinesTest {
             alone = alone.with(other, "");
         }
         String options = alone.with(variable, address).with("no_proxy", ".corp.example, 10.1.1.1")
-                .run("", Machine.BIN.resolve("jbang"), "version").out();
+                .run("", BareMachine.BIN.resolve("jbang"), "version").out();
         assertFalse(options.contains("secret"), options);
         assertEquals(host != null, options.contains("-Dhttps.proxyHost=" + host + " -Dhttps.proxyPort=" + port + " "),
                 options);
@@ -50,8 +50,8 @@ class MachinesTest {
         Path lib = folder.resolve("package/lib");
         Files.createFile(Files.createDirectories(lib.resolve("bench")).resolve("bench.jar"));
         Files.createDirectory(lib.resolve("bin"));
-        Files.copy(Machine.BIN.resolve("common.sh"), lib.resolve("bin/common.sh"));
-        return Files.copy(Machine.BIN.resolve("maelstrom"), lib.resolve("bin/maelstrom"));
+        Files.copy(BareMachine.BIN.resolve("common.sh"), lib.resolve("bin/common.sh"));
+        return Files.copy(BareMachine.BIN.resolve("maelstrom"), lib.resolve("bin/maelstrom"));
     }
 
     /** Gradle, for example, often knows no newer one. */
@@ -117,7 +117,7 @@ class MachinesTest {
         machine.program("remote/bin/java", "echo the new JDK");
         Files.createDirectories(folder.resolve("cache/gossip-glomers/jbang-0.132.1-all"));
         return shell.with("XDG_CACHE_HOME", folder.resolve("cache"))
-                .run("", Files.copy(Machine.BIN.resolve("jbang"), bin.resolve("jbang")), "version");
+                .run("", Files.copy(BareMachine.BIN.resolve("jbang"), bin.resolve("jbang")), "version");
     }
 
     @Test

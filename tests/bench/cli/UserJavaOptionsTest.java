@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The JVMs that we start accept a collector or a heap size in the user's environment. */
 class UserJavaOptionsTest {
 
-    private static final Path MAELSTROM = Machine.BIN.resolve("maelstrom");
+    private static final Path MAELSTROM = BareMachine.BIN.resolve("maelstrom");
     private static final Path ECHO = Shell.home().resolve("echo.java");
     private static final String INIT = """
             {"src":"c1","dest":"n0","body":{"type":"init","node_id":"n0","node_ids":["n0"],"msg_id":1}}
@@ -39,7 +39,7 @@ class UserJavaOptionsTest {
     void theCommandsAndABuiltNodeStart(String variable, String options) {
         Shell user = Shell.in(folder).with(variable, options);
         assertPrints("Usage: maelstrom", user.run("", MAELSTROM, "--help"));
-        assertPrints("0.", user.run("", Machine.BIN.resolve("jbang"), "version"));
+        assertPrints("0.", user.run("", BareMachine.BIN.resolve("jbang"), "version"));
         Shell.Result node = user.run(INIT, folder.resolve("node"));
         assertTrue(node.out().startsWith("{") && node.out().contains("init_ok"), node.toString());
     }

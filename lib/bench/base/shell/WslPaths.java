@@ -16,7 +16,7 @@ public final class WslPaths {
 
     /** A program is not deeper in its project, and a look at all of a home would take long. */
     private static final int DEEPEST = 4;
-    private static final int MOST_FILES = 20_000;
+    private static final int MAX_FILES = 20_000;
 
     private WslPaths() {
     }
@@ -39,7 +39,7 @@ public final class WslPaths {
             return Optional.of(", and under WSL /mnt/c in place of C:");
         }
         try (Stream<Path> files = Files.isDirectory(folder) ? Files.walk(folder, DEEPEST) : Stream.of()) {
-            return files.limit(MOST_FILES).map(file -> folder.relativize(file).toString())
+            return files.limit(MAX_FILES).map(file -> folder.relativize(file).toString())
                     .filter(path -> path.contains("/") && path.replace("/", "").equals(name.replaceFirst("^\\.", "")))
                     .findFirst().map(path -> ". Did you mean " + path + "?");
         } catch (IOException | UncheckedIOException e) {

@@ -9,7 +9,7 @@ import bench.history.format.Json;
 /** The anomalies of transactions that are found in the same way whether they read registers or lists. */
 final class TxnAnomalies {
 
-    private static final int MOST_RIVALS = 4;
+    private static final int MAX_RIVALS = 4;
 
     private TxnAnomalies() {
     }
@@ -47,7 +47,7 @@ final class TxnAnomalies {
             List<String> lines = new ArrayList<>();
             lines.add("Each of %d transactions read key %s = %s and then wrote to it, as if the others had not."
                     .formatted(rivals.size(), Json.write(version.key()), Json.write(version.value())));
-            rivals.stream().limit(MOST_RIVALS).forEach(txn -> lines.add(txn.describe(clients)));
+            rivals.stream().limit(MAX_RIVALS).forEach(txn -> lines.add(txn.describe(clients)));
             return lines;
         }, "key", version.key(), "value", version.value(), "txns", operations);
     }

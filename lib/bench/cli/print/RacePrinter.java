@@ -13,7 +13,7 @@ import bench.search.races.RaceResult;
 public record RacePrinter(Context context) {
 
     /** One missing lock causes many races, and more would hide the verdict. */
-    private static final int MOST_SHOWN = 3;
+    private static final int MAX_SHOWN = 3;
 
     /** Prints what was found, and what it means. */
     public void print(RaceResult result) {
@@ -39,15 +39,15 @@ public record RacePrinter(Context context) {
     private void print(RaceResult result, String meaning) {
         TerminalStream out = context.out();
         List<DataRace> all = result.all();
-        for (DataRace race : all.subList(0, Math.min(all.size(), MOST_SHOWN))) {
+        for (DataRace race : all.subList(0, Math.min(all.size(), MAX_SHOWN))) {
             out.println("\n    Two goroutines use the same %s, and nothing orders them%s:".formatted(
                     race.isFatal() ? "map" : "memory",
                     result.races().contains(race) ? "" : " (seen with two clients per node; this test has fewer)"));
             print(race.earlier());
             print(race.later());
         }
-        if (all.size() > MOST_SHOWN) {
-            out.println("\n    Not shown: " + Nouns.count(all.size() - MOST_SHOWN, "more data race"));
+        if (all.size() > MAX_SHOWN) {
+            out.println("\n    Not shown: " + Nouns.count(all.size() - MAX_SHOWN, "more data race"));
         }
         out.println("\n    " + meaning);
         out.println("    Hold the same mutex at both lines, or let one goroutine own the data.");

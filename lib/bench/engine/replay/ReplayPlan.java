@@ -16,7 +16,7 @@ import bench.net.Message;
  */
 public final class ReplayPlan {
 
-    private static final int MOST_NODES = 5;
+    private static final int MAX_NODES = 5;
     /** The sender and the receiver of the first decisive message get their share before all others. */
     private static final int MAIN_NODES = 2;
     /** The messages after a decisive one hold its reply, and show which functions other types of message share. */
@@ -142,7 +142,7 @@ public final class ReplayPlan {
     private void extend(String node, int count) {
         NodeTrace trace = traces.get(node);
         double millis = trace.millis(count) - trace.millis(planned(node));
-        if (count > planned(node) && millis <= millisLeft && (steps.size() < MOST_NODES || steps.containsKey(node))) {
+        if (count > planned(node) && millis <= millisLeft && (steps.size() < MAX_NODES || steps.containsKey(node))) {
             steps.put(node, trace.steps.subList(0, count));
             millisLeft -= millis;
         }

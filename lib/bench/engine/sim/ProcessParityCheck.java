@@ -36,7 +36,7 @@ public final class ProcessParityCheck implements AutoCloseable {
     private static final long WORK_NANOS = 500_000_000;
 
     /** On a machine that is busier than that, a node that is silent may only be slow. */
-    private static final double MOST_SLOWNESS = 4;
+    private static final double MAX_SLOWNESS = 4;
 
     private final Builder builder;
     private final Build build;
@@ -93,7 +93,7 @@ public final class ProcessParityCheck implements AutoCloseable {
             Optional<NodeFailure> broken = new TestRun(options, loop, launcher, false, journal, TestRun.Observer.NOBODY)
                     .run().failure();
             boolean isSilent = loop.now() > WORK_NANOS; // otherwise it may not have started at all
-            if (broken.isPresent() && isSilent && slowness() < MOST_SLOWNESS) {
+            if (broken.isPresent() && isSilent && slowness() < MAX_SLOWNESS) {
                 real.mistakes.putIfAbsent(Behaviour.STATE, broken.get().reason());
             }
         } catch (BuildException | CancellationException e) {

@@ -44,7 +44,7 @@ import bench.run.result.RunResult;
 public final class SimulationProbe {
 
     /** A program starts a program that starts a program. */
-    private static final int MOST_TRIALS = 4;
+    private static final int MAX_TRIALS = 4;
 
     /**
      * How long a node in Go may compute before its first answer. One that loops until another goroutine has done its
@@ -159,7 +159,7 @@ public final class SimulationProbe {
     private NodeRuntime probe(LaunchSpec typed, TestOptions options, Optional<Unpatched> source) {
         LaunchSpec launch = typed;
         String subject = "";
-        for (int i = 0; i < MOST_TRIALS; i++) {
+        for (int i = 0; i < MAX_TRIALS; i++) {
             Optional<Unpatched> unpatched = i == 0 ? source : Optional.empty();
             if (unpatched.isEmpty() && isPatchable(launch)) {
                 try {

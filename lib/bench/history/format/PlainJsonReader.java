@@ -20,9 +20,9 @@ public final class PlainJsonReader {
     /** Stands for any valid value inside a body that is kept as text. */
     private static final JsonNode SKIPPED = NODES.missingNode();
     /** Those of the largest long. */
-    private static final int MOST_DIGITS = 19;
+    private static final int MAX_DIGITS = 19;
     /** Far below Jackson's limits on nesting and on the length of a name, and below what overflows the stack. */
-    private static final int MOST_DEPTH = 100;
+    private static final int MAX_DEPTH = 100;
     private static final int LONGEST_NAME = 1_000;
     /** The multiplier of the hash function FNV. */
     private static final long HASH_PRIME = 0x100000001b3L;
@@ -95,8 +95,8 @@ public final class PlainJsonReader {
     private JsonNode value(int depth) {
         return switch (peek()) {
             case '"' -> string();
-            case '[' -> depth < MOST_DEPTH ? array(depth + 1) : null;
-            case '{' -> depth < MOST_DEPTH ? object(depth + 1) : null;
+            case '[' -> depth < MAX_DEPTH ? array(depth + 1) : null;
+            case '{' -> depth < MAX_DEPTH ? object(depth + 1) : null;
             case 'n' -> literal("null", NODES.nullNode());
             case 't' -> literal("true", NODES.booleanNode(true));
             case 'f' -> literal("false", NODES.booleanNode(false));
@@ -213,7 +213,7 @@ public final class PlainJsonReader {
         }
         position = end;
         int digits = end - start;
-        if (digits == 0 || digits > MOST_DIGITS || magnitude < 0 || bytes[start] == '0' && (digits > 1 || isNegative)) {
+        if (digits == 0 || digits > MAX_DIGITS || magnitude < 0 || bytes[start] == '0' && (digits > 1 || isNegative)) {
             return null;
         } else if (skippedNames != null) {
             return SKIPPED;

@@ -11,7 +11,7 @@ final class ChildProcessWaiter {
     private static final long PATIENCE_NANOS = 1_000_000_000;
 
     /** If they compute nothing whenever we look, so many times in a row, they wait for the node. */
-    private static final int MOST_LOOKS = 50;
+    private static final int MAX_LOOKS = 50;
 
     private final long bornNanos = System.nanoTime();
     private final CpuActivityProbe looks = new CpuActivityProbe();
@@ -32,7 +32,7 @@ final class ChildProcessWaiter {
             hasStarted = true;
             waitedNanos = 0;
         }
-        if (!areRunning || looksAtRest >= MOST_LOOKS
+        if (!areRunning || looksAtRest >= MAX_LOOKS
                 || waitedNanos >= (isStarting ? START_PATIENCE_NANOS : PATIENCE_NANOS)) {
             return false;
         }

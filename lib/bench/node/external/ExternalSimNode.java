@@ -20,7 +20,7 @@ import bench.node.preload.hook.StackHook;
 public final class ExternalSimNode extends SimulatedNode {
 
     /** After so many turns at the same time, some time passes: a program that floods must not stop the clock. */
-    private static final int MOST_TURNS_AT_ONCE = 100;
+    private static final int MAX_TURNS_AT_ONCE = 100;
     private static final long REST_NANOS = 10_000_000;
 
     /**
@@ -139,7 +139,7 @@ public final class ExternalSimNode extends SimulatedNode {
             }
             turnsAtOnce = hasMore ? turnsAtOnce + 1 : 0;
             return !hasMore ? question.untilNanos()
-                    : clock.now() + (turnsAtOnce > MOST_TURNS_AT_ONCE ? REST_NANOS : 0);
+                    : clock.now() + (turnsAtOnce > MAX_TURNS_AT_ONCE ? REST_NANOS : 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

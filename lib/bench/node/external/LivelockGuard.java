@@ -14,7 +14,7 @@ import bench.node.SimulationAbortedException;
  */
 final class LivelockGuard {
 
-    private static final int MOST_MESSAGES_A_SECOND = 3_000;
+    private static final int MAX_MESSAGES_A_SECOND = 3_000;
 
     /**
      * Messages for each request that do not count. Fly.io allows no more. They may come much later, as when a node
@@ -57,8 +57,8 @@ final class LivelockGuard {
             messagesSinceNanos = loop.now();
             messages = Math.min(0, messages);
         }
-        if (++messages > MOST_MESSAGES_A_SECOND) {
-            throw overload("got more than " + MOST_MESSAGES_A_SECOND
+        if (++messages > MAX_MESSAGES_A_SECOND) {
+            throw overload("got more than " + MAX_MESSAGES_A_SECOND
                     + " messages from other nodes within a second, which takes the simulator minutes");
         }
     }

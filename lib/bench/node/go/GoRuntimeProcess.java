@@ -21,7 +21,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
     private static final int ANSWER_BYTES = 40;
     /** Without the mark that stands before it. */
     private static final int QUESTION_BYTES = 20;
-    private static final int MOST_BYTES = 1 << 16;
+    private static final int MAX_BYTES = 1 << 16;
 
     /** What stands before a question, and before a piece of what the program has printed, with its size. */
     private static final int ASKS = 0x80;
@@ -54,9 +54,9 @@ public final class GoRuntimeProcess implements SteppedProcess {
     private final PreloadProcess.Pipe stdout = new PreloadProcess.Pipe(spoken);
     private final PreloadProcess.Pipe stderr = new PreloadProcess.Pipe(logged);
     /** An answer, as far as it is written. */
-    private final ByteBuffer answer = ByteBuffer.allocate(ANSWER_BYTES + MOST_BYTES).order(ByteOrder.nativeOrder());
+    private final ByteBuffer answer = ByteBuffer.allocate(ANSWER_BYTES + MAX_BYTES).order(ByteOrder.nativeOrder());
     /** What was read last. */
-    private final ByteBuffer heard = ByteBuffer.allocate(MOST_BYTES).order(ByteOrder.nativeOrder());
+    private final ByteBuffer heard = ByteBuffer.allocate(MAX_BYTES).order(ByteOrder.nativeOrder());
     private final Optional<GoTrace> trace;
     /** What the program has logged since SIGQUIT, and all of that once it has ended. */
     private final ByteArrayOutputStream lastWords = new ByteArrayOutputStream();
@@ -147,7 +147,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
             } else if (kind == TRACES && trace.isPresent()) {
                 trace.get().read(questions);
                 continue;
-            } else if (kind != SPEAKS && kind != LOGS || size > MOST_BYTES) {
+            } else if (kind != SPEAKS && kind != LOGS || size > MAX_BYTES) {
                 throw new SimulationAbortedException(node, "writes to stdout in another way than programs in Go mostly "
                         + "do, or lets another program do so", null);
             } else if (!hears(size)) {

@@ -19,7 +19,7 @@ public record RaceBuild(Context context, Cache cache) {
     public static final String SWITCH = "MAELSTROM_RACES";
 
     /** A program may import a few packages that nobody has compiled yet. This many take a second or two. */
-    private static final int MOST_UNCOMPILED_PACKAGES = 5;
+    private static final int MAX_UNCOMPILED_PACKAGES = 5;
     private static final String UNCOMPILED = "{{if and .Standard .Stale}}{{.ImportPath}}{{end}}";
 
     /** @param library the folder with the source of Go's standard library */
@@ -99,7 +99,7 @@ public record RaceBuild(Context context, Cache cache) {
     /** Asks Go each time, because it removes unused entries from its cache after some days. */
     private static boolean isLibraryCompiled(GoToolchain toolchain, List<String> arguments) throws IOException {
         return output(toolchain.go(), join(List.of("list", "-deps", "-f", UNCOMPILED), arguments)).lines()
-                .filter(line -> !line.isBlank()).count() <= MOST_UNCOMPILED_PACKAGES;
+                .filter(line -> !line.isBlank()).count() <= MAX_UNCOMPILED_PACKAGES;
     }
 
     /** Returns the reason why there is no build now. An attempt that has failed is reported, and repeated. */

@@ -84,7 +84,7 @@ public final class ProgramFinder {
     private static final Pattern PACKAGE = Pattern.compile("(?m)^package\\s");
     private static final int HEAD_BYTES = 10_000;
     private static final int DEEPEST = 12;
-    private static final int MOST_FILES = 20_000;
+    private static final int MAX_FILES = 20_000;
 
     private ProgramFinder() {
     }
@@ -139,7 +139,7 @@ public final class ProgramFinder {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                 files.add(file);
-                return files.size() < MOST_FILES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
+                return files.size() < MAX_FILES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
             }
 
             @Override

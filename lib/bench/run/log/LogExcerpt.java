@@ -6,11 +6,11 @@ import bench.check.Phrases;
 /** Picks the few lines of the nodes' logs that an explanation quotes. */
 public final class LogExcerpt {
 
-    private static final int MOST_QUOTED = 2;
+    private static final int MAX_QUOTED = 2;
 
     /** Bounds the memory that a node can fill by logging: later lines are not searched. */
-    private static final int MOST_KEPT = 10_000;
-    private static final int MOST_CHARACTERS = 300;
+    private static final int MAX_KEPT = 10_000;
+    private static final int MAX_CHARACTERS = 300;
 
     private static final Pattern ERROR = Pattern.compile(
             "(?i)error|\\berr\\b|\\bfail|exception|\\bfatal|\\bcannot|\\bcan't|\\bcould(?: not|n't)|\\bunable to");
@@ -24,8 +24,8 @@ public final class LogExcerpt {
     private final List<Line> lines = new ArrayList<>();
 
     void note(long nanos, String node, String text, boolean isRelated) {
-        if (lines.size() < MOST_KEPT && !text.isBlank()) {
-            lines.add(new Line(nanos, node, text.substring(0, Math.min(text.length(), MOST_CHARACTERS)), isRelated));
+        if (lines.size() < MAX_KEPT && !text.isBlank()) {
+            lines.add(new Line(nanos, node, text.substring(0, Math.min(text.length(), MAX_CHARACTERS)), isRelated));
         }
     }
 
@@ -46,6 +46,6 @@ public final class LogExcerpt {
     private List<Line> first(Predicate<Line> wanted) {
         Set<String> seen = new HashSet<>();
         return lines.stream().filter(wanted).filter(line -> !ECHO.matcher(line.text).matches())
-                .filter(line -> seen.add(Phrases.withoutValues(line.text))).limit(MOST_QUOTED).toList();
+                .filter(line -> seen.add(Phrases.withoutValues(line.text))).limit(MAX_QUOTED).toList();
     }
 }

@@ -66,7 +66,7 @@ public final class LoggedExceptions {
     private static final Pattern C_PLACE = Pattern.compile("==\\d+== +(?:at|by) 0x\\w+: .* \\((\\S+:\\d+)\\)");
 
     /** An exception is named in the first few words. On long lines, the patterns above take milliseconds. */
-    private static final int MOST_CHARACTERS = 1_000;
+    private static final int MAX_CHARACTERS = 1_000;
 
     private String previous = "";
     private String last = "";
@@ -80,7 +80,7 @@ public final class LoggedExceptions {
 
     /** Takes the next line of the log, and returns the exception that it ends or explains, if any. */
     public Optional<String> next(String whole) {
-        String line = whole.substring(0, Math.min(whole.length(), MOST_CHARACTERS));
+        String line = whole.substring(0, Math.min(whole.length(), MAX_CHARACTERS));
         Optional<String> exception = exceptionAt(GROUP_MARGIN.matcher(line).replaceFirst(""));
         previous = last;
         last = line;

@@ -32,7 +32,7 @@ public final class LoggedMistakes implements Journal {
 
     /** Maelstrom's libraries log each message like this. That is most of a log, and the journal has the messages. */
     public static final Pattern COPIED_MESSAGE = Pattern.compile("[\\d/:. ]*+(?:Received|Sent|Sending) \\{");
-    private static final int MOST = 3;
+    private static final int MAX_PER_CODE = 3;
     private static final int MAX_LINE_BYTES = 1 << 16;
 
     /** What something in a log means, by its pattern. */
@@ -191,8 +191,8 @@ public final class LoggedMistakes implements Journal {
     /** Counts an occurrence, and returns a list for its stack trace. Only that of the first one is kept. */
     private List<String> note(String key, Finding occurrence) {
         List<String> trace = new ArrayList<>();
-        if (mistakes.containsKey(key)
-                || mistakes.values().stream().filter(each -> each.code().equals(occurrence.code())).count() < MOST) {
+        long ofSameCode = mistakes.values().stream().filter(each -> each.code().equals(occurrence.code())).count();
+        if (mistakes.containsKey(key) || ofSameCode < MAX_PER_CODE) {
             mistakes.merge(key, occurrence, Finding::again);
             stacks.putIfAbsent(key, trace);
         }

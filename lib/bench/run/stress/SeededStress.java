@@ -27,7 +27,7 @@ final class SeededStress implements Stress {
             List.of(Delays.NONE, new Delays(0.1, 0), new Delays(0, 0.25), new Delays(0.1, 0.25));
 
     private static final long SETUP_STEP_NANOS = 100_000_000;
-    private static final int MOST_SETUP_STEPS = 3;
+    private static final int MAX_SETUP_STEPS = 3;
 
     private final TestOptions test;
 
@@ -53,9 +53,9 @@ final class SeededStress implements Stress {
      */
     @Override
     public void scheduleSetup(EventLoop loop, Runnable setup) {
-        long steps = !test.hasPlan() ? new SplittableRandom(test.seed()).nextInt(MOST_SETUP_STEPS + 1)
+        long steps = !test.hasPlan() ? new SplittableRandom(test.seed()).nextInt(MAX_SETUP_STEPS + 1)
                 : test.plan().beginNanos() / SETUP_STEP_NANOS;
-        loop.at(Math.min(steps, MOST_SETUP_STEPS) * SETUP_STEP_NANOS, setup);
+        loop.at(Math.min(steps, MAX_SETUP_STEPS) * SETUP_STEP_NANOS, setup);
     }
 
     @Override

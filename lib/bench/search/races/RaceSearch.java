@@ -26,7 +26,7 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
 
     /** Starting a node is the largest cost, so a large cluster gets fewer runs. */
     private static final int NODE_STARTS = 10;
-    private static final int MOST_RUNS = 3;
+    private static final int MAX_RUNS = 3;
 
     /** A shorter stressed run would have several rounds, each with a long recovery. */
     private static final int SECONDS = 5;
@@ -34,7 +34,7 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
     private static final int FAULT_INTERVAL_SECONDS = 1;
 
     /** A run ends here, so that a node that sends much costs no more than others. */
-    private static final int MOST_MESSAGES = 600;
+    private static final int MAX_MESSAGES = 600;
 
     /**
      * Garbage collection can make two runs of a seed differ. With this setting, the first one comes at a heap of 64 MB.
@@ -68,7 +68,7 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
      */
     private static List<TestOptions> plan(TestOptions official) {
         int nodes = official.settings().nodes().size();
-        int count = Math.clamp(NODE_STARTS / nodes, 1, MOST_RUNS);
+        int count = Math.clamp(NODE_STARTS / nodes, 1, MAX_RUNS);
         TestOptions test = official.stressed(SECONDS, OPERATIONS_PER_SECOND, FAULT_INTERVAL_SECONDS);
         TestOptions crowded = test.withClients(Math.max(2 * nodes, test.settings().concurrency()));
         RandomGenerator random = new SplittableRandom(official.seed());
@@ -118,7 +118,7 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
         return races;
     }
 
-    /** Ends a run after {@link #MOST_MESSAGES}. */
+    /** Ends a run after {@link #MAX_MESSAGES}. */
     private static final class MessageLimit implements Journal {
 
         private static final class Reached extends RuntimeException {
@@ -128,7 +128,7 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
 
         @Override
         public void record(long nanos, Event event) {
-            if (event instanceof Event.Recv && ++received == MOST_MESSAGES) {
+            if (event instanceof Event.Recv && ++received == MAX_MESSAGES) {
                 throw new Reached();
             }
         }

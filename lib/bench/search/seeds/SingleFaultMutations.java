@@ -23,7 +23,7 @@ public final class SingleFaultMutations implements Journal {
     private static final Pattern NUMBERS = Pattern.compile("\"(?:msg_id|in_reply_to)\":\\d+");
     /** A late message comes this soon after something else. */
     private static final long AFTERWARDS_NANOS = 1_000;
-    private static final int MOST_TRIES = 3;
+    private static final int MAX_TRIES = 3;
 
     private final Map<String, Long> counts = new HashMap<>();
     /** By content, in the order of the first. */
@@ -61,7 +61,7 @@ public final class SingleFaultMutations implements Journal {
     private static SingleFaultMutations overhear(TestOptions scenario, Player player) {
         for (int tries = 1; ; tries++) {
             SingleFaultMutations calm = new SingleFaultMutations();
-            if (player.play(scenario, calm).failure().isEmpty() || tries == MOST_TRIES) {
+            if (player.play(scenario, calm).failure().isEmpty() || tries == MAX_TRIES) {
                 return calm;
             }
         }

@@ -8,7 +8,7 @@ import bench.search.pool.SeedPool;
 /** Runs a test on a range of seeds: all of them, or up to the first that fails, whichever process is the quickest. */
 public final class Sweep {
 
-    private static final int MOST_STORED = 20;
+    private static final int MAX_STORED = 20;
 
     private final List<String> command;
     private final Seeds seeds;
@@ -43,7 +43,7 @@ public final class Sweep {
 
     /** Repeats the first failing runs to store their files, and adds their folders to the result. */
     public static void storeFailures(Result result, SeedPool pool) throws IOException, InterruptedException {
-        for (Tally.Failure failure : result.tally.failures().stream().limit(MOST_STORED).toList()) {
+        for (Tally.Failure failure : result.tally.failures().stream().limit(MAX_STORED).toList()) {
             pool.store(failure.seed()).ifPresent(folder -> result.stored.put(failure.seed(), folder));
         }
     }

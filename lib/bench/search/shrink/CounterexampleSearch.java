@@ -22,7 +22,7 @@ public final class CounterexampleSearch {
     private static final int FIRST_GUESSES = 3;
 
     /** Nodes that send much cost more than was estimated. They may take this many times as long. */
-    private static final int MOST_OVERRUN = 2;
+    private static final int MAX_OVERRUN = 2;
 
     private final RecordedRun large;
     /** The large run as a scenario. */
@@ -65,7 +65,7 @@ public final class CounterexampleSearch {
             @Override
             public boolean isExceededBy(Stream<TestOptions> runs) {
                 return runs.mapToDouble(costs::millis).sum() > costs.shrinkMillis()
-                        || spentMillis > MOST_OVERRUN * costs.shrinkMillis();
+                        || spentMillis > MAX_OVERRUN * costs.shrinkMillis();
             }
 
             @Override

@@ -24,7 +24,7 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
     /** Enough to recognize counters and long ids, which nearly all nodes have. */
     private static final int FIRST_SAMPLE = 300;
     /** Some nodes put their own name, or the second, before the number. */
-    private static final int MOST_PREFIXES = 30;
+    private static final int MAX_PREFIXES = 30;
     private static final Pattern PARTS = Pattern.compile("(.*[^0-9a-z])?([0-9a-z]{1,99})");
     /** Of 10,000 samples that are random, one looks less so. */
     private static final double DEVIATIONS = 4;
@@ -95,7 +95,7 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
         List<String> texts = parts.stream().map(id -> id.group(2)).toList();
         int common = texts.stream().reduce(IdEntropyEstimator::commonPrefix).orElse("").length();
         List<String> ends = texts.stream().map(text -> text.substring(common)).toList();
-        if (prefixes > MOST_PREFIXES || ends.contains("")) {
+        if (prefixes > MAX_PREFIXES || ends.contains("")) {
             return OptionalDouble.empty();
         }
         int radix = ends.stream().allMatch(end -> end.matches("[0-9]+")) ? 10

@@ -23,10 +23,10 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, int early
     /** Whatever its bug is, a node that passes half of the official runs passes five of them once in 32 tries. */
     private static final int MORE_OFFICIAL_RUNS = 4;
     /** A larger official test is not repeated: the mix has denser runs, which find more for the same work. */
-    private static final int MOST_REPEATED_OPERATIONS = 10_000;
+    private static final int MAX_REPEATED_OPERATIONS = 10_000;
 
     /** Tests that cost more than their share run once, until the mix has cost this many times its budget. */
-    private static final int MOST_BUDGETS = 2;
+    private static final int MAX_BUDGETS = 2;
     private static final int FEWEST_RUNS = 2;
 
     /** Seeds are short, because people type them. */
@@ -40,8 +40,8 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, int early
         double share = costs.searchMillis() * official.newWorkload().searchEffort() / mix.size();
         List<TestOptions> ordered = mix.stream().flatMap(test -> slots(test, (int) (share / costs.millis(test))))
                 .sorted(Comparator.comparingDouble(Slot::position)).map(Slot::test).toList();
-        int affordable = countWithin(MOST_BUDGETS * costs.searchMillis(), ordered, costs);
-        long officialRuns = official.rate() * official.timeLimitSeconds() > MOST_REPEATED_OPERATIONS ? 0
+        int affordable = countWithin(MAX_BUDGETS * costs.searchMillis(), ordered, costs);
+        long officialRuns = official.rate() * official.timeLimitSeconds() > MAX_REPEATED_OPERATIONS ? 0
                 : Math.min(MORE_OFFICIAL_RUNS, (long) (costs.searchMillis() / costs.millis(official)));
         List<TestOptions> tests = Stream.of(ordered.stream().limit(Math.max(FEWEST_RUNS, affordable)),
                 RequirementRuns.of(official).stream(), Stream.generate(() -> official).limit(officialRuns))

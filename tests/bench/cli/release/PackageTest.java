@@ -157,7 +157,7 @@ class PackageTest {
 
     @Test
     void itsOwnJavaIsFoundBeforeAnotherAndCannotMakeOne() throws IOException {
-        assertEquals(home.resolve("lib/java") + "\n", Machine.withCommon(withoutJava(),
+        assertEquals(home.resolve("lib/java") + "\n", BareMachine.withCommon(withoutJava(),
                 "lib='" + home + "/lib'; find_jdk && echo \"$JAVA_HOME\"").out());
         Shell.Result refused = withoutJava().run("", maelstrom, "package", "--with-java");
         assertEquals(254, refused.status());

@@ -25,7 +25,7 @@ class CompiledHelperTest {
                 class Main { void main() { Maelstrom.serve(_ -> { }); } }
                 """ + addedToScript);
         Context context = Contexts.of(Shell.in(folder), System.out, System.err, 1, Context.NodeLimits.DEFAULT);
-        return new Builder(context, Contexts.cache(folder.resolve("cache")), Machine.BIN.resolve("jbang"))
+        return new Builder(context, Contexts.cache(folder.resolve("cache")), BareMachine.BIN.resolve("jbang"))
                 .build(script);
     }
 

@@ -8,7 +8,7 @@ import bench.check.Verdict;
 import bench.check.Violation;
 import bench.course.Catalogue;
 import bench.run.TestOptions;
-import bench.run.result.Coverage;
+import bench.run.result.FaultCoverage;
 import bench.run.result.Reason;
 import bench.run.result.StricterCheck;
 import bench.scenario.CommandWriter;
@@ -251,7 +251,7 @@ class RequirementCheckerTest {
     void aRunMayLeaveItsFaultUntested(String more, String gap) {
         String options = "-w echo " + more;
         Scripts.Run run = FakeNode.run(options, () -> new LazyCluster("echo", Habit.NONE));
-        assertEquals(Optional.ofNullable(gap), Coverage.gap(Scripts.parse(List.of(options.split(" ")), 1),
+        assertEquals(Optional.ofNullable(gap), FaultCoverage.gap(Scripts.parse(List.of(options.split(" ")), 1),
                 run.outcome().history(), run.verdicts()));
     }
 }

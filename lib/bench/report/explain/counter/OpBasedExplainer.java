@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 final class OpBasedExplainer implements Journal {
 
     /** More messages than this are no news of single additions. */
-    private static final int MOST_MESSAGES = 20_000;
+    private static final int MAX_MESSAGES = 20_000;
 
     private final Run run;
     /** The acknowledged additions of each node, in their order. */
@@ -71,7 +71,7 @@ final class OpBasedExplainer implements Journal {
     @Override
     public void record(long nanos, Event event) {
         switch (event) {
-            case Event.Send send when byId.size() <= MOST_MESSAGES && additions.containsKey(send.src())
+            case Event.Send send when byId.size() <= MAX_MESSAGES && additions.containsKey(send.src())
                     && additions.containsKey(send.dest()) -> note(nanos, send);
             case Event.Recv(long id, String _, String _) -> {
                 if (byId.containsKey(id)) {
@@ -116,7 +116,7 @@ final class OpBasedExplainer implements Journal {
         byId.values().forEach(telling -> telling.numbers.forEach((field, number) ->
                 heard.merge(new Channel(telling.dest, telling.type, field), number * telling.arrivals.size(),
                         Long::sum)));
-        return byId.size() > MOST_MESSAGES ? Optional.empty() : heard.keySet().stream()
+        return byId.size() > MAX_MESSAGES ? Optional.empty() : heard.keySet().stream()
                 .filter(channel -> WrongTotal.sum(additions.get(channel.dest)) + heard.get(channel) == total)
                 .filter(this::hasSingleAdditions)
                 .flatMap(channel -> additions.keySet().stream().filter(src -> !src.equals(channel.dest))

@@ -5,8 +5,8 @@ import module java.base;
 /** Finds the lines in the log of a node that say why it ended, without the stack traces in which nobody looks. */
 public final class LastWords {
 
-    private static final int MOST_LINES = 12;
-    private static final int MOST_BYTES = 1 << 16;
+    private static final int MAX_LINES = 12;
+    private static final int MAX_BYTES = 1 << 16;
 
     /**
      * Lines of stack traces in which nobody looks for a mistake: those in the libraries of Ruby and Node.js; and all of
@@ -35,7 +35,7 @@ public final class LastWords {
     /** The end of a log, which may be too large to be read as a whole. */
     public static String end(Path log) {
         try (SeekableByteChannel file = Files.newByteChannel(log)) {
-            file.position(Math.max(0, file.size() - MOST_BYTES));
+            file.position(Math.max(0, file.size() - MAX_BYTES));
             return new String(Channels.newInputStream(file).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             return ""; // the node has logged nothing
@@ -52,10 +52,10 @@ public final class LastWords {
                 kept.add(line);
             }
         }
-        int last = Math.max(0, kept.size() - MOST_LINES);
+        int last = Math.max(0, kept.size() - MAX_LINES);
         int first = IntStream.range(0, last).filter(i -> PANIC.matcher(kept.get(i)).matches()).findFirst()
                 .orElseGet(() -> Math.min(last, aboveTrace(kept).orElse(last)));
-        return kept.subList(first, Math.min(first + MOST_LINES, kept.size()));
+        return kept.subList(first, Math.min(first + MAX_LINES, kept.size()));
     }
 
     /** The line above the stack trace with which a log ends: the reason. Without such a trace, the last line. */

@@ -29,7 +29,7 @@ public final class FailedWriteExplainer {
     private static final Set<Integer> ABOUT_VALUES = Set.of(20, 21, 22);
 
     /** The search must not take longer than the test's own. */
-    private static final int MOST_TRIED = 20;
+    private static final int MAX_TRIED = 20;
     private static final long BUDGET = 200_000;
 
     private final Run run;
@@ -69,7 +69,7 @@ public final class FailedWriteExplainer {
                 .map(run.history::completionOf).filter(op -> op.isFail()
                         && op.error() instanceof OpError.Reply(int code, _) && !ABOUT_VALUES.contains(code)).toList();
         return failed.isEmpty() || !fit(failed) ? Optional.empty()
-                : failed.stream().limit(MOST_TRIED).filter(op -> fit(List.of(op))).findFirst()
+                : failed.stream().limit(MAX_TRIED).filter(op -> fit(List.of(op))).findFirst()
                         .map(op -> tell(usual, op));
     }
 

@@ -11,7 +11,7 @@ import bench.report.explain.Run;
 /** Says what each of a few transactions did, where and when, and only with the keys that matter to several of them. */
 final class TxnFormatter {
 
-    private static final int MOST_STEPS = 5;
+    private static final int MAX_STEPS = 5;
 
     private final Run run;
     /** By transaction, its number: the first one to begin is T1. */
@@ -82,14 +82,14 @@ final class TxnFormatter {
         List<Mop> told = (some.isEmpty() ? all : some).stream().distinct().toList();
         StringBuilder text = new StringBuilder();
         String verb = "";
-        for (Mop step : told.subList(0, Math.min(told.size(), MOST_STEPS))) {
+        for (Mop step : told.subList(0, Math.min(told.size(), MAX_STEPS))) {
             boolean isMissed = missed != null && step.isRead() && step.key().equals(missed);
             String joint = text.isEmpty() ? "" : isMissed ? ", but " : verb(step).equals(verb) ? " and " : ", then ";
             text.append(joint).append(verb(step).equals(verb) ? "" : verb(step) + " ")
                     .append(isMissed ? "still " : "").append(object(step));
             verb = verb(step);
         }
-        return text + (told.size() > MOST_STEPS ? " …" : "");
+        return text + (told.size() > MAX_STEPS ? " …" : "");
     }
 
     private static boolean isAppend(Mop step) {

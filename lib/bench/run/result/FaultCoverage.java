@@ -10,9 +10,9 @@ import bench.history.History;
 import bench.run.TestOptions;
 
 /** Tells whether a run has tested what its options ask for. Faults and requests are random, so it may not have. */
-public final class Coverage {
+public final class FaultCoverage {
 
-    private Coverage() {
+    private FaultCoverage() {
     }
 
     /** What the run has left untested. A run with another seed may close the gap. */

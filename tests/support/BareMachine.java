@@ -3,7 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import module java.base;
 
 /** A machine without JBang: programs in the folder {@code bin} hide those of the real one. */
-record Machine(Path folder) {
+record BareMachine(Path folder) {
 
     static final Path BIN = Shell.home().resolve("lib/bin");
 
