@@ -96,31 +96,36 @@ public record RunReport(RunResult run, Stories stories, Explanations findings) {
                 ? results.with(WARNING, findings.warning()) : results;
     }
 
-    /** Adds results, explanations and page to the run's folder. Returns this with notes on what is missing there. */
-    public RunReport store(Context.Installation bench) {
+    /** Writes the verdict into the run's folder. Returns this with notes on what is missing there. */
+    public RunReport storeResults() throws IOException {
         if (!hasJournal(run)) {
             return this;
         }
         Store store = run.store().orElseThrow();
-        StoredRun stored = new StoredRun(store.folder());
-        EdnMap results = results();
-        try {
-            if (run.upstream().isPresent()) {
-                stored.warn(results.get(WARNING, String.class).orElse(""));
-            } else if (!results.isEmpty()) {
-                store.writeResults(results, closingLine(run.ending()));
-            }
-            stored.report(bench, results, withTrouble(store), store.recording(), stories);
-        } catch (IOException e) {
-            store.note(e);
+        if (run.upstream().isPresent()) {
+            new StoredRun(folder()).warn(results().get(WARNING, String.class).orElse(""));
+        } else if (run.failure().isEmpty()) {
+            store.writeResults(results(), closingLine(run.ending()));
         }
-        return with(withTrouble(store));
+        return with(findings.and(Explanations.of(Stream.concat(
+                store.recording().failure().map(e -> Finding.of(Code.INCOMPLETE_JOURNAL).with("error", e)).stream(),
+                store.trouble().map(RunReport::notStored).stream()).toList())));
     }
 
-    private Explanations withTrouble(Store store) {
-        return findings.and(Explanations.of(Stream.concat(
-                store.recording().failure().map(e -> Finding.of(Code.INCOMPLETE_JOURNAL).with("error", e)).stream(),
-                store.trouble().map(e -> Finding.of(Code.NOT_STORED).with("error", e)).stream()).toList()));
+    /** Adds the explanations and the page. Returns a note if these are the first files that cannot be written. */
+    public Optional<Finding> storePage(Context.Installation bench) {
+        try {
+            if (hasJournal(run)) {
+                new StoredRun(folder()).report(bench, results(), findings, run.store().get().recording(), stories);
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            return run.store().flatMap(Store::trouble).isPresent() ? Optional.empty() : Optional.of(notStored(e));
+        }
+    }
+
+    private static Finding notStored(IOException e) {
+        return Finding.of(Code.NOT_STORED).with("error", e);
     }
 
     /** In Maelstrom's words, as far as it has any. */

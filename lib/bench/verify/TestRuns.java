@@ -126,8 +126,9 @@ public final class TestRuns {
     }
 
     private TestResult show(Engine engine, RunResult run) throws IOException {
-        RunReport report = store(engine.isRepeatable() ? explain(run) : explainWithoutReplay(run));
+        RunReport report = (engine.isRepeatable() ? explain(run) : explainWithoutReplay(run)).storeResults();
         listener.on(new TestEvent.RunEnded(report));
+        storePage(report); // last, so that the verdict does not wait for it
         return TestResult.of(test.spec(), engine, report);
     }
 
@@ -147,9 +148,15 @@ public final class TestRuns {
         return RunReport.of(run, test.request().program(), context);
     }
 
-    public RunReport store(RunReport report) {
+    public RunReport store(RunReport report) throws IOException {
+        RunReport stored = report.storeResults();
+        storePage(stored);
+        return stored;
+    }
+
+    private void storePage(RunReport report) {
         try (var _ = context.activities().begin("writing the report")) {
-            return report.store(context.installation());
+            report.storePage(context.installation()).ifPresent(this::notice);
         }
     }
 
