@@ -1,6 +1,7 @@
 import module java.base;
 import bench.base.Context;
 import bench.search.pool.SeedPool;
+import bench.search.pool.WorkerMessage;
 import java.lang.ProcessBuilder.Redirect;
 
 /**
@@ -11,8 +12,8 @@ final class CommandThread extends Process {
 
     private final Pipe input = Pipe.open();
     private final Pipe output = Pipe.open();
-    private final OutputStream stdin = Channels.newOutputStream(input.sink());
-    private final InputStream stdout = Channels.newInputStream(output.source());
+    private OutputStream stdin = Channels.newOutputStream(input.sink());
+    private InputStream stdout = Channels.newInputStream(output.source());
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Thread thread;
     private volatile int status = -1;
@@ -21,10 +22,28 @@ final class CommandThread extends Process {
         thread = Thread.ofPlatform().daemon().name("nested command").unstarted(() -> run(command));
     }
 
-    static Process start(ProcessBuilder command) throws IOException {
+    static CommandThread start(ProcessBuilder command) throws IOException {
         CommandThread started = new CommandThread(command);
         started.thread.start();
         return started;
+    }
+
+    /** Lets the sender of a job wait until this worker has answered, so that the job's timeout begins only then. */
+    Process answeringBeforeTimeouts() {
+        BufferedReader answers = new BufferedReader(new InputStreamReader(stdout));
+        stdin = new FilterOutputStream(stdin) {
+            private boolean hasAnswered;
+
+            @Override
+            public void flush() throws IOException {
+                while (!hasAnswered && answers.readLine() instanceof String line) {
+                    WorkerMessage message = WorkerMessage.parse(line);
+                    hasAnswered = message instanceof WorkerMessage.Done || message instanceof WorkerMessage.Failed;
+                    stdout = new ByteArrayInputStream(message.toLine().getBytes());
+                }
+            }
+        };
+        return this;
     }
 
     private void run(ProcessBuilder command) {

@@ -13,7 +13,6 @@ import bench.course.grade.GradeListener;
 import bench.course.grade.Grader;
 import bench.course.grade.Scorecard;
 import bench.engine.EngineKind;
-import bench.search.pool.WorkerMessage;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
@@ -57,12 +56,6 @@ class GraderTest {
         assertEquals("echo.java", new ProgressFiles(context().folder(), _ -> { }).read().passed().get("1").file());
     }
 
-    /** A worker whose answer is there before its timeout begins. */
-    private static Process answered(ProcessBuilder command) throws IOException {
-        String result = TestResult.unfinished("", "", Status.VALID, "", Duration.ZERO).toJson();
-        return command.command("printf", "%s", new WorkerMessage.Done(result).toLine()).start().onExit().join();
-    }
-
     @Test
     void aStudentsLaterLevelsRunAfterATimeout() throws Exception {
         copy("broadcast.java", "broadcast_bc.java");
@@ -72,7 +65,7 @@ class GraderTest {
             if (started.getAndIncrement() == 0) {
                 return new ProcessBuilder("sleep", "600").start();
             }
-            return answered(command);
+            return CommandThread.start(command).answeringBeforeTimeouts();
         };
         List<TestResult> results = Classroom.grade(new Grader(context(), firstHangs, QUICK), Map.of("ada", folder),
                 Duration.ofSeconds(5), GradeListener.NONE).results();
