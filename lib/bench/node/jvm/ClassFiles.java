@@ -34,11 +34,11 @@ final class ClassFiles {
         }));
     }
 
-    /** Whether a script names a top-level class of the helper other than the main one. Those are not public. */
-    static boolean namesHelperExtras(Path jarOrFolder) {
+    /** The top-level classes of the helper that a script names, other than the main one. Those are not public. */
+    static List<String> namedHelperExtras(Path jarOrFolder) {
         return in(jarOrFolder).stream().flatMap(type -> StreamSupport.stream(type.constantPool().spliterator(), false))
-                .anyMatch(entry -> entry instanceof ClassEntry type && type.asInternalName().matches(HELPER + "\\w+")
-                        && HelperClasses.contains(type.asInternalName()));
+                .flatMap(entry -> entry instanceof ClassEntry type ? Stream.of(type.asInternalName()) : Stream.empty())
+                .filter(name -> name.matches(HELPER + "\\w+") && HelperClasses.contains(name)).distinct().toList();
     }
 
     /** The same class file with the access flag {@code public}. */

@@ -23,6 +23,9 @@ public final class InJvmEligibility {
     public static List<String> reasons(List<Path> classpath, JavaOptions options) {
         return KNOWN.computeIfAbsent(classpath.getFirst(), jar -> {
             List<String> reasons = new ArrayList<>(Purity.impureCalls(jar));
+            ClassFiles.namedHelperExtras(jar).stream()
+                    .filter(name -> Script.class.getClassLoader().getResource(name + ".class") == null)
+                    .forEach(name -> reasons.add(name + " is also a class of an earlier helper, which nodes share"));
             List<String> own = options.ofProcess();
             if (!own.isEmpty()) {
                 reasons.add("Only a process has the options " + String.join(" ", own));

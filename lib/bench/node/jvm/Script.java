@@ -41,7 +41,7 @@ public final class Script implements NodeFactory {
         this.options = options;
         ClassLoader bench = Script.class.getClassLoader();
         Path script = classpath.getFirst();
-        if (ClassFiles.hasHelperOf(bench, script) && !ClassFiles.namesHelperExtras(script)) {
+        if (ClassFiles.hasHelperOf(bench, script) && ClassFiles.namedHelperExtras(script).isEmpty()) {
             this.helper = bench;
             forgetEarlierScripts();
         } else {

@@ -48,6 +48,14 @@ class InJvmEligibilityTest {
         assertTrue(valid("--seeds", "1..2").contains("2 valid"));
     }
 
+    @Test
+    void aClassThatIsNamedLikeOneOfAnEarlierHelperIsNotShared() throws IOException {
+        Path classes = Files.createDirectory(folder.resolve("classes"));
+        Scripts.compile(List.of(Files.writeString(folder.resolve("Ids.java"),
+                "class MaelstromProtocol { static int n; } class Ids { int id = MaelstromProtocol.n++; }")), classes);
+        assertEquals(1, InJvmEligibility.reasons(List.of(classes), new JavaOptions(List.of())).size());
+    }
+
     private String valid(String... options) {
         Shell.Result run = MaelstromCommand.run(folder, Stream.concat(Stream.of("test", "-w", "unique-ids",
                 "--node-count", "2", "--time-limit", "2", "--engine", "sim", "--bin", "own.java"), Stream.of(options))
