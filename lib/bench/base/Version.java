@@ -3,8 +3,8 @@ package bench.base;
 /** The version of this project, and that of the files that it stores. */
 public final class Version {
 
-    /** Released before: 1 (commit 8bc5668), 2 (cb090b7), 3 (5dbeb80, c109773 and e90dc7ce) and 4 (da8498a1). */
-    public static final String PROJECT = "5";
+    /** {@code lib/docs/upgrading.md} has the commits of the earlier versions. */
+    public static final String PROJECT = "6";
 
     /** What files and lines of JSON name as their {@value #FIELD}. Without one, they are of the oldest shape. */
     public static final int FILES = 1;
