@@ -339,7 +339,7 @@ public final class Maelstrom {
                 }
                 RpcError error = isAnswer ? (RpcError) e : new RpcError(Code.CRASH, e.toString());
                 String text = error.getMessage();
-                log("[error-reply %s %d] A message of %1$s ends with error %2$d: %.1000s".formatted(
+                log("[error-reply %.20s %d] A message of %1$s ends with error %2$d: %.1000s".formatted(
                         request.src, error.number, text));
                 return JSON.createObjectNode().put("type", "error").put("code", error.number).put("text", text);
             }
@@ -705,6 +705,7 @@ public final class Maelstrom {
         private DepthLimit(JsonGenerator tree) { super(tree, false); }
         @Override public JsonGenerator writeStartArray(Object list, int size) { return deeper().writeStartArray(list); }
         @Override public JsonGenerator writeStartObject(Object value) { return deeper().writeStartObject(value); }
+        @Override public JsonGenerator writeStartObject(Object value, int size) { return writeStartObject(value); }
 
         private JsonGenerator deeper() {
             int depth = 0;

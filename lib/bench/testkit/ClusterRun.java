@@ -83,7 +83,8 @@ final class ClusterRun {
         new StoredRun(store.folder()).report(context.installation(), results,
                 Explanations.of(List.of(Finding.of(Code.FAILED_TEST).with("reason", failure))).and(mistakes.findings()),
                 store.recording(), mistakes.stories());
-        return mistakes.findings().ranked().stream().map(each -> text(each) + "\n").collect(Collectors.joining())
+        return mistakes.findings().ranked().stream().map(ClusterRun::text).filter(text -> !failure.contains(text))
+                .map(text -> text + "\n").collect(Collectors.joining())
                 + "Report: " + context.shown(store.folder().resolve("report.html"));
     }
 

@@ -3,6 +3,7 @@ package bench.cli.watch;
 import module java.base;
 import bench.base.Context;
 import bench.base.text.Printable;
+import bench.run.log.HelperLine;
 import bench.run.storage.Store;
 
 /** Prints the beginning of what the nodes of a run have printed, on about one screen. */
@@ -21,7 +22,7 @@ record NodeLogPrinter(Context context) {
             context.out().println(context.out().dim("The first lines of " + context.shown(log)));
             try (Stream<String> lines = Files.lines(log)) {
                 lines.limit(MAX_LINES / logs.size())
-                        .forEach(line -> context.out().println("  " + Printable.brief(line)));
+                        .forEach(line -> context.out().println("  " + Printable.brief(HelperLine.withoutCodes(line))));
             } catch (IOException | UncheckedIOException e) {
                 context.out().println("  It cannot be read: " + e.getMessage());
             }

@@ -58,6 +58,8 @@ public final class LoggedMistakes implements Journal {
     private final Map<String, List<String>> stacks = new HashMap<>();
     /** The errors that handlers did not catch, by the text that their clients get. */
     private final Map<String, HelperLine> uncaught = new LinkedHashMap<>();
+    /** The text of the last misuse at each line of the script. */
+    private final Map<String, String> misuses = new HashMap<>();
     private final List<DroppedReply> droppedReplies = new ArrayList<>();
     private long lineCount;
     /** The lines that are none of these mistakes. */
@@ -90,7 +92,8 @@ public final class LoggedMistakes implements Journal {
 
     private void read(long nanos, String node, String line) {
         Optional<HelperLine> ofHelper = HelperLine.parse(line);
-        Optional<String> exception = exceptions.computeIfAbsent(node, _ -> new LoggedExceptions()).next(line);
+        Optional<String> exception = exceptions.computeIfAbsent(node, _ -> new LoggedExceptions())
+                .next(ofHelper.map(HelperLine::sentence).orElse(line));
         StackTraces trace = traces.computeIfAbsent(node, _ -> new StackTraces());
         if (ofHelper.isPresent()) {
             read(nanos, node, ofHelper.get());
@@ -115,6 +118,7 @@ public final class LoggedMistakes implements Journal {
         } else if (line.place() == null) {
             rest.note(nanos, node, line.text(), false);
         } else if (line.code().equals("misuse")) {
+            misuses.put(line.place(), line.text());
             MatchResult text = parts(MISUSE, line);
             note(text.group("mistake"), Finding.of(Code.MISUSE).at(node, nanos).with("place", line.place())
                     .with("mistake", text.group("mistake")).with("advice", text.group("advice"))).add(line.place());
@@ -144,7 +148,7 @@ public final class LoggedMistakes implements Journal {
     private void noteFailure(long nanos, String node, HelperLine line) {
         MatchResult text = parts(FAILURE, line);
         String exception = text.group("exception");
-        if (keysOf(Code.MISUSE).anyMatch(exception::contains)) {
+        if (misuses.getOrDefault(line.place(), "").endsWith(exception.substring(exception.indexOf(' ') + 1))) {
             return; // the helper has thrown what it had logged
         }
         if (line.code().equals("uncaught-error") && uncaught.size() < MAX_UNCAUGHT) {
