@@ -10,7 +10,7 @@ import bench.engine.Engines;
 import bench.report.RunReport;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
-import bench.run.storage.Store;
+import bench.run.storage.OwnedRun;
 import bench.scenario.Scenario;
 import bench.search.RecordedRun;
 import bench.search.shrink.ShrinkResult;
@@ -113,7 +113,7 @@ public final class FailingRun {
 
     private void keep(Scenario scenario, Path file) throws IOException {
         Files.writeString(file, scenario.write());
-        Store.stamp(file.getParent());
+        OwnedRun.writeManifest(file.getParent());
         printer.stored(file, spec.bin());
     }
 }

@@ -34,7 +34,7 @@ public record RunRetention(Path store) {
     public void markPassed(Path run, String level) throws IOException {
         String mark = BEST + level;
         Files.writeString(run.resolve(mark), "");
-        List<Path> ranked = ownRuns().stream().map(OwnedRun::folder).filter(each -> Files.exists(each.resolve(mark)))
+        List<Path> ranked = ownRuns().stream().filter(each -> Files.exists(each.resolve(mark)))
                 .sorted(Comparator.comparing(RunRetention::metrics, BEST_FIRST)).toList();
         ranked.stream().skip(1).forEach(beaten -> FileTree.delete(beaten.resolve(mark)));
     }
@@ -43,18 +43,18 @@ public record RunRetention(Path store) {
     public void prune(Optional<Path> shown) {
         int count = 0;
         long totalBytes = 0;
-        for (OwnedRun run : ownRuns()) {
-            long bytes = FileTree.size(run.folder());
+        for (Path run : ownRuns()) {
+            long bytes = FileTree.size(run);
             count++;
             totalBytes += bytes;
             boolean isRecent = count == 1 || count <= MAX_RECENT_RUNS && totalBytes <= MAX_RECENT_BYTES;
-            if (isRecent || shown.equals(Optional.of(run.folder()))) {
+            if (isRecent || shown.equals(Optional.of(run))) {
                 continue;
             }
-            if (!isBest(run.folder())) {
-                run.delete();
+            if (!isBest(run)) {
+                OwnedRun.at(run).ifPresent(OwnedRun::delete);
             } else if (bytes > MAX_BEST_BYTES) {
-                run.deleteJournalAndLogs();
+                OwnedRun.at(run).ifPresent(OwnedRun::deleteJournalAndLogs);
             }
         }
     }
@@ -65,9 +65,9 @@ public record RunRetention(Path store) {
     }
 
     /** Newest first. */
-    private List<OwnedRun> ownRuns() {
+    private List<Path> ownRuns() {
         return StoredRun.allIn(store).stream().map(StoredRun::folder).filter(Store::isDisposable)
-                .flatMap(run -> OwnedRun.at(run).stream()).toList();
+                .filter(OwnedRun::isInPlace).toList();
     }
 
     private static Figures metrics(Path run) {

@@ -9,6 +9,7 @@ import bench.history.Journal;
 import bench.history.Recording;
 import bench.node.NodeDisks;
 import bench.run.result.RunResult;
+import bench.run.storage.OwnedRun;
 import bench.run.storage.RunLogs.LogLimit;
 import bench.run.storage.RunLogs.NodeLogs;
 import bench.run.storage.Store;
@@ -42,6 +43,11 @@ record EmbeddedRun(Context context, Engine engine, Request request) {
                 run.checked();
                 files.await();
             }
+        } catch (CancellationException e) {
+            if (store.trouble().isEmpty()) {
+                OwnedRun.writeManifest(store.folder());
+            }
+            throw e;
         }
         store.recording().failure().ifPresent(store::note);
         return run.storedIn(store);

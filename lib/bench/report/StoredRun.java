@@ -12,6 +12,7 @@ import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
 import bench.report.explain.Stories;
 import bench.report.html.Report;
+import bench.run.storage.OwnedRun;
 import bench.run.storage.Store;
 import bench.run.storage.Store.StoredCommand;
 
@@ -87,7 +88,7 @@ public record StoredRun(Path folder) {
         ExplanationFile.write(folder, findings);
         new Report(workload(), StoredCommand.read(folder), results, findings)
                 .write(bench.build(), folder, stories.run, recording);
-        Store.stamp(folder);
+        OwnedRun.writeManifest(folder);
     }
 
     /** Makes its {@code report.html} again. */

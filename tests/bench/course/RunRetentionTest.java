@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import module java.base;
 import bench.course.RunRetention;
 import bench.report.StoredRun;
+import bench.run.storage.OwnedRun;
 import bench.run.storage.Store;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,17 +37,21 @@ class RunRetentionTest {
         Path moved = ownRun(0);
         Path keep = Files.createDirectory(folder.resolve("store/keep"));
         Set<Path> kept = new HashSet<>(Set.of(Files.move(moved, keep.resolve(moved.getFileName()))));
-        for (String name : List.of("notes.txt", "node-logs/notes.txt")) {
+        for (String name : List.of("notes.txt", "node-logs/before-fix.log")) {
             Path run = ownRun(0);
             Files.writeString(run.resolve(name), "mine");
             kept.add(run);
         }
-        Path edited = ownRun(0);
-        Store.stamp(edited);
-        Files.setLastModifiedTime(Files.writeString(edited.resolve("shrunk.scenario"), "mine"),
-                FileTime.from(Instant.now().plusSeconds(60)));
-        kept.add(edited);
-        Store.stamp(ownRun(0));
+        for (String name : List.of("shrunk.scenario", "node-logs/n7.log")) {
+            Path edited = ownRun(0);
+            Files.writeString(edited.resolve("shrunk.scenario"), "ours");
+            OwnedRun.writeManifest(edited);
+            Files.setLastModifiedTime(Files.writeString(edited.resolve(name), "mine"), FileTime.fromMillis(0));
+            kept.add(edited);
+        }
+        Path restored = ownRun(0);
+        OwnedRun.writeManifest(restored);
+        Files.setLastModifiedTime(restored.resolve("journal.jsonl"), FileTime.from(Instant.now().plusSeconds(60)));
         for (int i = 0; i < 5; i++) {
             kept.add(ownRun(0));
         }

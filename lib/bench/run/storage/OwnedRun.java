@@ -10,8 +10,8 @@ import bench.workload.Workloads;
  */
 public final class OwnedRun {
 
-    /** Says where the bench wrote a run, and by its time when it last did. Unfinished and older runs have none. */
-    static final String STAMP = ".written";
+    /** Has the run's place, and then the checksum and name of each file. Killed and older runs have none. */
+    private static final String MANIFEST = ".written";
 
     /** The folders beside those of the workloads: for the test kit, and for scenarios that name no workload. */
     private static final Set<String> OTHER_GROUPS = Set.of("junit", "own");
@@ -27,7 +27,7 @@ public final class OwnedRun {
             "consume-counts.edn");
 
     /** What later commands of the bench write, too. */
-    private static final PathMatcher REWRITTEN = glob("report.html", ".best-of-*", ".disposable-*", STAMP);
+    private static final PathMatcher REWRITTEN = glob("report.html", ".best-of-*", ".disposable-*", MANIFEST);
 
     private final Path folder;
     /** Each folder comes after its files. */
@@ -42,15 +42,47 @@ public final class OwnedRun {
         return FileSystems.getDefault().getPathMatcher("glob:{" + String.join(",", patterns) + "}");
     }
 
-    static String placeOf(Path folder) {
+    private static String placeOf(Path folder) {
         return folder.getParent().getFileName() + "/" + folder.getFileName();
+    }
+
+    /** Records what the bench has written into a run's folder. Later changes are the user's. */
+    public static void writeManifest(Path folder) throws IOException {
+        List<String> lines = new ArrayList<>(List.of(placeOf(folder)));
+        for (Path file : filesIn(folder)) {
+            if (WRITTEN.matches(folder.relativize(file))) {
+                lines.add(entry(folder, file));
+            }
+        }
+        Files.write(folder.resolve(MANIFEST), lines);
+    }
+
+    private static String entry(Path folder, Path file) throws IOException {
+        CRC32 checksum = new CRC32();
+        if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(file)) {
+            try (InputStream in = Files.newInputStream(file)) {
+                byte[] buffer = new byte[1 << 16];
+                for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                    checksum.update(buffer, 0, count);
+                }
+            }
+        }
+        return "%08x %s".formatted(checksum.getValue(), folder.relativize(file));
+    }
+
+    private static List<Path> filesIn(Path folder) throws IOException {
+        try (Stream<Path> walk = Files.walk(folder)) {
+            return walk.toList().reversed();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
     }
 
     /** Whether a run has the place and the name that the bench gave it. */
     public static boolean isInPlace(Path folder) {
         try {
-            return Files.readString(folder.resolve(STAMP)).equals(placeOf(folder));
-        } catch (IOException noStamp) {
+            return Files.readAllLines(folder.resolve(MANIFEST)).contains(placeOf(folder));
+        } catch (IOException noManifest) {
             String group = folder.getParent().getFileName().toString();
             return FOLDER_NAME.matcher(folder.getFileName().toString()).matches()
                     && (Workloads.names().contains(group) || OTHER_GROUPS.contains(group));
@@ -62,25 +94,31 @@ public final class OwnedRun {
         if (!isInPlace(folder)) {
             return Optional.empty();
         }
-        try (Stream<Path> walk = Files.walk(folder)) {
-            List<Path> files = walk.toList().reversed();
+        try {
+            Set<String> manifest = Files.exists(folder.resolve(MANIFEST))
+                    ? Set.copyOf(Files.readAllLines(folder.resolve(MANIFEST))) : Set.of();
+            List<Path> files = filesIn(folder);
             for (Path file : files) {
-                if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS) && !isUnchanged(folder, file)) {
+                if (!isUnchanged(folder, file, manifest)) {
                     return Optional.empty();
                 }
             }
             return Optional.of(new OwnedRun(folder, files));
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException e) {
             return Optional.empty();
         }
     }
 
-    private static boolean isUnchanged(Path folder, Path file) throws IOException {
+    /** Without a manifest, only the name of a file can tell. */
+    private static boolean isUnchanged(Path folder, Path file, Set<String> manifest) throws IOException {
         Path name = folder.relativize(file);
-        Path stamp = folder.resolve(STAMP);
-        boolean isNewer = Files.exists(stamp) && Files.getLastModifiedTime(file, LinkOption.NOFOLLOW_LINKS)
-                .compareTo(Files.getLastModifiedTime(stamp)) > 0;
-        return REWRITTEN.matches(name) || WRITTEN.matches(name) && !isNewer;
+        if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS) || REWRITTEN.matches(name)) {
+            return true;
+        } else if (!manifest.isEmpty()) {
+            return manifest.contains(entry(folder, file));
+        }
+        return WRITTEN.matches(name)
+                && (!name.startsWith("node-logs") || name.getFileName().toString().matches("n\\d+\\.log"));
     }
 
     public Path folder() {

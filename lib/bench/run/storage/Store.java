@@ -122,11 +122,6 @@ public final class Store {
         return Files.exists(run.resolve(DISPOSABLE + run.getFileName()));
     }
 
-    /** Records that the bench has finished writing into a run's folder. Later changes are the user's. */
-    public static void stamp(Path run) throws IOException {
-        Files.writeString(run.resolve(OwnedRun.STAMP), OwnedRun.placeOf(run));
-    }
-
     public Path folder() {
         return folder;
     }
