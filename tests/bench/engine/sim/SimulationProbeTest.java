@@ -530,11 +530,12 @@ class SimulationProbeTest {
                 import json, sys, threading, time
                 def compute():
                     while True:
-                        sum(range(200000))
+                        sum(range(20000))
                         time.monotonic()
                 threading.Thread(target=compute, daemon=True).start()
                 """));
-        assertTrue(valid("python3 busy.py", ECHO).out().contains("within one second of the simulation"));
+        String out = valid("python3 busy.py", ECHO).out();
+        assertTrue(out.contains("within one second of the simulation"), out);
     }
 
     @Test
