@@ -1,7 +1,7 @@
 import module java.base;
-import bench.base.ActivityListener;
 import bench.base.Context;
 import bench.base.term.TerminalStream;
+import bench.cli.print.ActivityPrinter;
 import bench.program.Builder;
 import bench.program.Cache;
 
@@ -71,7 +71,7 @@ final class Contexts {
     }
 
     static Cache cache(Path folder) {
-        return Cache.at(folder, ActivityListener.NONE);
+        return Cache.at(folder, new ActivityPrinter(pipe(System.err)));
     }
 
     /** A builder with a cache of its own. */

@@ -49,7 +49,6 @@ record EmbeddedRun(Context context, Engine engine, Request request) {
             }
             throw e;
         }
-        store.recording().failure().ifPresent(store::note);
         return run.storedIn(store);
     }
 }

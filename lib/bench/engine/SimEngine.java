@@ -93,7 +93,7 @@ public record SimEngine(SimulationProbe programs, ScriptCache scripts) implement
                 jvm.whyNoProcesses().ifPresent(why -> found.add(
                         Finding.of(Code.SHARED_JVM).with("reason", why).with("obstacles", obstacles(request))));
                 List<String> ignored = new JavaOptions(jvm.build().options()).ignored();
-                if (!ignored.isEmpty()) {
+                if (!ignored.isEmpty() && found.isEmpty()) {
                     found.add(Finding.of(Code.IGNORED_OPTIONS).with("options", String.join(" ", ignored)));
                 }
             }

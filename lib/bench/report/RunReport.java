@@ -102,13 +102,14 @@ public record RunReport(RunResult run, Stories stories, Explanations findings) {
             return this;
         }
         Store store = run.store().orElseThrow();
+        store.recording().failure().ifPresent(store::note);
         if (run.upstream().isPresent()) {
             new StoredRun(folder()).warn(results().get(WARNING, String.class).orElse(""));
         } else if (run.failure().isEmpty()) {
             store.writeResults(results(), closingLine(run.ending()));
         }
         return with(findings.and(Explanations.of(Stream.concat(
-                store.recording().failure().map(e -> Finding.of(Code.INCOMPLETE_JOURNAL).with("error", e)).stream(),
+                store.recording().failure().map(_ -> Finding.of(Code.INCOMPLETE_JOURNAL)).stream(),
                 store.trouble().map(RunReport::notStored).stream()).toList())));
     }
 

@@ -119,19 +119,19 @@ class InterruptTest {
             terminal.type("JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=" + temporary + " ./maelstrom scorecard --engine live "
                     + Shell.home());
             terminal.await("avail.");
-            while (batchFolders(temporary).isEmpty()) {
+            while (ownFiles(temporary).isEmpty()) {
                 Thread.sleep(20);
             }
             terminal.press("C-c");
             terminal.type("echo ended with $?");
             terminal.await("ended with 130");
-            assertEquals(List.of(), batchFolders(temporary));
+            assertEquals(List.of(), ownFiles(temporary));
         }
     }
 
-    private static List<Path> batchFolders(Path folder) throws IOException {
+    private static List<Path> ownFiles(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.getFileName().toString().matches("gossip-glomers.{36}")).toList();
+            return files.filter(file -> file.getFileName().toString().matches("(gossip-glomers|maelstrom-).{36}")).toList();
         }
     }
 

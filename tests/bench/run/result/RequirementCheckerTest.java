@@ -7,6 +7,7 @@ import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.course.Catalogue;
+import bench.finding.Finding;
 import bench.run.TestOptions;
 import bench.run.result.FaultCoverage;
 import bench.run.result.Reason;
@@ -244,14 +245,14 @@ class RequirementCheckerTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            --node-count 1 --nemesis partition, no partition separated the nodes
-            --node-count 1 --rate 0,            clients sent no request
+            --node-count 1 --nemesis partition, no-partition
+            --node-count 1 --rate 0,            no-requests
             --node-count 5 --nemesis partition,
             """)
     void aRunMayLeaveItsFaultUntested(String more, String gap) {
         String options = "-w echo " + more;
         Scripts.Run run = FakeNode.run(options, () -> new LazyCluster("echo", Habit.NONE));
         assertEquals(Optional.ofNullable(gap), FaultCoverage.gap(Scripts.parse(List.of(options.split(" ")), 1),
-                run.outcome().history(), run.verdicts()));
+                run.outcome().history(), run.verdicts()).map(Finding::code));
     }
 }
