@@ -21,6 +21,7 @@ public final class Children {
 
     /** The mark of each child that has been neither killed nor awaited. */
     private static final Map<Process, String> MARKS = new ConcurrentHashMap<>();
+    private static final Set<Process> WORKERS = ConcurrentHashMap.newKeySet();
     private static final Lock STARTS = new ReentrantLock();
 
     private static volatile boolean ending;
@@ -37,10 +38,17 @@ public final class Children {
         STARTS.lock(); // and never unlocks it: from now on, none starts
         List<Process> running = List.copyOf(MARKS.keySet());
         if (!running.isEmpty()) {
+            List<Process> workers = running.stream().filter(WORKERS::contains).toList();
+            workers.forEach(worker -> worker.toHandle().destroy());
+            awaitBriefly(workers);
             kill(running, BENCH);
-            CompletableFuture.allOf(running.stream().map(Process::onExit).toArray(CompletableFuture[]::new))
-                    .completeOnTimeout(null, FAREWELL.toMillis(), TimeUnit.MILLISECONDS).join();
+            awaitBriefly(running);
         }
+    }
+
+    private static void awaitBriefly(List<Process> processes) {
+        CompletableFuture.allOf(processes.stream().map(Process::onExit).toArray(CompletableFuture[]::new))
+                .completeOnTimeout(null, FAREWELL.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 
     /** A shutdown hook that runs only when all children are dead, and no new one can start. */
@@ -71,6 +79,14 @@ public final class Children {
         } finally {
             STARTS.unlock();
         }
+    }
+
+    /** Starts another process of the bench. Before it is killed with this one, it gets time to delete its files. */
+    static Process startWorker(ProcessBuilder builder) throws IOException {
+        Process process = start(builder);
+        WORKERS.add(process);
+        process.onExit().thenAccept(WORKERS::remove);
+        return process;
     }
 
     /** Starts the exception: a process that may outlive the bench. It holds none of our streams open. */

@@ -6,7 +6,7 @@ import module java.base;
 public interface CommandLauncher {
 
     /** Each command is a process, so a node that ends its JVM or never returns does no harm to the others. */
-    CommandLauncher PROCESSES = Children::start;
+    CommandLauncher PROCESSES = Children::startWorker;
 
     Process start(ProcessBuilder command) throws IOException;
 }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.check.Status;
 import bench.cli.print.SoakTable;
-import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Tally;
@@ -16,7 +15,6 @@ class SoakTableTest {
     @Test
     void aRunWithoutAVerdictIsNoViolationAndSaysWhy() {
         String options = "-w kafka --node-count 1 --time-limit 1 --rate 100 --without poll";
-        TestOptions test = Scripts.parse(List.of(options.split(" ")), 1);
         Scripts.Run run = FakeNode.run(options, FakeNode.answering("{'type': 'send_ok', 'offset': 2000000000000}"));
         String line = Tally.of(1, run.outcome().asVariant()).toLine();
         assertTrue(line.contains("\"reason\":\"unknown: unknown\""), "earlier releases read this: " + line);
