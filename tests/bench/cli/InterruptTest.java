@@ -131,7 +131,8 @@ class InterruptTest {
 
     private static List<Path> ownFiles(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.getFileName().toString().matches("(gossip-glomers|maelstrom-).{36}")).toList();
+            return files.filter(file -> file.getFileName().toString().matches("(gossip-glomers|maelstrom-).{36}"))
+                    .toList();
         }
     }
 
