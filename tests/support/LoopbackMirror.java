@@ -46,6 +46,7 @@ final class LoopbackMirror implements Closeable {
             Path file = repository.resolve(path);
             reply(exchange, isEmpty || Files.notExists(file) ? null : Files.readAllBytes(file));
         });
+        mirror.setExecutor(threads);
         mirror.start();
         releases.createContext("/", exchange -> reply(exchange, release));
         releases.start();
@@ -95,7 +96,11 @@ final class LoopbackMirror implements Closeable {
             }
             tunnelPorts.add(server.getLocalPort());
             out.write("HTTP/1.0 200 OK\r\n\r\n".getBytes());
-            threads.submit(() -> server.getInputStream().transferTo(out));
+            threads.submit(() -> {
+                try (client) { // so that the client does not reuse a connection that the mirror has closed
+                    return server.getInputStream().transferTo(out);
+                }
+            });
             client.getInputStream().transferTo(server.getOutputStream());
             return null;
         }
