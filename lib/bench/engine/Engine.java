@@ -95,6 +95,11 @@ public interface Engine {
                     Stream.concat(flags.stream(), more.stream()).collect(Collectors.toUnmodifiableSet()));
         }
 
+        /** Whether somebody wants to see events of the journal as they happen. */
+        public boolean isLogged() {
+            return has(RunFlag.LOG_STDERR) || has(RunFlag.LOG_NET_SEND) || has(RunFlag.LOG_NET_RECV);
+        }
+
         public boolean has(RunFlag flag) {
             return flags.contains(flag);
         }

@@ -53,11 +53,20 @@ public final class ReportOnFailure
         Optional<ClusterRun> run = Optional.ofNullable(LAST_USED.get().getAndSet(null));
         Optional<Throwable> failure = test.getExecutionException().filter(e -> !(e instanceof TestAbortedException));
         if (run.isPresent() && failure.isPresent()) {
-            String reason = Objects.requireNonNullElse(failure.get().getMessage(), failure.get().toString());
-            failure.get().addSuppressed(new Details(run.get().report(test.getDisplayName() + " failed: " + reason)));
-        } else if (test.getExecutionException().isEmpty()) {
-            run.ifPresent(ClusterRun::checkNodes); // in case the test has not closed it
+            addReport(test, run.get(), failure.get());
+        } else if (run.isPresent() && test.getExecutionException().isEmpty()) {
+            try {
+                run.get().checkNodes(); // in case the test has not closed it
+            } catch (AssertionError e) {
+                addReport(test, run.get(), e);
+                throw e;
+            }
         }
+    }
+
+    private static void addReport(ExtensionContext test, ClusterRun run, Throwable failure) throws IOException {
+        String reason = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        failure.addSuppressed(new Details(run.report(test.getDisplayName() + " failed: " + reason)));
     }
 
     @Override

@@ -15,7 +15,7 @@ public sealed interface TestEvent {
 
     record RunEnded(RunReport report) implements TestEvent { }
 
-    /** An event of an official run's journal. */
+    /** An event of an official run's journal, if the test has a flag that logs them. */
     record Recorded(long nanos, Event event) implements TestEvent { }
 
     record UpstreamOutput(byte[] bytes, boolean isError) implements TestEvent { }

@@ -104,11 +104,14 @@ public final class TestRuns {
     }
 
     private RunResult run(Engine engine, Request request, Journal also) throws IOException, InterruptedException {
+        boolean isLogged = request.isLogged();
         RunResult run = engine.run(request, context.absoluteFolder(), new Engine.Observer() {
             @Override
             public void record(long nanos, Event event) {
                 also.record(nanos, event);
-                listener.on(new TestEvent.Recorded(nanos, event));
+                if (isLogged) {
+                    listener.on(new TestEvent.Recorded(nanos, event));
+                }
             }
 
             @Override

@@ -74,6 +74,11 @@ public final class TestPrinter implements TestListener {
         return result;
     }
 
+    /** The test that was printed, with its node as it was built then. */
+    public Prepared test() {
+        return test;
+    }
+
     /**
      * Says how to learn more about a failure of the official run. A search has shrunk its own.
      *
@@ -126,7 +131,7 @@ public final class TestPrinter implements TestListener {
         test = built;
         hasOfficialRun = false;
         Request request = built.request();
-        if (Stream.of(RunFlag.LOG_STDERR, RunFlag.LOG_NET_SEND, RunFlag.LOG_NET_RECV).anyMatch(request::has)) {
+        if (request.isLogged()) {
             journal = new JournalPrinter(out, request.has(RunFlag.LOG_STDERR), request.has(RunFlag.LOG_NET_SEND),
                     request.has(RunFlag.LOG_NET_RECV));
         }

@@ -9,15 +9,14 @@ import bench.base.shell.Arguments;
 import bench.check.Status;
 import bench.cli.DebugLauncher;
 import bench.cli.FailingRun;
+import bench.cli.PrintedTest;
 import bench.cli.RootCommand;
 import bench.cli.Subcommand;
 import bench.cli.course.Levels;
 import bench.cli.options.HuntOptions;
 import bench.cli.options.Validation;
-import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.FindingPrinter;
 import bench.cli.print.Summary;
-import bench.cli.print.TestPrinter;
 import bench.cli.watch.RerunSession;
 import bench.cli.watch.WatchRunner;
 import bench.engine.EngineKind;
@@ -138,19 +137,8 @@ final class TestInvocation {
     }
 
     private TestResult runOne(TestSpec spec, String preface) throws IOException, InterruptedException {
-        Optional<String> expected = expectedVerdict();
-        TestPrinter printer = new TestPrinter(context, preface);
-        TestResult result = printer.print(service, spec);
-        publish(spec, result); // before shrinking, which somebody may not wait for
-        expected.ifPresent(verdict ->
-                new CounterexamplePrinter(context).expectation(verdict, result.run().orElseThrow().reason()));
-        if (spec.shrinkTime().isPresent() && !result.isValid()) {
-            new FailingRun(cli.engines, service.prepare(spec.withOptions(result.run().orElseThrow().test())))
-                    .shrink(result.store().orElseThrow());
-        } else {
-            printer.printNextStep(result, whyCommand());
-        }
-        return result;
+        return new PrintedTest(service, spec, whyCommand(), expectedVerdict())
+                .run(preface, result -> publish(spec, result));
     }
 
     /** Must be read before the run: the scenario may be in store/latest, which is another folder afterwards. */

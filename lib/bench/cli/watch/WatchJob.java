@@ -3,9 +3,7 @@ package bench.cli.watch;
 import module java.base;
 import bench.base.Context;
 import bench.base.shell.Arguments;
-import bench.cli.FailingRun;
-import bench.cli.print.CounterexamplePrinter;
-import bench.cli.print.TestPrinter;
+import bench.cli.PrintedTest;
 import bench.search.pool.PortableOptions;
 import bench.search.pool.WorkerMessage;
 import bench.verify.TestListener;
@@ -31,15 +29,6 @@ public record WatchJob(TestSpec spec, PortableOptions options, Optional<List<Str
         if (why.isEmpty()) {
             return service.run(test, TestListener.NONE);
         }
-        TestPrinter printer = new TestPrinter(context, "");
-        TestResult result = printer.print(service, test);
-        expected.ifPresent(verdict ->
-                new CounterexamplePrinter(context).expectation(verdict, result.run().orElseThrow().reason()));
-        if (test.shrinkTime().isPresent() && !result.isValid()) {
-            new FailingRun(service.engines(), service.prepare(test)).shrink(result.store().orElseThrow());
-        } else {
-            printer.printNextStep(result, new Arguments(why.get()));
-        }
-        return result;
+        return new PrintedTest(service, test, new Arguments(why.get()), expected).run("", _ -> { });
     }
 }

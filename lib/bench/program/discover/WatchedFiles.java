@@ -2,6 +2,7 @@ package bench.program.discover;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.io.FileTree;
 import bench.program.Program;
 import bench.program.java.Sources;
 
@@ -63,7 +64,7 @@ public final class WatchedFiles {
 
     /** What a node writes, such as its state, is no source: a run would never end. */
     private static Stream<Path> in(Path folder, int depth) {
-        return Stream.ofNullable(folder.toFile().listFiles()).flatMap(Stream::of).map(File::toPath).sorted()
+        return FileTree.children(folder).sorted()
                 .flatMap(file -> {
                     String name = file.getFileName().toString();
                     if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {

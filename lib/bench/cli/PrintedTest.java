@@ -1,0 +1,41 @@
+package bench.cli;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.shell.Arguments;
+import bench.cli.print.CounterexamplePrinter;
+import bench.cli.print.TestPrinter;
+import bench.verify.TestResult;
+import bench.verify.TestService;
+import bench.verify.TestSpec;
+
+/**
+ * Runs one test on the console, up to the shrunk scenario or the next step.
+ *
+ * @param why      the command that explains a run of this test, without a seed
+ * @param expected the verdict that its scenario expects
+ */
+public record PrintedTest(TestService service, TestSpec spec, Arguments why, Optional<String> expected) {
+
+    /** Gets the result before shrinking, which somebody may not wait for. */
+    public interface Publisher {
+        void publish(TestResult result) throws IOException;
+    }
+
+    /** @param preface is printed once the node is built */
+    public TestResult run(String preface, Publisher publisher) throws IOException, InterruptedException {
+        Context context = service.engines().context();
+        TestPrinter printer = new TestPrinter(context, preface);
+        TestResult result = printer.print(service, spec);
+        publisher.publish(result);
+        expected.ifPresent(verdict ->
+                new CounterexamplePrinter(context).expectation(verdict, result.run().orElseThrow().reason()));
+        if (spec.shrinkTime().isPresent() && !result.isValid()) {
+            new FailingRun(service.engines(), printer.test().withOptions(result.run().orElseThrow().test()))
+                    .shrink(result.store().orElseThrow());
+        } else {
+            printer.printNextStep(result, why);
+        }
+        return result;
+    }
+}
