@@ -32,7 +32,7 @@ class LayersTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             base     |
-            finding  |
+            finding  | base
             history  | base
             net      | finding, history
             check    | base, history
@@ -91,7 +91,7 @@ class LayersTest {
                         resideInAnyPackage("bench.base.term..", "bench.cli..").or(assignableTo(PrintStream.class))
                                 .or(assignableTo(IO.class)).or(simpleNameEndingWith("Printer")))
                 .orShould().callMethod(Context.class, "out").orShould().callMethod(Context.class, "err")
-                .orShould().callMethod(Context.class, "printingTo", OutputStream.class).check(CLASSES);
+                .check(CLASSES);
     }
 
     /** NodeConsole is the exception, because it gives each script in this JVM a {@code System.out} of its own. */

@@ -45,6 +45,11 @@ final class Contexts {
                 installation(home), 1, Context.NodeLimits.DEFAULT);
     }
 
+    static Context printingTo(OutputStream out, Context base) {
+        return new Context(base.folder(), base.environment(), base.in(), pipe(out), base.err(), base.installation(),
+                base.processors(), base.limits());
+    }
+
     /** The context of a command that is typed in this shell. */
     static Context of(Shell shell, OutputStream out, OutputStream err, int processors, Context.NodeLimits limits) {
         return of(shell, InputStream.nullInputStream(), out, err, processors, limits);

@@ -86,12 +86,6 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
         return new Context(folder, more, in, out, err, installation, processors, limits, activities);
     }
 
-    /** The same context with another stdout. */
-    public Context printingTo(OutputStream other) {
-        return new Context(folder, environment, in, out.redirectedTo(other), err, installation, processors, limits,
-                activities);
-    }
-
     public Context with(ActivityListener listener) {
         return new Context(folder, environment, in, out, err, installation, processors, limits, listener);
     }

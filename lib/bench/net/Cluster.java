@@ -3,6 +3,8 @@ package bench.net;
 import module java.base;
 import bench.finding.Code;
 import bench.finding.Finding;
+import bench.finding.Mistake;
+import bench.finding.Mistake.Type;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.net.Node.Load;
@@ -18,7 +20,7 @@ public final class Cluster {
     private final Node.Launcher launcher;
     private final Journal journal;
     private final Consumer<Finding> warnings;
-    private final BiConsumer<String, String> overloads;
+    private final BiConsumer<String, Mistake> overloads;
     private final Map<String, Node> nodes = new LinkedHashMap<>();
     private final Set<String> deaf = new LinkedHashSet<>();
     private final Map<String, Long> upSince = new LinkedHashMap<>();
@@ -30,7 +32,7 @@ public final class Cluster {
      * is, and messages sent then are lost.
      */
     public Cluster(EventLoop loop, Network network, Node.Launcher launcher, Journal journal,
-                   Consumer<Finding> warnings, BiConsumer<String, String> overloads) {
+                   Consumer<Finding> warnings, BiConsumer<String, Mistake> overloads) {
         this.loop = loop;
         this.network = network;
         this.launcher = launcher;
@@ -118,9 +120,9 @@ public final class Cluster {
     }
 
     /** The nodes that ended by themselves, and how they ended. */
-    public Map<String, String> crashes() {
-        Map<String, String> crashes = new LinkedHashMap<>();
-        nodes.forEach((id, node) -> node.exit().ifPresent(exit -> crashes.put(id, exit.describe())));
+    public Map<String, Mistake> crashes() {
+        Map<String, Mistake> crashes = new LinkedHashMap<>();
+        nodes.forEach((id, node) -> node.exit().ifPresent(exit -> crashes.put(id, Type.EXITED.with(exit))));
         return crashes;
     }
 
@@ -130,13 +132,13 @@ public final class Cluster {
 
     private void hear(String id, StdoutLine line) {
         lastSpoke.put(id, loop.now());
-        String mistake = line.mistake() != null ? line.mistake() : send(line);
+        Mistake mistake = line.mistake() != null ? line.mistake() : send(line);
         if (mistake != null) {
             deaf.add(id);
             if (nodes.containsKey(id)) { // otherwise it printed before its launch returned
                 nodes.get(id).ignore();
             }
-            note(id, Event.State.DEAF, mistake);
+            note(id, Event.State.DEAF, mistake.toString());
             Finding finding = Finding.of(Code.DEAF_NODE).at(id, loop.now()).with("mistake", mistake)
                     .with("line", abbreviate(line.text()));
             warnings.accept(line.mistake() != null ? finding
@@ -145,25 +147,19 @@ public final class Cluster {
     }
 
     /** Sends a message; returns null, or the reason why it cannot be sent. */
-    private String send(StdoutLine line) {
+    private Mistake send(StdoutLine line) {
         String src = network.canonical(line.src());
         String dest = network.canonical(line.dest());
         if (src == null) {
-            return "it sent a message in the name of '" + line.src() + "', which does not exist";
+            return Type.UNKNOWN_SRC.with(line.src());
         }
         if (dest == null) {
-            return network.whyDeparted(line.dest(), line.body().json())
-                    .map(why -> "it sent a message to '" + line.dest() + "', " + why).orElse(toNobody(line.dest()));
+            return network.whyDeparted(line.dest(), line.body().json()).orElse(Type.UNKNOWN_DEST).with(line.dest());
         }
         if (!overload.isCausedBy(line)) {
             network.send(src, dest, line.body());
         }
         return null;
-    }
-
-    /** Why a node is deaf that has written to a name which the network never had. */
-    public static String toNobody(String dest) {
-        return "it sent a message to '" + dest + "', which does not exist";
     }
 
     private static String abbreviate(String line) {
@@ -194,9 +190,7 @@ public final class Cluster {
                 keptCharacters += line.text().length();
             }
             if (keptCharacters > MOST_KEPT_CHARACTERS) {
-                overloads.accept(line.src(), ("has sent a message that no longer fits in memory: clients and services "
-                        + "have been sent %,d MB (a lower --rate or --time-limit makes it less)")
-                        .formatted(keptCharacters / MEGA));
+                overloads.accept(line.src(), Type.TOO_MUCH_KEPT.with(keptCharacters / MEGA));
             }
             return keptCharacters > MOST_KEPT_CHARACTERS;
         }
@@ -216,14 +210,11 @@ public final class Cluster {
             String busiest = mostOf(inFlight().map(this::sender).distinct(), this::sentBy);
             boolean isSilent = loop.now() - lastSpoke.getOrDefault(slowest, 0L) > SILENCE_NANOS;
             if (isSilent && unread > MOST_OF_ALL * load().messages() && !slowest.equals(busiest)) {
-                overloads.accept(slowest, "has %,d messages waiting that it does not read".formatted(unread));
+                overloads.accept(slowest, Type.UNREAD_MESSAGES.with(unread));
                 return;
             }
-            String again = " in flight: does it forward messages that it has already forwarded, or ";
-            overloads.accept(busiest, load().areMany()
-                    ? "has %,d messages".formatted(sentBy(busiest)) + again + "repeat them before an answer can come?"
-                    : "has %,d MB of messages".formatted(load().characters() / MEGA) + again
-                            + "add to a list what the list has already?");
+            overloads.accept(busiest, load().areMany() ? Type.MANY_IN_FLIGHT.with(sentBy(busiest))
+                    : Type.MUCH_IN_FLIGHT.with(load().characters() / MEGA));
         }
 
         private static String mostOf(Stream<String> ids, ToLongFunction<String> measure) {

@@ -26,7 +26,8 @@ public record Exit(long nanos, int status, boolean hasSpoken, Optional<String> c
                         .formatted(hasSpoken ? "after" : "without");
     }
 
-    public String describe() {
+    @Override
+    public String toString() {
         return how() + cause.map(": "::concat).orElse("");
     }
 }

@@ -1,6 +1,7 @@
 package bench.net;
 
 import module java.base;
+import bench.finding.Mistake;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Partition;
@@ -26,7 +27,7 @@ public final class Network {
     private final Journal journal;
     private final Map<String, Inbox> inboxes = new LinkedHashMap<>();
     private final Map<String, Set<String>> cuts = new LinkedHashMap<>();
-    private final Map<String, Function<ObjectNode, String>> departed = new LinkedHashMap<>();
+    private final Map<String, Function<ObjectNode, Mistake.Type>> departed = new LinkedHashMap<>();
     /** When the last late message of a link arrives. */
     private final Map<String, Long> lastLate = new HashMap<>();
     private Stats stats = Stats.NONE;
@@ -53,13 +54,13 @@ public final class Network {
     }
 
     /** Removes this id. Given the body of a later message to it, {@code why} says why nobody receives that. */
-    public void remove(String id, Function<ObjectNode, String> why) {
+    public void remove(String id, Function<ObjectNode, Mistake.Type> why) {
         Optional.ofNullable(inboxes.remove(id)).ifPresent(Inbox::abandon);
         departed.put(id, why);
     }
 
     /** Why nobody receives this body at an id that was removed; empty if the network never had it. */
-    Optional<String> whyDeparted(String id, ObjectNode body) {
+    Optional<Mistake.Type> whyDeparted(String id, ObjectNode body) {
         return Optional.ofNullable(departed.get(id)).map(why -> why.apply(body));
     }
 

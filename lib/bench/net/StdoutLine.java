@@ -1,6 +1,8 @@
 package bench.net;
 
 import module java.base;
+import bench.finding.Mistake;
+import bench.finding.Mistake.Type;
 import bench.history.format.PlainJsonReader;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -15,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A line that a node printed on stdout, as Maelstrom reads it: a message, after which something may go on that is not
  * read, or a mistake that makes the node deaf.
  */
-public record StdoutLine(String text, String src, String dest, Body body, boolean goesOn, String mistake) {
+public record StdoutLine(String text, String src, String dest, Body body, boolean goesOn, Mistake mistake) {
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS) // Maelstrom reads the first value of a line,
@@ -24,15 +26,14 @@ public record StdoutLine(String text, String src, String dest, Body body, boolea
     private static final Set<String> FIELDS = Set.of("id", "src", "dest", "body");
 
     /** A line that is wrong for a reason other than its text. */
-    public static StdoutLine wrong(String text, String mistake) {
+    public static StdoutLine wrong(String text, Mistake mistake) {
         return new StdoutLine(text, null, null, null, false, mistake);
     }
 
     /** Parses a line. It needs no state, so any thread can call it. */
     public static StdoutLine parse(String text) {
         if (text.isBlank()) {
-            return wrong(text, "it printed an empty line on stdout, where each line must be a message "
-                    + "(do two threads print at once?)");
+            return wrong(text, Type.EMPTY_LINE.with());
         }
         PlainJsonReader.Envelope plain = PlainJsonReader.readEnvelope(text).orElse(null);
         if (plain != null && plain.body() != null) {
@@ -42,22 +43,22 @@ public record StdoutLine(String text, String src, String dest, Body body, boolea
             JsonNode json = JSON.readTree(parser);
             return parse(text, json, null, goesOn(parser));
         } catch (UnexpectedEndOfInputException e) {
-            return wrong(text, "it printed the start of a message on stdout without its end (a message is one line)");
+            return wrong(text, Type.UNFINISHED_JSON.with());
         } catch (JacksonException e) {
-            return wrong(text, "it printed a line on stdout that is not JSON (" + misfit(text, e) + ")");
+            return wrong(text, misfit(text, e));
         }
     }
 
-    private static String misfit(String text, JacksonException error) {
+    private static Mistake misfit(String text, JacksonException error) {
         if (text.startsWith("\uFEFF{")) {
-            return "which begins without a byte-order mark";
+            return Type.BYTE_ORDER_MARK.with();
         } else if (!text.startsWith("{")) {
-            return "diagnostics belong on stderr";
+            return Type.LOG_ON_STDOUT.with();
         } else if (text.startsWith("{'")) {
-            return "which has double quotes";
+            return Type.SINGLE_QUOTES.with();
         }
-        return text.indexOf("\"src\"") < text.lastIndexOf("\"src\"") ? "do two threads print at once?"
-                : "from its character " + error.getLocation().getColumnNr() + " on";
+        return text.indexOf("\"src\"") < text.lastIndexOf("\"src\"") ? Type.MIXED_LINES.with()
+                : Type.BAD_CHARACTER.with(error.getLocation().getColumnNr());
     }
 
     private static boolean goesOn(JsonParser parser) {
@@ -76,28 +77,26 @@ public record StdoutLine(String text, String src, String dest, Body body, boolea
             return new StdoutLine(text, src.stringValue(), dest.stringValue(), plainBody, goesOn, null);
         }
         if (!json.isObject()) {
-            return wrong(text, "it printed JSON on stdout that is not a message (an object with src, dest and body)");
+            return wrong(text, Type.NOT_A_MESSAGE.with());
         }
         for (String field : json.propertyNames()) {
             if (!FIELDS.contains(field)) {
-                return wrong(text, "it sent a message with the field '" + field
-                        + "'; only src, dest and body belong there");
+                return wrong(text, Type.UNKNOWN_FIELD.with(field));
             }
         }
         if (json.has("id") && !json.path("id").isIntegralNumber()) {
-            return wrong(text, "it sent a message whose id is not an integer (a node may leave it out)");
+            return wrong(text, Type.BAD_ID.with());
         }
         if (!src.isString()) {
-            return wrong(text, "it sent a message whose src is %s (a node learns its id from init)".formatted(
-                    insteadOfAString(json, "src")));
+            return wrong(text, Type.BAD_SRC.with(insteadOfAString(json, "src")));
         }
         if (!dest.isString()) {
-            return wrong(text, "it sent a message whose dest is " + insteadOfAString(json, "dest"));
+            return wrong(text, Type.BAD_DEST.with(insteadOfAString(json, "dest")));
         }
         JsonNode body = json.path("body");
         boolean empty = body.isNull() || body.isMissingNode() || body.isArray() && body.isEmpty();
         if (!body.isObject() && !empty) {
-            return wrong(text, "it sent a message whose body is not an object");
+            return wrong(text, Type.BAD_BODY.with());
         }
         ObjectNode fields = body instanceof ObjectNode object ? object : JSON.createObjectNode();
         return new StdoutLine(text, src.stringValue(), dest.stringValue(),

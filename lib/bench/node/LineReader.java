@@ -1,6 +1,7 @@
 package bench.node;
 
 import module java.base;
+import bench.finding.Mistake.Type;
 import bench.net.StdoutLine;
 
 /** Reads lines of UTF-8, long ones in pieces. Another thread can see the start of an unfinished line. */
@@ -39,7 +40,7 @@ public final class LineReader {
 
     /** The message that a line of stdout is; a line that was cut is none. */
     public StdoutLine parse(String text) {
-        return wasCut ? StdoutLine.wrong(text, "it printed a line of more than " + maxBytes + " bytes on stdout")
+        return wasCut ? StdoutLine.wrong(text, Type.LONG_LINE.with(maxBytes))
                 : StdoutLine.parse(text);
     }
 

@@ -2,18 +2,18 @@ package bench.node;
 
 import module java.base;
 import bench.finding.Finding;
+import bench.finding.Mistake;
 import bench.net.Exit;
 
 /**
  * A node's misbehaviour that ends a test at once.
  *
- * @param reason       for people; it continues a sentence that begins with the node's name
  * @param isUnproven   whether the simulator gave up, so that the node may do better in real time
  * @param reader       how to start the program that was the node in place of the one that we had started
  * @param exit         how the node ended by itself, if it did
  * @param loopingTurn  identifies the turn in which the node loops, if it does
  */
-public record NodeFailure(Kind kind, String node, String reason, boolean isUnproven, Optional<LaunchSpec> reader,
+public record NodeFailure(Kind kind, String node, Mistake mistake, boolean isUnproven, Optional<LaunchSpec> reader,
                           Optional<Exit> exit, Optional<String> loopingTurn) {
 
     public enum Kind {
@@ -46,23 +46,28 @@ public record NodeFailure(Kind kind, String node, String reason, boolean isUnpro
         }
     }
 
-    public NodeFailure(Kind kind, String node, String reason) {
-        this(kind, node, reason, kind.mayBeCausedBySimulator(), Optional.empty(), Optional.empty(), Optional.empty());
+    public NodeFailure(Kind kind, String node, Mistake mistake) {
+        this(kind, node, mistake, kind.mayBeCausedBySimulator(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** A crash if the node has exited, and otherwise a violation of the protocol. */
-    public NodeFailure(String node, String reason, Optional<Exit> exit) {
-        this(exit.isPresent() ? Kind.CRASH : Kind.PROTOCOL, node, reason, false, Optional.empty(), exit,
+    public NodeFailure(String node, Mistake mistake, Optional<Exit> exit) {
+        this(exit.isPresent() ? Kind.CRASH : Kind.PROTOCOL, node, mistake, false, Optional.empty(), exit,
                 Optional.empty());
     }
 
-    public NodeFailure(String node, String reason) {
-        this(Kind.PROTOCOL, node, reason);
+    public NodeFailure(String node, Mistake mistake) {
+        this(Kind.PROTOCOL, node, mistake);
+    }
+
+    /** For people. It continues a sentence that begins with the node's name. */
+    public String reason() {
+        return mistake.toString();
     }
 
     /** The reason, shortened to its first clause for a note of one line. Decisions go by the {@link #kind}. */
     public String firstClause() {
-        return reason.split("[:;.] ")[0];
+        return reason().split("[:;.] ")[0];
     }
 
     public Finding toFinding() {
@@ -71,15 +76,15 @@ public record NodeFailure(Kind kind, String node, String reason, boolean isUnpro
     }
 
     public NodeFailure withReader(Optional<LaunchSpec> other) {
-        return new NodeFailure(kind, node, reason, isUnproven, other, exit, loopingTurn);
+        return new NodeFailure(kind, node, mistake, isUnproven, other, exit, loopingTurn);
     }
 
     public NodeFailure withLoopingTurn(String turn) {
-        return new NodeFailure(kind, node, reason, isUnproven, reader, exit, Optional.of(turn));
+        return new NodeFailure(kind, node, mistake, isUnproven, reader, exit, Optional.of(turn));
     }
 
     /** This failure, once it is known that real time would not help. */
     public NodeFailure confirmed() {
-        return new NodeFailure(kind, node, reason, false, reader, exit, loopingTurn);
+        return new NodeFailure(kind, node, mistake, false, reader, exit, loopingTurn);
     }
 }

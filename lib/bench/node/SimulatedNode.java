@@ -2,6 +2,7 @@ package bench.node;
 
 import module java.base;
 import bench.finding.Frame;
+import bench.finding.Mistake;
 import bench.net.EventLoop;
 import bench.net.Exit;
 import bench.net.Message;
@@ -66,7 +67,7 @@ public abstract class SimulatedNode implements Node {
     }
 
     /** Why a node that waits in its turn can never continue, if that is certain. Called by another thread. */
-    public Optional<String> deadlock() {
+    public Optional<Mistake> deadlock() {
         return Optional.empty();
     }
 

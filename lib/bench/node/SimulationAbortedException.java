@@ -1,6 +1,7 @@
 package bench.node;
 
 import module java.base;
+import bench.finding.Mistake.Type;
 
 /** Ends a simulation because a node's process has left virtual time, or keeps the simulation from advancing. */
 public final class SimulationAbortedException extends RuntimeException {
@@ -9,7 +10,8 @@ public final class SimulationAbortedException extends RuntimeException {
 
     /** @param reader how to start the process that reads the node's messages; null if that is not known */
     public SimulationAbortedException(String node, String why, LaunchSpec reader) {
-        this(new NodeFailure(NodeFailure.Kind.NOT_SIMULATABLE, node, why).withReader(Optional.ofNullable(reader)));
+        this(new NodeFailure(NodeFailure.Kind.NOT_SIMULATABLE, node, Type.LEFT_VIRTUAL_TIME.with(why))
+                .withReader(Optional.ofNullable(reader)));
     }
 
     public SimulationAbortedException(NodeFailure failure) {

@@ -7,6 +7,7 @@ import bench.finding.Code;
 import bench.finding.Finding;
 import bench.finding.Finding.Kind;
 import bench.finding.Finding.Severity;
+import bench.finding.Mistake;
 import bench.history.Event;
 import bench.history.OpError;
 import bench.net.Message;
@@ -89,9 +90,9 @@ record Diagnosis(RunResult run, Stories stories) {
      */
     List<Finding> incidents() {
         List<Finding> all = new ArrayList<>(stories.run.log.all().stream().map(this::inContext).toList());
-        Map<String, Finding> deafByMistake = new LinkedHashMap<>();
+        Map<Mistake.Type, Finding> deafByMistake = new LinkedHashMap<>();
         run.findings(Kind.DEAF_NODE).forEach(deaf -> deafByMistake.merge(
-                deaf.fact("mistake", String.class).orElse("").replaceAll("'[^']*'", ""), deaf, Finding::again));
+                deaf.fact("mistake", Mistake.class).orElseThrow().type(), deaf, Finding::again));
         all.addAll(deafByMistake.values());
         all.addAll(run.findings(Kind.PROTOCOL));
         all.removeIf(each -> each.is(Code.MISSING_REPLY));

@@ -1,6 +1,8 @@
 package bench.run;
 
 import module java.base;
+import bench.finding.Mistake;
+import bench.finding.Mistake.Type;
 import bench.net.Cluster;
 import bench.net.Node;
 import bench.run.client.Conduct;
@@ -14,12 +16,10 @@ import tools.jackson.databind.node.ObjectNode;
  * node that does not answer as it should ends the test.
  */
 record Introduction(List<String> nodes, Workload workload, Cluster cluster, Supplier<RpcClient> clients,
-                    Conduct conduct, BiConsumer<String, String> abort) {
+                    Conduct conduct, BiConsumer<String, Mistake> abort) {
 
     private static final long INIT_TIMEOUT_MILLIS = 10_000;
-    private static final String NO_ANSWER = ": what it printed was not an answer";
     private static final int NOT_SUPPORTED = 10;
-    private static final String MUST_ANSWER = ". It must answer %1$s with %1$s_ok, even if it does not use it";
     private static final Set<String> SETUP_REPLY_FIELDS = Set.of("type", "in_reply_to", "msg_id");
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -74,7 +74,7 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Supp
             } else {
                 ask(client, node, workload.timeoutMillis(), workload.setup(), reply -> {
                     if (!SETUP_REPLY_FIELDS.containsAll(reply.propertyNames())) {
-                        abort.accept(node, "answered with fields that are not in the protocol: " + reply);
+                        abort.accept(node, Type.EXTRA_FIELDS.with(reply));
                     }
                     answered.run();
                 });
@@ -95,32 +95,30 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Supp
         switch (answer) {
             case RpcClient.Reply(ObjectNode body) when body.path("type").asString("").equals(type + "_ok") ->
                     asked.next.accept(body);
-            case RpcClient.Reply(ObjectNode body) -> abort.accept(asked.id,
-                    "answered %s with %s, whose type is not \"%s_ok\"".formatted(type, body, type));
+            case RpcClient.Reply(ObjectNode body) -> abort.accept(asked.id, Type.WRONG_TYPE.with(type, body));
             case RpcClient.Failure(int code, String text) -> abort.accept(asked.id,
-                    "answered %s with error %d: %s".formatted(type, code, JSON.writeValueAsString(text))
-                            + (code == NOT_SUPPORTED ? MUST_ANSWER.formatted(type) : ""));
+                    (code == NOT_SUPPORTED ? Type.NOT_SUPPORTED : Type.ERROR_REPLY)
+                            .with(type, code, JSON.writeValueAsString(text)));
             case RpcClient.Silence _ when cluster.node(asked.id) != asked.node -> { } // it was killed in the meantime
             case RpcClient.Silence _ when asked.node.exit().isPresent() -> { } // which will end the test
             case RpcClient.Silence(boolean isExcused, _) when isExcused && !cluster.isDeaf(asked.id) -> // it was paused
                     asked.client.await(asked.id, asked.timeoutMillis, later -> judge(asked, later));
             case RpcClient.Silence _ when cluster.isDeaf(asked.id) -> abort.accept(asked.id,
-                    "did not answer " + type + NO_ANSWER);
-            case RpcClient.Silence _ -> abort.accept(asked.id, "did not answer %s within %d s%s".formatted(type,
-                    asked.timeoutMillis / 1000, heardFrom(asked)));
+                    Type.DEAF_BEFORE_ANSWER.with(type));
+            case RpcClient.Silence _ -> abort.accept(asked.id, heardFrom(asked));
         }
     }
 
     /** What a silent node has printed so far. Output that stays in a buffer is the classic mistake. */
-    private String heardFrom(Question asked) {
+    private Mistake heardFrom(Question asked) {
+        long seconds = asked.timeoutMillis / 1000;
         if (conduct.isHeardOf(asked.id)) {
-            return NO_ANSWER;
+            return Type.UNUSABLE_ANSWER.with(asked.type, seconds);
         }
         String unfinished = asked.node.unfinishedLine();
         if (!unfinished.isEmpty()) {
-            return ". It printed this without a line end: " + unfinished;
+            return Type.UNFINISHED_ANSWER.with(asked.type, seconds, unfinished);
         }
-        return ". If it printed an answer, is its output flushed after each line? What to answer: maelstrom help "
-                + (asked.type.equals("init") ? "protocol" : "broadcast");
+        return Type.NO_ANSWER.with(asked.type, seconds, asked.type.equals("init") ? "protocol" : "broadcast");
     }
 }

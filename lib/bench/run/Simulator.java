@@ -4,6 +4,8 @@ import module java.base;
 import bench.base.os.ShutdownHook;
 import bench.check.Status;
 import bench.finding.Frame;
+import bench.finding.Mistake;
+import bench.finding.Mistake.Type;
 import bench.history.Journal;
 import bench.net.EventLoop;
 import bench.node.NodeFactory;
@@ -199,7 +201,7 @@ public final class Simulator {
             return Optional.empty();
         }
 
-        private Optional<String> deadlock(Sight sight) {
+        private Optional<Mistake> deadlock(Sight sight) {
             return sight.activity.waits() ? nodes.get(sight.node).deadlock() : Optional.empty();
         }
 
@@ -225,7 +227,7 @@ public final class Simulator {
         }
 
         private NodeFailure failure(Sight sight, List<Frame> stack) {
-            Optional<String> deadlock = deadlock(sight);
+            Optional<Mistake> deadlock = deadlock(sight);
             if (deadlock.isPresent()) {
                 return new NodeFailure(NodeFailure.Kind.STUCK, sight.node, deadlock.get()).confirmed();
             }
@@ -235,11 +237,10 @@ public final class Simulator {
                     .collect(Collectors.joining(", called from ", "at ", ", " + activity.what()));
             if (activity.waits()) {
                 return new NodeFailure(NodeFailure.Kind.STUCK, sight.node,
-                        "waits for something that never comes, " + what + ": " + nodes.get(sight.node).placesToWait());
+                        Type.ENDLESS_WAIT.with(what, nodes.get(sight.node).placesToWait()));
             }
-            return new NodeFailure(NodeFailure.Kind.LOOP, sight.node,
-                    "has computed for more than %d s of processor time without a break, %s: does it loop?"
-                            .formatted(patience.toSeconds(), what)).withLoopingTurn(sight.node + " " + what);
+            return new NodeFailure(NodeFailure.Kind.LOOP, sight.node, Type.LONG_TURN.with(patience.toSeconds(), what))
+                    .withLoopingTurn(sight.node + " " + what);
         }
     }
 }

@@ -6,6 +6,7 @@ import bench.check.SafetyChecker;
 import bench.check.Verdict;
 import bench.finding.Code;
 import bench.finding.Finding;
+import bench.finding.Mistake;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
@@ -325,7 +326,7 @@ public final class TestRun {
 
     /** The partial result of a test that will never end because a node is stuck. */
     RunResult abandon(NodeFailure stuck) {
-        noteCrash(stuck.node(), stuck.reason());
+        noteCrash(stuck.node(), stuck.mistake());
         broken = stuck;
         stats = network.stats();
         return result();
@@ -366,8 +367,8 @@ public final class TestRun {
             cluster.start(node);
         } catch (UncheckedIOException e) {
             String reason = String.valueOf(e.getCause().getMessage());
-            abort(node, "cannot be started: " + reason
-                    + (reason.contains("No such file") ? " (does the interpreter in its first line exist?)" : ""));
+            abort(node, (reason.contains("No such file") ? Mistake.Type.NO_INTERPRETER : Mistake.Type.NOT_STARTED)
+                    .with(reason));
         }
     }
 
@@ -398,15 +399,15 @@ public final class TestRun {
         loop.after(WATCH_NANOS, this::watch);
     }
 
-    void crashed(String node, String how) {
+    void crashed(String node, Mistake how) {
         noteCrash(node, how);
         abort(node, how);
     }
 
     /** Notes a crash when it is noticed, which is before the test ends. */
-    private void noteCrash(String node, String how) {
+    private void noteCrash(String node, Mistake how) {
         if (crashed.add(node)) {
-            journal.record(loop.now(), new Event.NodeChange(node, Event.State.CRASHED, how));
+            journal.record(loop.now(), new Event.NodeChange(node, Event.State.CRASHED, how.toString()));
         }
     }
 
@@ -415,7 +416,7 @@ public final class TestRun {
     }
 
     /** Ends the test early. What is left of it says nothing about the nodes. */
-    private void abort(String node, String reason) {
+    private void abort(String node, Mistake reason) {
         if (broken == null) {
             broken = new NodeFailure(node, reason,
                     cluster.node(node) == null ? Optional.empty() : cluster.node(node).exit());

@@ -1,21 +1,22 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
+import bench.finding.Mistake;
 import bench.history.Event;
 import bench.history.Op;
 import bench.history.Partition;
 import bench.history.format.Edn;
 import bench.history.format.Keyword;
 import bench.net.DeliveryCost;
-import bench.net.EventLoop.Clock;
 import bench.net.EventLoop;
+import bench.net.EventLoop.Clock;
 import bench.net.Message;
-import bench.net.Network.Receiver;
 import bench.net.Network;
-import bench.net.nemesis.Fates.Latency.Distribution;
-import bench.net.nemesis.Fates.Latency;
-import bench.net.nemesis.Fates.Mishap;
+import bench.net.Network.Receiver;
 import bench.net.nemesis.Fates;
+import bench.net.nemesis.Fates.Latency;
+import bench.net.nemesis.Fates.Latency.Distribution;
+import bench.net.nemesis.Fates.Mishap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,7 +59,7 @@ class NetworkTest {
                 case "heal" -> network.heal();
                 case "kill" -> network.silence(words[2]);
                 case "start" -> start(words[2]);
-                default -> network.remove(words[2], _ -> "it has left");
+                default -> network.remove(words[2], _ -> Mistake.Type.CLIENT_LEFT);
             }
         });
     }
@@ -149,7 +150,7 @@ class NetworkTest {
     /** As clients do once they have their answer. */
     @Test
     void aMessageThatMakesItsReceiverLeaveIsNotLost() {
-        network.add("n3", _ -> network.remove("n3", _ -> "it has left"));
+        network.add("n3", _ -> network.remove("n3", _ -> Mistake.Type.CLIENT_LEFT));
         play("10 send n0 n3 a");
         assertEquals(List.of(), losses);
     }

@@ -19,7 +19,7 @@ class StdoutLineTest {
             {"src": "n0", "dest": 1, "body": {}}    | whose dest is not a string
             """)
     void aMessageWithoutBothEndsIsWrong(String line, String mistake) {
-        assertEquals("it sent a message " + mistake, StdoutLine.parse(line).mistake());
+        assertEquals("it sent a message " + mistake, StdoutLine.parse(line).mistake().toString());
     }
 
     @ParameterizedTest
@@ -33,7 +33,7 @@ class StdoutLineTest {
             \uFEFF{"src": "n0"}         | a line on stdout that is not JSON (which begins without a byte-order mark)
             """)
     void whatIsNotJsonIsToldByWhatItLooksLike(String line, String mistake) {
-        assertEquals("it printed " + mistake, StdoutLine.parse(line).mistake());
+        assertEquals("it printed " + mistake, StdoutLine.parse(line).mistake().toString());
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.finding.Mistake.Type;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.node.NodeFailure;
@@ -25,7 +26,7 @@ class TestRunTest {
                     }
                     return (_, _) -> { };
                 });
-        assertEquals(new NodeFailure("n0", "cannot be started: Text file busy"),
+        assertEquals(new NodeFailure("n0", Type.NOT_STARTED.with("Text file busy")),
                 run.outcome().failure().orElseThrow());
     }
 
@@ -79,7 +80,7 @@ class TestRunTest {
                 changes.put(change.state(), nanos);
             }
         }, () -> (node, _) -> node.print("ready"));
-        assertEquals(new NodeFailure("n0", "did not answer topology: what it printed was not an answer"),
+        assertEquals(new NodeFailure("n0", Type.DEAF_BEFORE_ANSWER.with("topology")),
                 run.outcome().failure().orElseThrow());
         assertTrue(changes.get(Event.State.KILLED) - changes.get(Event.State.DEAF) < 3_000_000_000L,
                 changes.toString());

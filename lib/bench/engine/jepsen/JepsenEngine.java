@@ -13,7 +13,6 @@ import bench.engine.Engine;
 import bench.engine.RunFlag;
 import bench.finding.Code;
 import bench.finding.Finding;
-import bench.history.Event;
 import bench.history.History;
 import bench.history.Recording;
 import bench.history.format.EdnMap;
@@ -170,10 +169,10 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
             return withoutHistory(options, ending, Optional.of(store), List.of(Finding.of(Code.UNREADABLE_HISTORY)
                     .with("file", builder.context().shown(file)).with("reason", e.getMessage())));
         }
+        List<Finding> findings = new ArrayList<>();
         try (Recording recording = store.recording()) {
-            JepsenJournal.replay(folder, options.settings(), recording);
+            findings.addAll(JepsenJournal.replay(folder, options.settings(), recording));
         }
-        List<Finding> findings = deafNodes(store.recording());
         SafetyChecker safety = options.newWorkload().safetyChecker();
         store.recording().replay(safety);
         var requirements = new RequirementChecker(options, history, List.copyOf(findings), safety, List.of());
@@ -203,17 +202,6 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
                 figures.msgsPerOp(), figures.medianMillis(), figures.maxMillis());
         Status overall = ending.and(Status.of(results) == Status.INVALID ? Status.INVALID : limits.valid());
         return new RunResult.Upstream(overall, results, limits);
-    }
-
-    /** Maelstrom itself reports them only in stack traces. */
-    private static List<Finding> deafNodes(Recording recording) {
-        List<Finding> deaf = new ArrayList<>();
-        recording.replay((nanos, event) -> {
-            if (event instanceof Event.NodeChange change && change.state() == Event.State.DEAF) {
-                deaf.add(Finding.of(Code.DEAF_NODE).at(change.node(), nanos).with("mistake", change.why()));
-            }
-        });
-        return deaf;
     }
 
     /** Why a test broke, as its log says. After a colon, the next line is what a node printed. */

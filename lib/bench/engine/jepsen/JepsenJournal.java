@@ -1,6 +1,10 @@
 package bench.engine.jepsen;
 
 import module java.base;
+import bench.finding.Code;
+import bench.finding.Finding;
+import bench.finding.Mistake;
+import bench.finding.Mistake.Type;
 import bench.history.Event;
 import bench.history.FaultTarget;
 import bench.history.History;
@@ -49,20 +53,25 @@ public final class JepsenJournal {
         this.historyNanos = historyNanos();
     }
 
-    /** Replays a run to a journal, in order, on the history's clock. The start of the run is before its 0. */
-    public static void replay(Path store, Settings settings, Journal journal) throws IOException {
+    /**
+     * Replays a run to a journal, in order, on the history's clock. The start of the run is before its 0.
+     *
+     * @return the deaf nodes, which Maelstrom itself reports only in stack traces
+     */
+    public static List<Finding> replay(Path store, Settings settings, Journal journal) throws IOException {
         History history = JepsenHistory.read(store.resolve("history.edn"));
         List<NetJournal.Entry> network = NetJournal.read(store.resolve("net-journal"));
-        new JepsenJournal(history, network, settings).tell(new Log(store.resolve("jepsen.log")), journal);
+        return new JepsenJournal(history, network, settings).tell(new Log(store.resolve("jepsen.log")), journal);
     }
 
-    private void tell(Log log, Journal journal) {
+    private List<Finding> tell(Log log, Journal journal) {
         settings.nodes().forEach(node -> events.record(0, new Event.NodeChange(node, Event.State.STARTED, null)));
         faults();
         operations(); // before the messages, because an operation begins before its request is sent
         messages();
-        deafness(log);
+        List<Finding> deafNodes = deafness(log);
         events.replay((nanos, event) -> journal.record(nanos - historyNanos, event));
+        return deafNodes;
     }
 
     /** An operation sends its request after it began, the quickest almost at once: the smallest difference. */
@@ -122,15 +131,19 @@ public final class JepsenJournal {
     }
 
     /** After the last operation, nodes are stopped one by one. Those that still talk to the others do nothing wrong. */
-    private void deafness(Log log) {
+    private List<Finding> deafness(Log log) {
+        List<Finding> findings = new ArrayList<>();
         long firstNanos = history.invocations().mapToLong(Op::time).findFirst().orElse(0);
         long lastNanos = history.clientOps().mapToLong(Op::time).max().orElse(0);
         for (Log.DeafNode deaf : log.deafNodes) {
             long nanos = firstNanos + Duration.between(log.firstInvocation, deaf.since()).toNanos();
             if (nanos <= lastNanos) {
-                events.record(nanos + historyNanos, new Event.NodeChange(deaf.node(), Event.State.DEAF, deaf.why()));
+                events.record(nanos + historyNanos,
+                        new Event.NodeChange(deaf.node(), Event.State.DEAF, deaf.why().toString()));
+                findings.add(Finding.of(Code.DEAF_NODE).at(deaf.node(), nanos).with("mistake", deaf.why()));
             }
         }
+        return findings;
     }
 
     private void operations() {
@@ -176,7 +189,7 @@ public final class JepsenJournal {
         private LocalDateTime firstInvocation;
 
         /** A node whose output Maelstrom did not read any more. */
-        record DeafNode(String node, LocalDateTime since, String why) {
+        record DeafNode(String node, LocalDateTime since, Mistake why) {
         }
 
         /** @param file without it, or without an operation in it, nothing is known */
@@ -212,14 +225,14 @@ public final class JepsenJournal {
             return LocalDateTime.parse(entry.group(1) + "T" + entry.group(2) + "." + entry.group(3));
         }
 
-        private static String why(String exception, BufferedReader in) throws IOException {
+        private static Mistake why(String exception, BufferedReader in) throws IOException {
             Matcher unknown = UNKNOWN_DEST.matcher(exception);
             if (exception.endsWith(NOT_JSON + ":")) { // the next line is the node's
-                String mistake = StdoutLine.parse(Objects.toString(in.readLine(), "")).mistake();
-                return mistake != null ? mistake : "it printed a line on stdout that is not JSON";
+                Mistake mistake = StdoutLine.parse(Objects.toString(in.readLine(), "")).mistake();
+                return mistake != null ? mistake : Type.NOT_JSON.with();
             }
-            return unknown.find() ? "it sent a message to '" + unknown.group(1) + "', which did not exist at that time"
-                    : "it printed a line on stdout that is not a message (an object with src, dest and body)";
+            return unknown.find() ? Type.UPSTREAM_UNKNOWN_DEST.with(unknown.group(1))
+                    : Type.UPSTREAM_NOT_A_MESSAGE.with();
         }
     }
 

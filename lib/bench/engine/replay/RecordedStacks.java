@@ -2,8 +2,8 @@ package bench.engine.replay;
 
 import module java.base;
 import bench.finding.Frame;
+import bench.finding.Mistake.Type;
 import bench.history.Event;
-import bench.net.Cluster;
 import bench.net.StdoutLine;
 import bench.node.stack.StackListener;
 import bench.node.stack.ThreadState;
@@ -53,7 +53,8 @@ public final class RecordedStacks {
 
     private synchronized void add(String node, StdoutLine line, List<Frame> frames) {
         firstLines.computeIfAbsent(node, _ -> new HashMap<>())
-                .putIfAbsent(line.mistake() != null ? line.mistake() : Cluster.toNobody(line.dest()), frames);
+                .putIfAbsent((line.mistake() != null ? line.mistake() : Type.UNKNOWN_DEST.with(line.dest()))
+                            .toString(), frames);
         if (line.mistake() == null) {
             stacks.computeIfAbsent(new Content(line.src(), line.dest(), line.body().text()),
                     _ -> new ArrayDeque<>()).add(frames);

@@ -2,6 +2,7 @@ package bench.engine.sim;
 
 import module java.base;
 import bench.engine.Engine.Request;
+import bench.finding.Mistake.Type;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.net.EventLoop;
@@ -136,8 +137,7 @@ public final class ProcessParityCheck implements AutoCloseable {
         }
         String first = differences.values().iterator().next();
         return Optional.of(new NodeFailure(NodeFailure.Kind.NOT_SIMULATABLE, "n0",
-                "behaves differently as a process, as upstream Maelstrom runs it: it "
-                + first + LoggedMistakes.cause(first).map(". "::concat).orElse("")));
+                Type.DIFFERS_AS_PROCESS.with(first + LoggedMistakes.cause(first).map(". "::concat).orElse(""))));
     }
 
     private void notePassed() {

@@ -2,6 +2,8 @@ package bench.node.external;
 
 import module java.base;
 import bench.base.os.CpuActivityProbe;
+import bench.finding.Mistake;
+import bench.finding.Mistake.Type;
 import bench.net.EventLoop;
 import bench.net.Message;
 import bench.net.Service;
@@ -40,8 +42,8 @@ final class LivelockGuard {
         this.loop = loop;
     }
 
-    private SimulationAbortedException overload(String reason) {
-        return new SimulationAbortedException(new NodeFailure(NodeFailure.Kind.OVERLOAD, node, reason));
+    private SimulationAbortedException overload(Mistake mistake) {
+        return new SimulationAbortedException(new NodeFailure(NodeFailure.Kind.OVERLOAD, node, mistake));
     }
 
     /** Counts what the node gets from others within a second of the simulation. */
@@ -58,8 +60,7 @@ final class LivelockGuard {
             messages = Math.min(0, messages);
         }
         if (++messages > MAX_MESSAGES_A_SECOND) {
-            throw overload("got more than " + MAX_MESSAGES_A_SECOND
-                    + " messages from other nodes within a second, which takes the simulator minutes");
+            throw overload(Type.MESSAGE_RATE.with(MAX_MESSAGES_A_SECOND));
         }
     }
 
@@ -78,9 +79,7 @@ final class LivelockGuard {
             Duration now = new CpuActivityProbe().processorTime(program.get());
             computed = computed == null ? now : computed;
             if (now.minus(computed).compareTo(patience) >= 0) {
-                throw overload("has computed for more than %d s of processor time "
-                        .formatted(patience.toSeconds()) + "within one second of the simulation: does a "
-                        + "loop try again and again without a pause?");
+                throw overload(Type.BUSY_SECOND.with(patience.toSeconds()));
             }
         }
     }

@@ -1,13 +1,15 @@
 package bench.node.jvm;
 
 import module java.base;
+import bench.finding.Mistake;
+import bench.finding.Mistake.Type;
 import bench.program.java.HelperClasses;
 
 /** Explains a node whose running handler needs a lock that a waiting handler holds. Neither can ever continue. */
 record DeadlockDetector(Script script) {
 
     /** @param threads all threads of a node, of which none is running */
-    Optional<String> explain(List<Thread> threads) {
+    Optional<Mistake> explain(List<Thread> threads) {
         List<StackTraceElement[]> waiting = threads.stream().sorted(Comparator.comparingLong(Thread::threadId))
                 .map(Thread::getStackTrace).filter(trace -> waitingCall(trace).isPresent()).toList();
         for (Thread thread : threads) {
@@ -19,9 +21,8 @@ record DeadlockDetector(Script script) {
                 String holders = waiting.stream().map(other -> waitingCall(other).orElseThrow()
                         + script.place(other).map(" at "::concat).orElse("")).distinct()
                         .collect(Collectors.joining(" or "));
-                return Optional.of(("is deadlocked at %s: another handler holds the lock while it waits in %s. "
-                        + "Remove %s: handlers run one at a time, so they need no locks").formatted(
-                                script.place(trace).orElseThrow(), holders, isMonitor ? "synchronized" : "the Lock"));
+                return Optional.of(Type.DEADLOCK.with(script.place(trace).orElseThrow(), holders,
+                        isMonitor ? "synchronized" : "the Lock"));
             }
         }
         return Optional.empty();

@@ -2,6 +2,8 @@ package bench.node.jvm;
 
 import module java.base;
 import bench.base.text.Printable;
+import bench.finding.Mistake;
+import bench.finding.Mistake.Type;
 import bench.history.format.PlainJsonReader;
 import bench.net.StdoutLine;
 import bench.node.NodeClock;
@@ -104,7 +106,7 @@ final class ScriptNode extends SimulatedNode {
     }
 
     @Override
-    public Optional<String> deadlock() {
+    public Optional<Mistake> deadlock() {
         return new DeadlockDetector(script).explain(List.copyOf(threads));
     }
 
@@ -138,8 +140,11 @@ final class ScriptNode extends SimulatedNode {
 
     private String describe(Optional<String> place) {
         String line = handling;
-        return place.map(where -> "at " + where).orElse("outside the script")
-                + (line == null ? "" : ", while it handles " + Printable.brief(line));
+        return at(place) + (line == null ? "" : ", while it handles " + Printable.brief(line));
+    }
+
+    private static String at(Optional<String> place) {
+        return place.map("at "::concat).orElse("outside the script");
     }
 
     /** Whether a thread runs code of the script or of a library. If not, it waits in the helper for input. */
@@ -204,9 +209,11 @@ final class ScriptNode extends SimulatedNode {
     /** Takes a line that the script has printed on stdout by itself. Mostly that is a mistake. */
     private void print(String text) {
         StdoutLine line = StdoutLine.parse(text);
-        around.output().hear(line.mistake() == null ? line : StdoutLine.wrong(text, line.mistake()
-                + script.place(Thread.currentThread().getStackTrace()).map(place -> ", at " + place).orElse("")
-                + (console.serves() ? ", with a System.out from before Maelstrom.serve" : ", before Maelstrom.serve")));
+        if (line.mistake() != null) {
+            Type how = console.serves() ? Type.KEPT_STDOUT : Type.PRINTED_BEFORE_SERVE;
+            line = StdoutLine.wrong(text, how.with(line.mistake(), at(script.place(new Throwable().getStackTrace()))));
+        }
+        around.output().hear(line);
     }
 
     /** Two earlier versions have a record for it. */
@@ -372,12 +379,11 @@ final class ScriptNode extends SimulatedNode {
             String where = describe(Stream.of(new Throwable().getStackTrace())
                     .filter(frame -> !frame.getClassName().startsWith("bench.")).findFirst()
                     .map(frame -> frame.getFileName() + ":" + line));
-            String reason = String.format(Locale.ROOT,
-                    "has computed for %,d iterations without a break, %s: does it loop?", maxIterations, where);
+            Mistake reason = Type.MANY_ITERATIONS.with(maxIterations, where);
             endlessLoop = Optional.of(new NodeFailure(NodeFailure.Kind.LOOP, around.id(), reason)
                     .withLoopingTurn(around.id() + " " + where).confirmed());
             if (!canPark()) {
-                throw new ExceptionInInitializerError(reason);
+                throw new ExceptionInInitializerError(reason.toString());
             }
             while (true) {
                 handOver();

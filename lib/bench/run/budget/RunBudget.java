@@ -1,13 +1,14 @@
 package bench.run.budget;
 
 import module java.base;
+import bench.finding.Mistake.Type;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.net.EventLoop;
 import bench.net.Message;
 import bench.net.Service;
-import bench.node.NodeFailure.Kind;
 import bench.node.NodeFailure;
+import bench.node.NodeFailure.Kind;
 import bench.node.SimulationAbortedException;
 import bench.run.budget.ChainAccount.Chain;
 
@@ -139,11 +140,10 @@ public final class RunBudget implements Journal {
             end(this::storm);
         } else if (messageLength.isSustained()
                 && length > FREE_CHARACTERS + requestCharacters * COPIES_PER_NODE * nodes) {
-            end(() -> failure(Kind.MESSAGE_GROWTH, send.src(), "sends messages that keep growing: the last has %,d "
-                    + "characters, and all requests of clients together have %,d", length, requestCharacters));
+            end(() -> new NodeFailure(Kind.MESSAGE_GROWTH, send.src(),
+                    Type.MESSAGE_GROWTH.with(length, requestCharacters)));
         } else if (inFlight.size() > MAX_IN_FLIGHT) {
-            end(() -> failure(Kind.OVERLOAD, busiestNode(),
-                    "sends faster than the simulated network delivers: %,d messages are in flight", inFlight.size()));
+            end(() -> new NodeFailure(Kind.OVERLOAD, busiestNode(), Type.CONGESTION.with(inFlight.size())));
         }
     }
 
@@ -170,18 +170,12 @@ public final class RunBudget implements Journal {
     }
 
     private NodeFailure storm() {
-        return failure(Kind.STORM, busiestNode(),
-                "is in a message storm: one message has led to %,d others, and they do not stop", chains.longest());
+        return new NodeFailure(Kind.STORM, busiestNode(), Type.STORM.with(chains.longest()));
     }
 
     private NodeFailure timerLeak() {
-        return failure(Kind.TIMER_LEAK, busiestNode(), "does more and more work in timers: those of all nodes now "
-                + "fire %,d times and send %,d messages per second", timers.wakeUpsPerSecond(),
-                timers.messagesPerSecond());
-    }
-
-    private static NodeFailure failure(Kind kind, String node, String format, Object... numbers) {
-        return new NodeFailure(kind, node, String.format(Locale.ROOT, format, numbers));
+        return new NodeFailure(Kind.TIMER_LEAK, busiestNode(),
+                Type.TIMER_LEAK.with(timers.wakeUpsPerSecond(), timers.messagesPerSecond()));
     }
 
     private String busiestNode() {

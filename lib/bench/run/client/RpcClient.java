@@ -2,6 +2,7 @@ package bench.run.client;
 
 import module java.base;
 import bench.finding.Code;
+import bench.finding.Mistake;
 import bench.history.OpError;
 import bench.net.Cluster;
 import bench.net.EventLoop;
@@ -132,11 +133,11 @@ public final class RpcClient {
     }
 
     /** Why this client had left when a message for it came. */
-    private String afterwards(ObjectNode body) {
+    private Mistake.Type afterwards(ObjectNode body) {
         return switch (offence(body)) {
-            case SECOND_REPLY -> "which has left because it already had a reply to this request";
-            case LATE_REPLY -> "which has left because it had given up on this request (reply sooner, or not at all)";
-            case null, default -> "which has left and expects no reply";
+            case SECOND_REPLY -> Mistake.Type.CLIENT_HAD_REPLY;
+            case LATE_REPLY -> Mistake.Type.CLIENT_GAVE_UP;
+            case null, default -> Mistake.Type.CLIENT_LEFT;
         };
     }
 

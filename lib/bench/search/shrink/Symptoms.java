@@ -3,6 +3,7 @@ package bench.search.shrink;
 import module java.base;
 import bench.check.Phrases;
 import bench.finding.Finding;
+import bench.finding.Mistake;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.net.Message;
@@ -19,7 +20,7 @@ import bench.search.RecordedRun;
  * @param consequences how else they let clients down, as by silence
  * @param failure      how a node ended the run early, if one did
  */
-record Symptoms(Set<String> mistakes, Set<String> consequences, Optional<NodeFailure.Kind> failure) {
+record Symptoms(Set<Object> mistakes, Set<String> consequences, Optional<NodeFailure.Kind> failure) {
 
     /** The error codes not-supported, malformed-request and crash, with which libraries report a failed handler. */
     private static final Set<Integer> HANDLER_ERRORS = Set.of(10, 12, 13);
@@ -28,9 +29,9 @@ record Symptoms(Set<String> mistakes, Set<String> consequences, Optional<NodeFai
         RunResult run = recorded.result();
         LoggedMistakes log = new LoggedMistakes();
         recorded.log().forEach(line -> log.record(0, line));
-        Stream<String> deafness = run.findings(Finding.Kind.DEAF_NODE).stream().map(Symptoms::deafness);
+        Stream<Object> deafness = run.findings(Finding.Kind.DEAF_NODE).stream().map(Symptoms::deafness);
         Stream<String> errors = run.history().clientOps().flatMap(op -> handlerError(op).stream());
-        return new Symptoms(Stream.of(deafness, errors, log.exceptionKeys()).flatMap(each -> each)
+        return new Symptoms(Stream.of(deafness, errors, log.exceptionKeys()).<Object>flatMap(each -> each)
                 .collect(Collectors.toSet()),
                 run.findings(Finding.Kind.PROTOCOL).stream().map(Finding::code).collect(Collectors.toSet()),
                 run.failure().map(NodeFailure::kind));
@@ -43,9 +44,9 @@ record Symptoms(Set<String> mistakes, Set<String> consequences, Optional<NodeFai
     }
 
     /** Clients are numbered as they appear, so the same one has another name in a smaller run. */
-    private static String deafness(Finding deaf) {
+    private static Object deafness(Finding deaf) {
         return deaf.fact("address", String.class).filter(Message::isClient).isPresent() ? "client"
-                : deaf.fact("mistake", String.class).orElseThrow();
+                : deaf.fact("mistake", Mistake.class).orElseThrow();
     }
 
     private static Optional<String> handlerError(Op op) {

@@ -20,7 +20,7 @@ class CounterexamplePrinterTest {
         TestOptions shortened = official.shortened(2);
         RunResult run = Specimen.compiled().run("broadcast_sent_once", shortened, Journal.NOBODY).outcome();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Context context = Contexts.in(folder).printingTo(out);
+        Context context = Contexts.printingTo(out, Contexts.in(folder));
 
         new CounterexamplePrinter(context).metrics(run, official.limits());
 

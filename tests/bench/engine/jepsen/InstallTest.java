@@ -121,7 +121,7 @@ class InstallTest {
         Path script = Files.writeString(home.resolve("hello.java"), "void main() { IO.println(\"hello\"); }");
         Files.copy(script, home.resolve("tests/AllTests.java"));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Builder online = new Builder(Contexts.withHome(home).printingTo(out), cache, Shell.home()
+        Builder online = new Builder(Contexts.printingTo(out, Contexts.withHome(home)), cache, Shell.home()
                 .resolve("lib/bin/jbang"));
         assertEquals(List.of(broken), new Prefetch(online, maelstrom("/nothing")).run());
         assertTrue(out.toString().matches("(?s).*nowhere.java.* 404 .*do not need it.*\\RNot built: a_broken.java "
@@ -134,7 +134,7 @@ class InstallTest {
     @Test
     void prefetchChecksTheMachineWithARealTest() throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Builder builder = new Builder(Contexts.in(folder).printingTo(out), cache,
+        Builder builder = new Builder(Contexts.printingTo(out, Contexts.in(folder)), cache,
                 Shell.home().resolve("lib/bin/jbang"));
         assertEquals(Status.VALID, new Prefetch(builder, maelstrom("/nothing")).check());
         assertTrue(out.toString().contains("This machine is ready"), out.toString());

@@ -89,7 +89,7 @@ class ProcessNodeTest {
     void aNodeThatEndsIsToldWhatANodeDoes(String program, String crash) throws Exception {
         start(program);
         node.expect(message(1, ""), loop.now());
-        await(() -> node.exit().map(Exit::describe).equals(Optional.of(crash)));
+        await(() -> node.exit().map(Exit::toString).equals(Optional.of(crash)));
     }
 
     /** Nobody takes what it has read, because the loop does not run. */

@@ -3,9 +3,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import module java.base;
 import bench.engine.replay.RecordedStacks;
 import bench.finding.Frame;
+import bench.finding.Mistake.Type;
 import bench.history.Event;
 import bench.history.Op;
-import bench.net.Cluster;
 import bench.node.stack.ThreadState;
 import bench.node.stack.ThreadState.Kind;
 import bench.node.stack.ThreadState.LockHolder;
@@ -181,7 +181,7 @@ class SourceAnnotatorTest {
         send("n0", "c1", "read_ok", frames(3, 15));
         stacks.listener("n0").wrote("{\"src\":\"n0\",\"dest\":\"n7\",\"body\":{}}\n".getBytes(StandardCharsets.UTF_8),
                 frames(3, 20), List.of());
-        events.add(new Event.NodeChange("n0", Event.State.DEAF, Cluster.toNobody("n7")));
+        events.add(new Event.NodeChange("n0", Event.State.DEAF, Type.UNKNOWN_DEST.with("n7").toString()));
         assertEquals("n0 printed the line that Maelstrom does not accept at main.go:20.", sentences().getFirst());
     }
 

@@ -64,7 +64,7 @@ class TallyTest {
                 Tally.Counts.NONE, new TreeMap<>());
         assertEquals(tally, Tally.parse(tally.toLine()));
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        new SweepPrinter(Contexts.in(Shell.home()).printingTo(printed), false).print(tally, 0);
+        new SweepPrinter(Contexts.printingTo(printed, Contexts.in(Shell.home())), false).print(tally, 0);
         assertEquals(List.of("Reason      n0 did not answer init within 10 s (seed 1)",
                 "Note        upstream Maelstrom does not compare what the nodes have at the end, so it would not "
                         + "report diverged-replicas (1 of the 2 runs that are not valid)"),

@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.finding.Mistake.Type;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.net.Exit;
@@ -26,7 +27,7 @@ class CrashExplainerTest {
 
     private static NodeFailure exit(int status, String... cause) {
         Exit exit = new Exit(5 * MILLI, status, true, Stream.of(cause).findFirst());
-        return new NodeFailure("n1", exit.describe(), Optional.of(exit));
+        return new NodeFailure("n1", Type.EXITED.with(exit), Optional.of(exit));
     }
 
     private static void play(Journal journal, String... logged) {
@@ -75,9 +76,9 @@ class CrashExplainerTest {
 
     @Test
     void aNodeThatWasKilledForAFloodDidNotCrash() {
-        Explanation story = story(new NodeFailure(Kind.OVERLOAD, "n1", "got too many messages"),
+        Explanation story = story(new NodeFailure(Kind.OVERLOAD, "n1", Type.CONGESTION.with(9)),
                 "Traceback (most recent call last):", "KeyError: 'value'");
-        assertEquals(List.of("n1 got too many messages", "It had logged: KeyError: 'value'",
+        assertEquals(List.of("n1 " + Type.CONGESTION.with(9), "It had logged: KeyError: 'value'",
                 "The last message that it received came from n0 at 0.001 s: {\"type\":\"news\"}"), story.text());
     }
 

@@ -1,0 +1,22 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import module java.base;
+import bench.base.io.Paragraph;
+import bench.finding.Finding;
+import bench.finding.Mistake;
+import org.junit.jupiter.api.Test;
+
+class MistakeTest {
+
+    @Test
+    void eachTypeHasOneSentence() {
+        assertEquals(Stream.of(Mistake.Type.values()).map(Finding::nameOf).toList(),
+                Paragraph.read("bench/finding/mistakes.txt").stream().flatMap(entry -> entry.lines().stream())
+                        .map(line -> line.split(":")[0]).toList());
+    }
+
+    @Test
+    void whatANodePrintedIsNoFormat() {
+        assertEquals("cannot be started: 100 %s", Mistake.Type.NOT_STARTED.with("100 %s").toString());
+    }
+}
