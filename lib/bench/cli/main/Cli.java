@@ -82,6 +82,8 @@ public final class Cli extends RootCommand {
                     .registerConverter(Path.class, context::resolve)
                     .setOut(new PrintWriter(context.out(), true))
                     .setErr(new PrintWriter(context.err(), true))
+                    // Given a RunLast itself, picocli drops these two streams if System.out has changed meanwhile.
+                    .setExecutionStrategy(new CommandLine.RunLast()::execute)
                     .setOverwrittenOptionsAllowed(true)
                     .setExpandAtFiles(false)
                     .setUsageHelpWidth(100)
