@@ -19,7 +19,7 @@
 //
 // What it costs, in the simulator and on Maelstrom: 1.3 messages for each operation; 94 % to 99 % are answered (a node
 // that is cut off cannot answer); the median latency is 1 and 7 ms, and a change takes up to 250 ms. What is left out:
-// disks, snapshots, new nodes.
+// a log on disk, snapshots, new nodes.
 
 record RequestVote(long term, int logSize, long lastTerm) {}
 record Vote(long term) {}
@@ -214,22 +214,16 @@ void count(String voter) {
 }
 
 // ---- restarts: a killed node has forgotten its votes and its log, and must do no harm when it is back ----
-// In its first life, which seq-kv can tell from later ones, a node takes part at once. In a later one, it is silent for
+// In its first life, which an empty file tells from later ones, a node takes part at once. Later, it is silent for
 // 1.1 s: leases and campaigns are shorter, so nothing that it said before counts any more. Then it tells the leader
 // that it has nothing. It takes part again when the leader answers with the whole log and a loan, which only the
 // current leader can give. If a majority is killed before one of them takes part again, the store stops for good: no
 // node knows what was committed.
 
-void begin(long life) { // a random number, so that a try whose answer was lost can be told from an earlier life
-    try {
-        node.seqKv().casOrCreate("life of " + node.id(), life, life);
-        isMember = true;
-    } catch (Maelstrom.RpcError e) {
-        if (e.code() == Maelstrom.Code.PRECONDITION_FAILED) {
-            silentUntil = node.now() + Leases.PROMISE_MILLIS + SPREAD_MILLIS; // its old promises count no longer
-        } else {
-            begin(life);
-        }
+void begin() throws IOException {
+    isMember = node.disk().resolve(node.id()).toFile().createNewFile();
+    if (!isMember) {
+        silentUntil = node.now() + Leases.PROMISE_MILLIS + SPREAD_MILLIS; // its old promises count no longer
     }
 }
 
@@ -245,7 +239,7 @@ void main() {
         network.hear(Ack.class, this::onAck);
         network.hear(RequestVote.class, this::onRequestVote);
         network.hear(Vote.class, this::onVote);
-        node.after(0, () -> begin(node.random().nextLong()));
+        begin();
         node.every(ROUND_MILLIS, this::round);
         node.every(ROUND_MILLIS / 4, this::campaign);
     });

@@ -46,7 +46,11 @@ final class FakeNode implements Node {
     }
 
     static Scripts.Run run(String options, Journal journal, Supplier<Behaviour> behaviours) {
-        TestOptions parsed = Scripts.parse(List.of(options.split(" ")), 1);
+        return run(options, 1, journal, behaviours);
+    }
+
+    static Scripts.Run run(String options, long seed, Journal journal, Supplier<Behaviour> behaviours) {
+        TestOptions parsed = Scripts.parse(List.of(options.split(" ")), seed);
         EventLoop loop = new EventLoop(new Clock.Virtual());
         Node.Launcher launcher = (id, output) -> new FakeNode(id, output, behaviours.get());
         RunResult outcome = new TestRun(parsed, loop, launcher, true, journal, TestRun.Observer.NOBODY).run();

@@ -8,9 +8,10 @@ import module java.base;
  */
 public enum Requirement {
 
-    LIVENESS("Without faults, and after recovery, every node serves every kind of request."),
+    LIVENESS("Without faults, and after recovery, the nodes serve every kind of request."),
     SAFETY("Acknowledged writes become visible, and nothing is read that nobody wrote."),
-    MAJORITY("During a partition, a majority of the nodes goes on serving requests.");
+    MAJORITY("During a partition, a majority of the nodes goes on serving requests."),
+    NO_SERVICES("The nodes send nothing to a service, such as lin-kv.");
 
     private final String rule;
 
@@ -24,7 +25,7 @@ public enum Requirement {
     }
 
     public static Set<Requirement> named(List<String> names) {
-        return names.stream().map(name -> valueOf(name.toUpperCase(Locale.ROOT)))
+        return names.stream().map(name -> valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_')))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
@@ -40,6 +41,6 @@ public enum Requirement {
 
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

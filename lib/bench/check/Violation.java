@@ -2,6 +2,7 @@ package bench.check;
 
 import module java.base;
 import bench.base.text.Times;
+import bench.history.Event;
 import bench.history.Op;
 import bench.history.format.Json;
 
@@ -75,6 +76,11 @@ public record Violation(String anomaly, List<Object> values, List<Op> operations
 
     public Violation(String anomaly, List<Object> values, List<Op> operations, Proof proof) {
         this(anomaly, values, operations, proof, Others.NONE);
+    }
+
+    /** The numbers of the messages among its values. */
+    public List<Long> messages() {
+        return values.stream().filter(Event.Send.class::isInstance).map(send -> ((Event.Send) send).id()).toList();
     }
 
     /** The violation in terms of the history alone, as one text. */

@@ -25,7 +25,7 @@ public record Lesson(String level, String title, String asks, List<String> hints
                 .findFirst().orElseThrow()[1].strip();
         String examples = WorkloadPage.of(challenge.workload()).orElseThrow().text().split("\n\n", 2)[1];
         String requirements = challenge.requirements().stream().sorted()
-                .map(each -> "  %-10s%s".formatted(each, each.rule())).collect(Collectors.joining("\n"));
+                .map(each -> "  %-13s%s".formatted(each, each.rule())).collect(Collectors.joining("\n"));
         return template.replace("{messages}", "Requests (>) and their replies (<):\n" + examples)
                 .replace("{requirements}", requirements)
                 + (challenge.isFlyIos() ? "\nAt fly.io:  https://fly.io/dist-sys/" + level + "/" : "");

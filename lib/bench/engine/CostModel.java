@@ -6,6 +6,7 @@ import bench.engine.sim.NodeRuntime;
 import bench.net.Network;
 import bench.program.ExecDiagnostics;
 import bench.program.NotSimulatableException;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.run.stress.Stress;
@@ -112,7 +113,13 @@ public enum CostModel {
     /** What a run with this many messages of the usual length costs. */
     private double millis(TestOptions test, double messages) {
         return test.settings().nodes().size() * (startMillis + seconds(test) * nodeSecondMillis)
-                + messages * messageMillis;
+                + chaoticRestarts(test) * startMillis + messages * messageMillis;
+    }
+
+    /** Under {@code --chaos}, most changes of the fault start a node again. */
+    private static double chaoticRestarts(TestOptions test) {
+        return test.get(TestOption.CHAOS) && test.nemesis().contains("kill")
+                ? seconds(test) / test.nemesisIntervalSeconds() : 0;
     }
 
     /** What a run has cost. */

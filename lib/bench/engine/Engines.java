@@ -16,6 +16,7 @@ import bench.program.BuildMemo;
 import bench.program.Builder;
 import bench.program.Cache;
 import bench.run.DebuggedRun;
+import bench.run.InvariantChecker;
 import bench.run.TestRun;
 import bench.run.result.RunResult;
 
@@ -31,7 +32,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
     public static final List<String> NAMES = Stream.of(EngineKind.values()).map(EngineKind::toString).toList();
 
     public Engines(Builder builder, Optional<Path> maelstrom, Runnable beforeRealTime) {
-        this(builder, new SimEngine(new SimulationProbe(builder), new ScriptCache()),
+        this(builder, new SimEngine(new SimulationProbe(builder), new ScriptCache(), List.of()),
                 new LiveEngine(builder, List.of(), false),
                 new JepsenEngine(builder, maelstrom), maelstrom, beforeRealTime);
     }
@@ -41,6 +42,12 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
         Cache cache = Cache.at(context.installation().cache(), context.activities()).with(builds);
         return new Engines(new Builder(context, cache, context.home().resolve("lib/bin/jbang")),
                 RealMaelstrom.find(context, cache), beforeRealTime);
+    }
+
+    /** These engines, with invariants that the simulator checks in every run. */
+    public Engines checking(List<Supplier<InvariantChecker.Condition>> invariants) {
+        return new Engines(builder, new SimEngine(sim.programs(), sim.scripts(), invariants), live, jepsen, maelstrom,
+                beforeRealTime);
     }
 
     public Context context() {

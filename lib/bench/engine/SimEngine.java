@@ -20,11 +20,12 @@ import bench.node.jvm.Purity;
 import bench.program.BuildException;
 import bench.program.NotSimulatableException;
 import bench.program.java.Build;
-import bench.run.Simulator;
+import bench.run.InvariantChecker;
 import bench.run.result.RunResult;
 
 /** Runs nodes in virtual time: those of most scripts that use lib/Maelstrom.java share this JVM. */
-public record SimEngine(SimulationProbe programs, ScriptCache scripts) implements Engine {
+public record SimEngine(SimulationProbe programs, ScriptCache scripts,
+                        List<Supplier<InvariantChecker.Condition>> invariants) implements Engine {
 
     @Override
     public String name() {
@@ -129,7 +130,7 @@ public record SimEngine(SimulationProbe programs, ScriptCache scripts) implement
     public RunResult run(Request request, Path folder, Observer observer) throws IOException {
         Player player = player(request);
         return new EmbeddedRun(context(), this, request).run(folder, observer, (disks, journal) ->
-                Simulator.run(request.options(), player.nodes(), disks, journal, observer, player.patience()));
+                player.run(request.options(), disks, journal, observer));
     }
 
     private static String name(Request request) {
@@ -150,6 +151,6 @@ public record SimEngine(SimulationProbe programs, ScriptCache scripts) implement
                     "--stall-at needs a Go program with the patched runtime, and %s is none".formatted(name(request)));
             case Preloaded process -> ExternalSimNode.preloaded(process.launch(), process.library());
             case SharedJvm jvm -> scripts.load(jvm.build(), request.args());
-        }, context().patience());
+        }, context().patience(), invariants);
     }
 }

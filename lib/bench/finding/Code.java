@@ -26,6 +26,7 @@ public enum Code {
     DEAF_NODE(Kind.DEAF_NODE, Severity.WARNING),
     MISSING_REPLY(Kind.PROTOCOL, Severity.NOTE),
     LATE_REPLY(Kind.PROTOCOL, Severity.NOTE),
+    FORWARDED(Kind.PROTOCOL, Severity.NOTE),
     WRONG_SENDER(Kind.PROTOCOL, Severity.WARNING),
     SEVERAL_ON_A_LINE(Kind.PROTOCOL, Severity.WARNING),
     STRAY_REPLY(Kind.PROTOCOL, Severity.WARNING),
@@ -69,6 +70,14 @@ public enum Code {
     NOT_FORGOTTEN(Kind.CAVEAT, Severity.NOTE),
     NO_SOURCE_LINES(Kind.CAVEAT, Severity.NOTE),
     SOURCE_LINES_MISSING(Kind.CAVEAT, Severity.NOTE),
+
+    // What a pass has not checked.
+    NO_SEARCH(Kind.UNCHECKED, Severity.NOTE),
+    FEW_RUNS(Kind.UNCHECKED, Severity.NOTE),
+    NO_QUIET_RUN(Kind.UNCHECKED, Severity.NOTE),
+    THREADS(Kind.UNCHECKED, Severity.NOTE),
+    NO_INVARIANTS(Kind.UNCHECKED, Severity.NOTE),
+    NO_PARITY(Kind.UNCHECKED, Severity.NOTE),
 
     // Fallbacks.
     REAL_TIME(Kind.FALLBACK, Severity.NOTE),

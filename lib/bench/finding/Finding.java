@@ -53,6 +53,8 @@ public record Finding(String code, Kind kind, Severity severity, List<String> no
         SEARCH,
         /** The run has not tested what its level is about. */
         UNTESTED,
+        /** A kind of bug that the test could not have found. */
+        UNCHECKED,
         /** Another limit of what the verdict says. */
         CAVEAT,
         /** The nodes ran in a weaker or slower way than the bench prefers. */

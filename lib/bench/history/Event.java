@@ -3,8 +3,16 @@ package bench.history;
 /** Something that happened in a run. Its time is passed along with it; see {@link Journal}. */
 public sealed interface Event {
 
-    /** A message was sent: its number in the network, from 0, and its body, a JSON object. */
-    record Send(long id, String src, String dest, String body) implements Event {
+    /**
+     * A message was sent: its number in the network, from 0, and its body, a JSON object.
+     *
+     * @param claimedSrc the src that its receiver sees. It differs if a node forwards it in its client's name
+     */
+    record Send(long id, String src, String dest, String body, String claimedSrc) implements Event {
+
+        public Send(long id, String src, String dest, String body) {
+            this(id, src, dest, body, src);
+        }
     }
 
     /** A message arrived. A duplicated message arrives twice under the same number. */

@@ -69,6 +69,10 @@ public final class History {
         private final List<Op> ops = new ArrayList<>();
         private History latest = new History(List.of());
 
+        public Op last() {
+            return ops.getLast();
+        }
+
         /** Appends an operation, and returns it with its index. */
         public Op add(long time, Op.Type type, int process, String f, Object value, OpError error,
                       List<String> flags) {

@@ -25,20 +25,25 @@ public final class Cluster {
     private final Set<String> deaf = new LinkedHashSet<>();
     private final Map<String, Long> upSince = new LinkedHashMap<>();
     private final Map<String, Long> lastSpoke = new HashMap<>();
+    private final boolean trustsSrc;
     private final Overload overload = new Overload();
 
     /**
      * Warns at once when a node goes deaf. If more messages are in flight than fit in memory, it says whose fault that
      * is, and messages sent then are lost.
+     *
+     * @param trustsSrc whether a message belongs to the src that it names, as in Maelstrom. Otherwise it belongs to the
+     *                  node that has printed it, so that partitions drop it and it is counted
      */
     public Cluster(EventLoop loop, Network network, Node.Launcher launcher, Journal journal,
-                   Consumer<Finding> warnings, BiConsumer<String, Mistake> overloads) {
+                   Consumer<Finding> warnings, BiConsumer<String, Mistake> overloads, boolean trustsSrc) {
         this.loop = loop;
         this.network = network;
         this.launcher = launcher;
         this.journal = journal;
         this.warnings = warnings;
         this.overloads = overloads;
+        this.trustsSrc = trustsSrc;
     }
 
     /** Starts a node, for the first time or after {@link #kill}. */
@@ -132,7 +137,7 @@ public final class Cluster {
 
     private void hear(String id, StdoutLine line) {
         lastSpoke.put(id, loop.now());
-        Mistake mistake = line.mistake() != null ? line.mistake() : send(line);
+        Mistake mistake = line.mistake() != null ? line.mistake() : send(id, line);
         if (mistake != null) {
             deaf.add(id);
             if (nodes.containsKey(id)) { // otherwise it printed before its launch returned
@@ -147,7 +152,7 @@ public final class Cluster {
     }
 
     /** Sends a message; returns null, or the reason why it cannot be sent. */
-    private Mistake send(StdoutLine line) {
+    private Mistake send(String id, StdoutLine line) {
         String src = network.canonical(line.src());
         String dest = network.canonical(line.dest());
         if (src == null) {
@@ -157,7 +162,7 @@ public final class Cluster {
             return network.whyDeparted(line.dest(), line.body().json()).orElse(Type.UNKNOWN_DEST).with(line.dest());
         }
         if (!overload.isCausedBy(line)) {
-            network.send(src, dest, line.body());
+            network.send(trustsSrc ? src : id, dest, line.body(), src);
         }
         return null;
     }

@@ -3,8 +3,12 @@ package bench.net;
 import module java.base;
 import bench.history.format.Json;
 
-/** A message with its number. */
-public record Message(long id, String src, String dest, Body body) {
+/**
+ * A message with its number.
+ *
+ * @param claimedSrc the src that its receiver sees
+ */
+public record Message(long id, String src, String dest, Body body, String claimedSrc) {
 
     private static final int ENVELOPE_LENGTH = 64;
     private static final Pattern IDS = Pattern.compile(
@@ -37,7 +41,7 @@ public record Message(long id, String src, String dest, Body body) {
     /** The line that a node gets on stdin, without the line end. */
     public String line() {
         StringBuilder line = new StringBuilder(text().length() + ENVELOPE_LENGTH).append("{\"id\":").append(id);
-        Json.quote(src, line.append(",\"src\":"));
+        Json.quote(claimedSrc, line.append(",\"src\":"));
         Json.quote(dest, line.append(",\"dest\":"));
         return line.append(",\"body\":").append(text()).append('}').toString();
     }

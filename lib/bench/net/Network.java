@@ -76,13 +76,13 @@ public final class Network {
 
     /** Sends a message between two ids that the network knows. */
     public void send(String src, String dest, ObjectNode body) {
-        send(src, dest, Body.of(body));
+        send(src, dest, Body.of(body), src);
     }
 
-    void send(String src, String dest, Body body) {
-        Message message = new Message(lastId++, src, dest, body);
+    void send(String src, String dest, Body body, String claimedSrc) {
+        Message message = new Message(lastId++, src, dest, body, claimedSrc);
         stats = stats.with(message, new Count(1, 0, body.text().length()));
-        journal.record(loop.now(), new Event.Send(message.id(), src, dest, message.text()));
+        journal.record(loop.now(), new Event.Send(message.id(), src, dest, message.text(), claimedSrc));
         Inbox inbox = inboxes.get(dest);
         if (message.involvesClient()) {
             inbox.put(message, loop.dueNanos());

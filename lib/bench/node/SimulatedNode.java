@@ -21,6 +21,7 @@ public abstract class SimulatedNode implements Node {
     private long unreadCharacters;
     private long alarmNanos = Long.MAX_VALUE;
     private Runnable onWakeUp = () -> { };
+    private Runnable afterTurn = () -> { };
     private boolean paused;
     private long pausedNanos;
     private volatile boolean killed;
@@ -44,6 +45,21 @@ public abstract class SimulatedNode implements Node {
     /** Sets what runs before each turn that a timer gives the node. */
     public final void onWakeUp(Runnable listener) {
         onWakeUp = listener;
+    }
+
+    /** Sets what runs after each turn, while the node waits. */
+    public final void afterTurn(Runnable listener) {
+        afterTurn = listener;
+    }
+
+    /** What has the fields of a script in this JVM: its instance, or its class if main is static. */
+    public Optional<Object> state() {
+        return Optional.empty();
+    }
+
+    /** Whether several threads handle its messages. They take turns here, and no race detector watches them. */
+    public boolean hasThreads() {
+        return false;
     }
 
     /** Lets the node run until it waits. Returns until when it waits at most, by its own clock. */
@@ -144,6 +160,7 @@ public abstract class SimulatedNode implements Node {
     protected final void takeTurn() {
         if (!killed && !paused && exit.isEmpty()) {
             setAlarm(run());
+            afterTurn.run();
         }
     }
 

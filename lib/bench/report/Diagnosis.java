@@ -36,7 +36,9 @@ record Diagnosis(RunResult run, Stories stories) {
         all.sort(Finding.BY_RANK);
         if (run.upstream().isEmpty()) {
             run.test().newWorkload().upstreamCaveat(run.history()).ifPresent(all::add);
-            all.addAll(StricterCheck.notes(List.of(run.reason())));
+            if (!run.test().isQuietRun()) { // upstream has no such run, and its own may fail the node, too
+                all.addAll(StricterCheck.notes(List.of(run.reason())));
+            }
         } else if (run.ending().isJudged() && Status.of(run.upstream().get().results()) == Status.VALID) {
             all.replaceAll(each -> each.severity() == Severity.ERROR ? each.with(Severity.WARNING) : each);
         }
@@ -61,7 +63,7 @@ record Diagnosis(RunResult run, Stories stories) {
                         .with("caused", incidents.stream().anyMatch(incident -> mayHaveCaused(incident, each))));
             }
         }
-        if (!run.test().hasPlan() && run.reason().ending() != Status.INVALID) {
+        if (!run.test().hasPlan() && !run.test().isQuietRun() && run.reason().ending() != Status.INVALID) {
             FaultCoverage.gap(run.test(), run.history(), run.verdicts()).ifPresent(all::add);
         }
         return all;

@@ -25,8 +25,13 @@ final class OptionsChecker {
         require(test.has(TestOption.WORKLOAD), "Missing required option: '--workload=NAME'");
         TestOption.all().stream().filter(test::has).forEach(option -> check(test, option));
         require(test.stress() || !test.has(TestOption.STALL_AT), "--stall-at needs --stress");
+        require(test.stress() || !test.has(TestOption.CHAOS), "--chaos needs --stress");
+        Stream.of(TestOption.STRESS, TestOption.WITHOUT).filter(test::has).forEach(option ->
+                require(!test.isQuietRun(), "--quiet-run cannot be combined with " + option));
         require(test.settings().concurrency() <= MAX_CLIENTS, "--concurrency", test.get(TestOption.CONCURRENCY),
                 "There can be at most " + MAX_CLIENTS + " workers");
+        require(!test.isQuietRun() || test.settings().concurrency() >= test.get(TestOption.NODE_COUNT),
+                "--quiet-run needs a client for each node, as with --concurrency 1n");
         String workload = test.workload();
         if (Workloads.names().contains(workload)) {
             checkOperations(test);

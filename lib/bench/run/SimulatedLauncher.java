@@ -1,6 +1,8 @@
 package bench.run;
 
 import module java.base;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.net.EventLoop;
@@ -11,6 +13,7 @@ import bench.node.NodeContext;
 import bench.node.NodeFactory;
 import bench.node.SimulatedNode;
 import bench.run.budget.RunBudget;
+import bench.run.result.RunResult;
 import bench.run.stress.Stress;
 
 /** Starts the nodes of one simulation, and gives each its virtual time, its random numbers and its disk. */
@@ -21,6 +24,7 @@ public final class SimulatedLauncher implements Node.Launcher {
     final NodeFactory factory;
     final Duration patience;
     final RunBudget budget;
+    final InvariantChecker invariants;
     /** The latest node of each name. The watchdog reads it on another thread. */
     final Map<String, SimulatedNode> nodes = new ConcurrentHashMap<>();
 
@@ -35,7 +39,8 @@ public final class SimulatedLauncher implements Node.Launcher {
      * @param patience how long a node may compute, or wait for anything but input, before it counts as stuck
      */
     public SimulatedLauncher(TestOptions options, NodeFactory factory, Function<String, Path> disks, Journal logs,
-                             Duration patience) {
+                             Duration patience, List<Supplier<InvariantChecker.Condition>> invariants) {
+        this.invariants = new InvariantChecker(invariants);
         this.options = options;
         this.factory = factory;
         this.disks = disks;
@@ -56,8 +61,16 @@ public final class SimulatedLauncher implements Node.Launcher {
                 () -> wallClocks.lagNanos(id), Stress.of(options).stallsGoroutines(), patience));
         nodes.put(id, node);
         node.onWakeUp(() -> budget.noteWakeUp(id));
+        node.afterTurn(() -> invariants.afterTurn(loop.now(), id, node));
         node.start();
         return node;
+    }
+
+    /** Adds to a result what only the simulator knows of its nodes. */
+    RunResult complete(RunResult run) {
+        RunResult checked = invariants.violation().map(run::failedBy).orElse(run);
+        return nodes.values().stream().anyMatch(SimulatedNode::hasThreads) ? checked.with(Finding.of(Code.THREADS))
+                : checked;
     }
 
     /** Leaves a start out. The later ones get the same random numbers as if it had happened. */

@@ -67,10 +67,17 @@ public final class Simulator {
      */
     public static RunResult run(TestOptions options, NodeFactory nodes, Function<String, Path> disks,
                                       Journal journal, TestRun.Observer observer, Duration patience) {
-        SimulatedLauncher launcher = new SimulatedLauncher(options, nodes, disks, journal, patience);
+        return run(options, new SimulatedLauncher(options, nodes, disks, journal, patience, List.of()), journal,
+                observer);
+    }
+
+    /** Runs a test with the nodes and the invariants of this launcher. */
+    public static RunResult run(TestOptions options, SimulatedLauncher launcher, Journal journal,
+                                TestRun.Observer observer) {
         TestRun test = new TestRun(options, launcher.loop, launcher, launcher.wallClocks, true,
-                Journal.all(List.of(journal, launcher.budget)), observer);
-        return watch(launcher, observer, test::run, failure -> test.abandon(launcher.budget.diagnose(failure)));
+                Journal.all(List.of(journal, launcher.budget, launcher.invariants)), observer);
+        return launcher.complete(
+                watch(launcher, observer, test::run, failure -> test.abandon(launcher.budget.diagnose(failure))));
     }
 
     /**

@@ -1,6 +1,7 @@
 package bench.run;
 
 import module java.base;
+import bench.check.Violation;
 import bench.history.Event;
 import bench.history.FaultTarget;
 import bench.history.Journal;
@@ -38,10 +39,11 @@ public final class SteppedRun implements AutoCloseable {
     }
 
     /** @param patience how long a node may compute, or wait for anything but input, before it counts as stuck */
-    public SteppedRun(TestOptions options, NodeFactory nodes, Journal events, Duration patience) {
-        launcher = new SimulatedLauncher(options, nodes, disks::of, events, patience);
+    public SteppedRun(TestOptions options, NodeFactory nodes, Journal events, Duration patience,
+                      List<Supplier<InvariantChecker.Condition>> invariants) {
+        launcher = new SimulatedLauncher(options, nodes, disks::of, events, patience, invariants);
         loop = launcher.loop;
-        journal = Journal.all(List.of(events, launcher.budget));
+        journal = Journal.all(List.of(events, launcher.budget, launcher.invariants));
         test = new TestRun(options, loop, launcher, launcher.wallClocks, true, journal, TestRun.Observer.NOBODY);
         client = test.newClient();
     }
@@ -138,6 +140,9 @@ public final class SteppedRun implements AutoCloseable {
                 test.cluster.crashes().forEach(test::crashed);
             }), failure -> test.abandon(launcher.budget.diagnose(failure)));
         }
+        launcher.invariants.violation().ifPresent(broken -> {
+            throw new AssertionError(String.join("\n", broken.proof().lines(Violation.Clients.BY_PROCESS)));
+        });
         test.failure().ifPresent(failure -> {
             throw new BrokenException(failure);
         });

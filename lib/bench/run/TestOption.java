@@ -97,13 +97,21 @@ public final class TestOption<T> {
     public static final TestOption<Set<Requirement>> REQUIRE = new TestOption<>("--require", "NAMES",
             OptionType.REQUIREMENTS, Set.of(),
             "Extension: comma-separated requirements whose violation fails the test, as at a level: liveness, safety, "
-                    + "majority. Without this option, a violation is a warning.");
+                    + "majority, no-services. Without this option, a violation is a warning.");
 
     public static final TestOption<Boolean> STRESS = new TestOption<>("--stress", "", OptionType.SWITCH, false,
             "Extension: makes bugs more likely to show (sim). Clients send requests in bursts, often just after a "
                     + "node's timer fires; some messages are up to 20 ms late; the topology may arrive late; "
                     + "goroutines may stall at a lock or a map; seq-kv often returns stale values; and every "
                     + "partition blocks at least one link.");
+
+    public static final TestOption<Boolean> CHAOS = new TestOption<>("--chaos", "", OptionType.SWITCH, false,
+            "Extension: with --stress, one fault follows another without a pause, several nodes may be down at once, "
+                    + "and the clients of lin-kv write each value only once.");
+
+    public static final TestOption<Boolean> QUIET_RUN = new TestOption<>("--quiet-run", "", OptionType.SWITCH, false,
+            "Extension: makes only the quiet run, with which each level begins: no faults, one request at a time, and "
+                    + "each reply is compared with a model (sim, live).");
 
     public static final TestOption<List<String>> STALL_AT = new TestOption<>("--stall-at", "FILE:LINE",
             OptionType.REPEATED.checkedBy(OptionsChecker::checkGoLines), List.of(),

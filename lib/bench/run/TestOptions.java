@@ -10,6 +10,7 @@ import bench.workload.CustomRequests;
 import bench.workload.Workload;
 import bench.workload.Workload.Settings;
 import bench.workload.Workloads;
+import bench.workload.model.QuietRun;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 
@@ -214,10 +215,23 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
     /** What clients do in this test, and how it is judged. */
     public Workload newWorkload() {
         if (hasPlan() && !Workloads.names().contains(workload())) {
-            return new CustomRequests(Optional.empty());
+            return new CustomRequests(Optional.empty(), false);
         }
         Workload known = Workloads.create(workload(), settings());
-        return hasPlan() && plan.hasOwnRequests() ? new CustomRequests(Optional.of(known)) : known;
+        return hasOwnRequests() ? new CustomRequests(Optional.of(known), isQuietRun()) : known;
+    }
+
+    /** Whether clients send the requests of a scenario or of a model, which the workload's checkers do not know. */
+    public boolean hasOwnRequests() {
+        return isQuietRun() || hasPlan() && plan.hasOwnRequests();
+    }
+
+    public boolean isQuietRun() {
+        return get(TestOption.QUIET_RUN);
+    }
+
+    public QuietRun newQuietRun() {
+        return new QuietRun(Workloads.create(workload(), settings()), get(TestOption.NODES), availability() != null);
     }
 
     /** The operations of this generator that the test has. */
@@ -256,7 +270,7 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
     /** The same at another rate, without faults, latency and limits. */
     public TestOptions hurried(double rate) {
         return withLatency(Latency.NONE).withoutFaults().withoutLimits().withPlan(null)
-                .reset(TestOption.AVAILABILITY, TestOption.STRESS, TestOption.REQUIRE)
+                .reset(TestOption.AVAILABILITY, TestOption.STRESS, TestOption.REQUIRE, TestOption.QUIET_RUN)
                 .with(TestOption.TIME_LIMIT, 1L).with(TestOption.RATE, rate);
     }
 

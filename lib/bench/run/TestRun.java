@@ -29,6 +29,7 @@ import bench.run.client.RpcClient;
 import bench.run.result.Judge;
 import bench.run.result.RequirementChecker;
 import bench.run.result.RunResult;
+import bench.run.result.ServiceUseChecker;
 import bench.run.stress.Stress;
 import bench.workload.ReplicaAudit;
 import bench.workload.Workload;
@@ -74,6 +75,7 @@ public final class TestRun {
     private final List<Finding> deafNodes = new ArrayList<>();
     private final Conduct conduct = new Conduct();
     private final SafetyChecker safety;
+    private final ServiceUseChecker serviceUse = new ServiceUseChecker();
     private final List<Finding> notes = new ArrayList<>();
     private final Set<String> crashed = new HashSet<>();
     private final Introduction introduction;
@@ -131,10 +133,11 @@ public final class TestRun {
             journal.record(nanos, event);
             deliveryCost.record(nanos, event);
             safety.record(nanos, event);
+            serviceUse.record(nanos, event);
         };
         this.network = new Network(loop, fates, deliveryCost, stress.watchNetwork(this.journal, this::hurryClients));
         this.cluster = new Cluster(loop, network, conduct.overhear(launcher, loop), journal, deafNodes::add,
-                this::abort);
+                this::abort, options.required().isEmpty());
         this.serviceDice = new Fates.Dice(seeds.nextLong());
         this.services = Service.all(serviceDice, stress.lagsSeqKv());
         services.forEach(this::addService);
@@ -159,6 +162,16 @@ public final class TestRun {
         return new TestRun(options, loop, launcher, false, journal, observer);
     }
 
+    /** Whether a run with these options begins with a partition that separates no nodes. It draws as the run would. */
+    public static boolean beginsWithEmptyPartition(TestOptions options) {
+        if (options.get(TestOption.NEMESIS).indexOf("partition") != 0 || options.stress()) {
+            return false;
+        }
+        RandomGenerator random = new SplittableRandom(options.seed()).split();
+        options.newWorkload().generator(random);
+        return Faults.drawPartition(options.get(TestOption.NODES), random).isEmpty();
+    }
+
     /** The same test, whose clients wait for ever. */
     TestRun withoutTimeouts() {
         isPatient = true;
@@ -174,12 +187,10 @@ public final class TestRun {
     public RunResult run(Duration farewell) {
         try {
             watch();
-            runInOrder(phases().iterator());
-            if (broken == null) {
-                loop.run();
-                if (!over) {
-                    cluster.crashes().forEach(this::crashed);
-                }
+            if (options.isQuietRun() && !options.hasPlan()) {
+                runQuietly();
+            } else {
+                complete(phases());
             }
             if (farewell.isPositive()) {
                 cluster.letEnd(farewell).forEach(node -> notes.add(Finding.of(Code.NODE_NOT_ENDED)
@@ -214,6 +225,31 @@ public final class TestRun {
         return phases;
     }
 
+    /** The model chooses each request when it has the reply to the last one. */
+    private void runQuietly() {
+        complete(List.of(this::startNodes));
+        phase = "working";
+        options.newQuietRun().drive((pause, node, request) -> {
+            Plan.Call call = new Plan.Call(loop.now() + pause.toNanos(), node, 0, request);
+            complete(List.of(next -> interpreter.play(List.of(call), next)));
+            return broken == null ? Optional.of(recorder.last()) : Optional.empty();
+        });
+        complete(List.of(this::awaitLateCrashes));
+    }
+
+    /** Returns when these phases are done, or a node has broken the test. */
+    private void complete(List<Phase> phases) {
+        if (broken == null) {
+            runInOrder(phases.iterator());
+        }
+        if (broken == null) {
+            loop.run();
+            if (!over) {
+                cluster.crashes().forEach(this::crashed);
+            }
+        }
+    }
+
     private void runInOrder(Iterator<Phase> phases) {
         if (phases.hasNext()) {
             phases.next().run(() -> runInOrder(phases));
@@ -237,7 +273,8 @@ public final class TestRun {
         fates.delay(stress.messageDelays(random));
         long limitNanos = options.timeLimitSeconds() * SECOND_NANOS;
         long workNanos = isLastRound ? limitNanos : stress.extraRoundNanos(random, limitNanos);
-        faults.alternate(options.nemesis(), (long) (options.nemesisIntervalSeconds() * SECOND_NANOS), workNanos);
+        faults.alternate(options.nemesis(), (long) (options.nemesisIntervalSeconds() * SECOND_NANOS), workNanos,
+                options.get(TestOption.CHAOS));
         if (options.rate() == 0) {
             loop.after(workNanos, next);
         } else {
@@ -340,7 +377,7 @@ public final class TestRun {
     RunResult result() {
         History history = recorder.history();
         Network.Stats traffic = stats;
-        RequirementChecker requirements = new RequirementChecker(options, history, deafNodes, safety,
+        RequirementChecker requirements = new RequirementChecker(options, history, deafNodes, safety, serviceUse,
                 audited.lostWrites());
         boolean auditCounts = isSimulated || options.required().contains(Requirement.SAFETY);
         Map<String, Verdict> counted = auditCounts ? audited.verdicts() : Map.of();
@@ -374,13 +411,13 @@ public final class TestRun {
 
     private void addService(String name, Service service) {
         network.add(name, message -> {
-            ObjectNode reply = service.handle(message.src(), message.body().json());
+            ObjectNode reply = service.handle(message.claimedSrc(), message.body().json());
             if (reply == null) {
                 conduct.note(message.src(), Code.UNKNOWN_REQUEST, message.body().type(),
                         loop.now(), name + ": " + message.text());
-            } else if (network.knows(message.src())) {
+            } else if (network.knows(message.claimedSrc())) {
                 reply.set("in_reply_to", message.body().json().path("msg_id"));
-                network.send(name, message.src(), reply);
+                network.send(name, message.claimedSrc(), reply);
             }
         });
     }

@@ -19,7 +19,8 @@ public final class CommandWriter {
     private static final List<TestOption<?>> GENERAL = List.of(TestOption.STRESS, TestOption.STALL_AT,
             TestOption.WITHOUT, TestOption.CONCURRENCY, TestOption.LATENCY, TestOption.LATENCY_DIST,
             TestOption.TOPOLOGY, TestOption.CONSISTENCY_MODELS, TestOption.AVAILABILITY, TestOption.MAX_MSGS_PER_OP,
-            TestOption.MAX_MEDIAN, TestOption.MAX_LATENCY, TestOption.REQUIRE, TestOption.SEED);
+            TestOption.MAX_MEDIAN, TestOption.MAX_LATENCY, TestOption.CHAOS, TestOption.QUIET_RUN, TestOption.REQUIRE,
+            TestOption.SEED);
 
     private CommandWriter() {
     }

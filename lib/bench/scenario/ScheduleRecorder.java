@@ -28,7 +28,7 @@ public final class ScheduleRecorder implements Journal {
         switch (event) {
             case Event.Fault fault when !OF_SINGLE_MESSAGES.contains(fault.fault()) ->
                     faults.add(new Plan.FaultChange(nanos, fault.fault(), fault.begins(), fault.target()));
-            case Event.Send(long id, String src, String dest, _) when Message.isBetweenServers(src, dest) ->
+            case Event.Send(long id, String src, String dest, _, _) when Message.isBetweenServers(src, dest) ->
                     underWay.put(id, new Mishap.Loss(src, dest, counts.merge(src + " " + dest, 1L, Long::sum)));
             case Event.Lost(long id, _, _, Event.Cause why) when why == Event.Cause.LOSS ->
                     mishaps.add(underWay.get(id));

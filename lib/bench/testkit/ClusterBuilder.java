@@ -19,6 +19,7 @@ public final class ClusterBuilder {
     /** The test sends all requests itself, so this names a workload that has no set-up. */
     private TestOptions.Builder options = TestOptions.builder("echo").nodeCount(1).seed(1);
     private List<String> args = List.of();
+    private final List<Invariant> invariants = new ArrayList<>();
 
     ClusterBuilder(String program, Optional<NodeFactory> loaded) {
         this.program = program;
@@ -51,12 +52,18 @@ public final class ClusterBuilder {
         return this;
     }
 
+    /** Adds invariants. The call of the cluster during which one breaks throws an {@link AssertionError}. */
+    public ClusterBuilder invariants(Invariant... more) {
+        invariants.addAll(List.of(more));
+        return this;
+    }
+
     /** Builds the program, starts the nodes, and waits until they have answered {@code init}. */
     public Cluster start() {
         NodeConsole.install();
         Context context = Context.ofProcess();
         TestSpec spec = TestSpec.of(program, options.build()).withArgs(args).withEngine(EngineKind.SIM);
-        return new Cluster(new ClusterRun(context, spec, loaded.orElseGet(() -> build(context, spec))));
+        return new Cluster(new ClusterRun(context, spec, loaded.orElseGet(() -> build(context, spec)), invariants));
     }
 
     private static NodeFactory build(Context context, TestSpec spec) {

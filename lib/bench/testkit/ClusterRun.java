@@ -10,7 +10,6 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Recording;
 import bench.history.format.EdnMap;
-import bench.history.format.Json;
 import bench.net.Message;
 import bench.node.NodeFactory;
 import bench.program.Program;
@@ -40,12 +39,13 @@ final class ClusterRun {
     private record Entry(long nanos, Event event) {
     }
 
-    ClusterRun(Context context, TestSpec spec, NodeFactory nodes) {
+    ClusterRun(Context context, TestSpec spec, NodeFactory nodes, List<Invariant> invariants) {
         this.context = context;
         this.spec = spec;
         Journal journal = new RunLogs.LogLimit((nanos, event) -> events.add(new Entry(nanos, event)),
                 context.limits().logMegabytes());
-        this.steps = new SteppedRun(spec.options(), nodes, journal, context.patience());
+        this.steps = new SteppedRun(spec.options(), nodes, journal, context.patience(),
+                Invariant.conditions(invariants));
     }
 
     SteppedRun steps() {
@@ -60,7 +60,7 @@ final class ClusterRun {
         List<SentMessage> sent = new ArrayList<>();
         replay((nanos, event) -> {
             if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
-                sent.add(new SentMessage(Duration.ofNanos(nanos), send.src(), send.dest(), Json.tree(send.body())));
+                sent.add(SentMessage.of(nanos, send));
             }
         });
         return sent;

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.course.Catalogue;
 import bench.engine.EngineKind;
+import bench.engine.Engines;
 import bench.node.jvm.NodeConsole;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
@@ -24,9 +25,14 @@ public final class Levels {
 
     /** Asserts that a program passes the official run and the randomized runs that this seed decides. */
     public static void assertPasses(String level, String program, long seed) {
+        assertPasses(level, program, seed, new Invariant[0]);
+    }
+
+    /** Asserts that a program passes a level, and keeps these invariants in all of its runs. */
+    public static void assertPasses(String level, String program, long seed, Invariant... invariants) {
         NodeConsole.install();
         Context context = Context.ofProcess();
-        TestResult result = run(context, Catalogue.require(level), program, seed);
+        TestResult result = run(context, Catalogue.require(level), program, seed, List.of(invariants));
         if (!result.isValid()) {
             throw new AssertionError("%s does not pass level %s.\n%s%s".formatted(program, level,
                     String.join("\n", result.story()),
@@ -34,10 +40,12 @@ public final class Levels {
         }
     }
 
-    private static TestResult run(Context context, Catalogue.Challenge level, String program, long seed) {
+    private static TestResult run(Context context, Catalogue.Challenge level, String program, long seed,
+                                  List<Invariant> invariants) {
         try {
             TestSpec spec = level.benchSpec(context, program, seed).withEngine(EngineKind.SIM).with(Policy.STATELESS);
-            return new TestService(context).run(spec, TestListener.NONE);
+            Engines engines = new TestService(context).engines().checking(Invariant.conditions(invariants));
+            return new TestService(engines).run(spec, TestListener.NONE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

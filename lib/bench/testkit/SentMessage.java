@@ -1,6 +1,8 @@
 package bench.testkit;
 
 import module java.base;
+import bench.history.Event;
+import bench.history.format.Json;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -9,6 +11,10 @@ import tools.jackson.databind.JsonNode;
  * @param time when it was sent, in virtual time since the cluster's start
  */
 public record SentMessage(Duration time, String src, String dest, JsonNode body) {
+
+    static SentMessage of(long nanos, Event.Send send) {
+        return new SentMessage(Duration.ofNanos(nanos), send.src(), send.dest(), Json.tree(send.body()));
+    }
 
     public String type() {
         return body.path("type").asString("");

@@ -8,7 +8,10 @@ import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
 import bench.finding.Code;
 import bench.finding.Finding;
+import bench.run.InvariantChecker;
+import bench.run.TestOption;
 import bench.run.TestOptions;
+import bench.run.TestRun;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 import bench.search.SearchProgress;
@@ -64,6 +67,16 @@ final class FailureSearch {
         return run.identity().equals(spec.options().identity());
     }
 
+    /** Skips the seeds whose run may lack a real partition: a test with requirements would have to repeat it. */
+    long officialSeed() {
+        TestOptions test = request.options();
+        boolean isFree = !isOfficialRemembered && !test.required().isEmpty() && test.get(TestOption.NODE_COUNT) > 1;
+        while (isFree && TestRun.beginsWithEmptyPartition(test)) {
+            test = test.withSeed(test.seed() + 1);
+        }
+        return test.seed();
+    }
+
     /** Replays the remembered run, unless the seed of the search is given. Then makes the early randomized runs. */
     SearchResult beforeOfficialRun() throws InterruptedException {
         if (role == SearchRole.NONE || isOfficialRemembered) {
@@ -98,7 +111,9 @@ final class FailureSearch {
 
     private SearchResult afterFailure(RunResult official) {
         boolean fails = official.ending().isFailure() && !official.gaveUp();
-        if (isOfficialRemembered) {
+        if (official.verdicts().containsKey(InvariantChecker.BROKEN_INVARIANT)) { // no command could shrink it later
+            return nothing().withFailure(RecordedRun.of(official.test(), engine.player(request)));
+        } else if (isOfficialRemembered) {
             return nothing().withRemembered(fails ? stillFails() : undecided(), Optional.empty());
         } else if (fails) {
             memory.ifPresent(kept -> kept.keep(official.test(), official.test(), spec.args()));

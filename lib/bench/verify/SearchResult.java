@@ -29,6 +29,10 @@ public record SearchResult(long seed, int runs, Optional<SwarmResult> swarm, Opt
         return new SearchResult(seed, runs, swarm, races, evidence, Optional.of(finding), failingRun);
     }
 
+    SearchResult withFailure(RecordedRun run) {
+        return new SearchResult(seed, runs, swarm, races, evidence, remembered, Optional.of(run));
+    }
+
     SearchResult withRaces(RaceResult found, List<Finding> more, Optional<RecordedRun> failingRun) {
         return new SearchResult(seed, runs, swarm, Optional.of(found),
                 Stream.concat(evidence.stream(), more.stream()).toList(), remembered, failingRun);

@@ -4,13 +4,14 @@ import bench.engine.Engine;
 import bench.finding.Finding;
 import bench.history.Event;
 import bench.report.RunReport;
+import bench.report.explain.Explanations;
 
 /** How far a test has come, as a {@link TestListener} gets it. */
 public sealed interface TestEvent {
 
     record Built(TestService.Prepared test) implements TestEvent { }
 
-    /** An official run begins. */
+    /** An official run begins, or a quiet run that is shown. */
     record RunBegan(Engine engine, Engine.Request request) implements TestEvent { }
 
     record RunEnded(RunReport report) implements TestEvent { }
@@ -19,6 +20,14 @@ public sealed interface TestEvent {
     record Recorded(long nanos, Event event) implements TestEvent { }
 
     record UpstreamOutput(byte[] bytes, boolean isError) implements TestEvent { }
+
+    /** The quiet run with which a level begins has found nothing. */
+    record ModelMatched(long requests) implements TestEvent {
+    }
+
+    /** The warnings of a quiet run that does not fail the test. */
+    record Warned(Explanations warnings) implements TestEvent {
+    }
 
     record Searched(SearchResult result) implements TestEvent { }
 

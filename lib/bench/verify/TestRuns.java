@@ -2,6 +2,7 @@ package bench.verify;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.io.TemporaryFolder;
 import bench.check.Status;
 import bench.engine.Engine;
 import bench.engine.Engine.Request;
@@ -84,20 +85,36 @@ public final class TestRuns {
         }
     }
 
-    private TestResult single(Engine engine, Request request) throws IOException, InterruptedException {
-        listener.on(new TestEvent.RunBegan(engine, request));
+    /** Says where the engine falls short, and waits for a quiet machine if it must use real time. */
+    private void announce(Engine engine, Request request) {
         List<Finding> weaker = engine.fallbacks(request);
         weaker.forEach(this::notice);
         if (weaker.stream().anyMatch(each -> each.is(Code.REAL_TIME))) {
             engines.beforeRealTime().run();
         }
+    }
+
+    /** Makes and explains a run that leaves no files. */
+    RunReport unstored(Engine engine, Request request) throws IOException, InterruptedException {
+        if (!engine.isRepeatable()) {
+            announce(engine, request);
+        }
+        try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers");
+                var _ = context.activities().begin("making the quiet run")) {
+            return explainWithoutReplay(engine.run(request, scratch.path(), Engine.Observer.NONE));
+        }
+    }
+
+    TestResult single(Engine engine, Request request) throws IOException, InterruptedException {
+        listener.on(new TestEvent.RunBegan(engine, request));
+        announce(engine, request);
         if (!engine.isRepeatable() || !needsParityCheck()) {
             return show(engine, run(engine, request, Journal.NOBODY));
         }
         try (ProcessParityCheck parity = beginParityCheck(request)) {
-            RunResult run = run(engine, request, parity.journal());
+            RunResult run = run(engine, request, request.options().isQuietRun() ? Journal.NOBODY : parity.journal());
             if (test.search() == SearchRole.NONE || run.failure().isPresent()) {
-                return show(engine, parity.confirm(run));
+                return show(engine, parity.confirm(run)).and(parity.gaps());
             }
             return confirmed(show(engine, run), parity); // this verdict is not final, so it need not wait
         }
@@ -198,7 +215,7 @@ public final class TestRuns {
                     .with("reason", difference.reason());
             notice(finding);
             return result.brokenBy(difference, finding);
-        }).orElse(result);
+        }).orElse(result.and(parity.gaps()));
     }
 
     /** The result of a test that a simulated run decides. */

@@ -64,6 +64,13 @@ public record TestService(Engines engines, int cores) {
         TestRuns runs = new TestRuns(engines, test, listener);
         test.fallbacks().forEach(runs::notice);
 
+        // Compare with the model.
+        QuietCheck quiet = new QuietCheck(runs);
+        Optional<TestResult> mismatch = quiet.beforeOtherRuns();
+        if (mismatch.isPresent()) {
+            return conclude(runs, mismatch.get(), SearchResult.empty(spec.options().seed(), 0));
+        }
+
         // Run, check and search. Short runs that may fail sooner come before the official one.
         FailureSearch search = new FailureSearch(runs, cores);
         SearchResult found = search.beforeOfficialRun();
@@ -71,7 +78,7 @@ public record TestService(Engines engines, int cores) {
         if (!found.showsBug()) {
             official = switch (test.search()) {
                 case NONE -> runs.official(test.engine(), found.seed());
-                case DECIDES -> runs.official(engines.sim(), found.seed());
+                case DECIDES -> runs.official(engines.sim(), search.officialSeed());
                 case ADVISES -> official;
             };
             found = search.afterOfficialRun(official);
@@ -92,11 +99,17 @@ public record TestService(Engines engines, int cores) {
             result = search.conclude(found, small, runs.resultOf(report).withFiguresOf(official));
         } else {
             listener.on(new TestEvent.Searched(found));
-            result = official.and(found.problems());
+            result = quiet.afterOtherRuns(official.and(found.problems()));
         }
 
-        // Let upstream Maelstrom or real time take over, where the simulator does not have the last word.
-        return runs.finish(new Handover(runs, found.seed()).settle(result), found);
+        return conclude(runs, result, found);
+    }
+
+    /** Lets upstream Maelstrom or real time take over, where the simulator does not have the last word. */
+    private static TestResult conclude(TestRuns runs, TestResult simulated, SearchResult found)
+            throws IOException, InterruptedException {
+        TestResult result = new Handover(runs, found.seed()).settle(simulated);
+        return runs.finish(result.isValid() ? result.and(BlindSpots.of(runs, result, found)) : result, found);
     }
 
     /**
@@ -114,6 +127,7 @@ public record TestService(Engines engines, int cores) {
                 || spec.shrinkTime().isPresent();
         TestSpec single = spec.policy().searches() ? spec.with(Policy.ONCE) : spec;
         TestSpec complete = needsSimulator ? single.withEngine(spec.engine().orElse(EngineKind.SIM)) : spec;
+        complete = spec.options().isQuietRun() ? complete.with(single.policy()).avoidingUpstream() : complete;
         List<Finding> fallbacks = new ArrayList<>();
         Engine engine = chooseEngine(complete, request, fallbacks::add);
         UsageException.require(!needsSimulator || engine.isRepeatable(), "Scenarios, stress and shrinking need sim");

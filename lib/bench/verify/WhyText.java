@@ -7,8 +7,8 @@ import bench.history.Op;
 import bench.history.format.Json;
 import bench.net.Message;
 import bench.scenario.Steps;
-import bench.search.why.NoReturn.Chance;
 import bench.search.why.NoReturn;
+import bench.search.why.NoReturn.Chance;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -92,7 +92,7 @@ public final class WhyText {
                     "the fault \"" + fault + "\" " + (begins ? "began" : "ended");
             case Event.Recv(long id, String src, String dest) -> "%s received from %s: %s".formatted(dest, src,
                     body(id, steps));
-            case Event.Send(long id, String src, String dest, _) -> "%s sent %s: %s".formatted(src, dest,
+            case Event.Send(long id, String src, String dest, _, _) -> "%s sent %s: %s".formatted(src, dest,
                     body(id, steps));
             case Event.Operation(Op op, String node, _) -> "a client of %s %s %s %s".formatted(node,
                     op.isInvoke() ? "asked for" : "learned the outcome of", op.f(), Json.write(op.value()));

@@ -8,6 +8,8 @@ import bench.check.SafetyChecker;
 import bench.check.SetFull;
 import bench.check.Violation;
 import bench.history.History;
+import bench.workload.model.Model;
+import bench.workload.model.SetModel;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -60,6 +62,11 @@ public record Broadcast(Settings settings) implements Workload {
         return official.extend(brief, official.hasLimits() ? new StressConfiguration.Shortened(2, false) : brief,
                 StressConfiguration.of(1, 10, 10),
                 StressConfiguration.of(10, 100, 20)); // fills queues of a hundred values
+    }
+
+    @Override
+    public Model model() {
+        return new SetModel("broadcast", "message", "messages");
     }
 
     @Override

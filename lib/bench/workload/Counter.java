@@ -11,6 +11,8 @@ import bench.check.liveness.Coordination;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Keyword;
+import bench.workload.model.Model;
+import bench.workload.model.SumModel;
 
 /**
  * A counter. Clients add up to five, read all the time, and once more at the end.
@@ -68,6 +70,11 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
     @Override
     public Coordination coordination() {
         return Coordination.CONFLICTS;
+    }
+
+    @Override
+    public Model model() {
+        return new SumModel(onlyGrows);
     }
 
     @Override

@@ -4,15 +4,19 @@ import module java.base;
 import bench.check.Checker;
 import bench.check.ExpectedReplyChecker;
 import bench.check.RequestExpectation;
+import bench.check.Verdict;
 import bench.history.format.Json;
+import bench.workload.model.Model;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The requests that a scenario spells out in JSON, beside the operations of another workload, if it names one. The
  * scenario also says which answers to expect, and nothing else is judged: nobody else knows what such a request does.
+ *
+ * @param isQuiet whether the requests are those of a quiet run, which the model of the named workload judges
  */
-public record CustomRequests(Optional<Workload> named) implements Workload {
+public record CustomRequests(Optional<Workload> named, boolean isQuiet) implements Workload {
 
     @Override
     public List<String> operations() {
@@ -40,8 +44,13 @@ public record CustomRequests(Optional<Workload> named) implements Workload {
     }
 
     @Override
+    public Model model() {
+        return named.orElseThrow().model();
+    }
+
+    @Override
     public Checker checker() {
-        return new ExpectedReplyChecker();
+        return isQuiet ? _ -> Verdict.of(Map.of(), List.of()) : new ExpectedReplyChecker();
     }
 
     @Override

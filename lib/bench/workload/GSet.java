@@ -8,6 +8,8 @@ import bench.check.SafetyChecker;
 import bench.check.SetFull;
 import bench.check.Violation;
 import bench.history.History;
+import bench.workload.model.Model;
+import bench.workload.model.SetModel;
 
 /** A set that only grows. Clients add 0, 1, 2, …, read all the time, and read once more at the end. */
 public record GSet(Settings settings) implements Workload {
@@ -35,6 +37,11 @@ public record GSet(Settings settings) implements Workload {
     @Override
     public Client client() {
         return Client.ofNumbers("element", "value", ClientStep.Reply::list);
+    }
+
+    @Override
+    public Model model() {
+        return new SetModel("add", "element", "value");
     }
 
     @Override

@@ -5,10 +5,8 @@ import bench.check.Checker;
 import bench.check.KeyAccess;
 import bench.check.Phrases;
 import bench.check.SafetyChecker;
-import bench.check.Violation;
 import bench.check.elle.Mop;
 import bench.check.kafka.CommittedOffsetsChecker;
-import bench.check.kafka.FirstPollChecker;
 import bench.check.kafka.KafkaChecker;
 import bench.check.kafka.OpRecords;
 import bench.check.kafka.OpRecords.Message;
@@ -21,6 +19,8 @@ import bench.history.format.Json;
 import bench.history.format.Keyword;
 import bench.workload.ClientStep.Ask;
 import bench.workload.ClientStep.Done;
+import bench.workload.model.LogModel;
+import bench.workload.model.Model;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -105,6 +105,11 @@ public final class Kafka implements Workload {
     }
 
     @Override
+    public Model model() {
+        return new LogModel();
+    }
+
+    @Override
     public Checker checker() {
         return new KafkaChecker();
     }
@@ -112,11 +117,6 @@ public final class Kafka implements Workload {
     @Override
     public SafetyChecker safetyChecker() {
         return new CommittedOffsetsChecker(bench.net.Message::isClient);
-    }
-
-    @Override
-    public Optional<Violation> oddReply(History history) {
-        return FirstPollChecker.skippedStart(history);
     }
 
     /**

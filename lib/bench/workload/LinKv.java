@@ -12,6 +12,8 @@ import bench.check.linear.RegisterCall;
 import bench.check.liveness.Coordination;
 import bench.history.History;
 import bench.history.Op;
+import bench.workload.model.Model;
+import bench.workload.model.RegisterModel;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -60,6 +62,11 @@ public record LinKv(Settings settings) implements Workload {
     @Override
     public Generator generator(RandomGenerator random) {
         return new PerKey(random);
+    }
+
+    @Override
+    public Generator chaosGenerator(RandomGenerator random) {
+        return new DistinctWrites(random);
     }
 
     private final class PerKey implements Generator {
@@ -135,6 +142,11 @@ public record LinKv(Settings settings) implements Workload {
     @Override
     public Coordination coordination() {
         return Coordination.CONSENSUS;
+    }
+
+    @Override
+    public Model model() {
+        return new RegisterModel();
     }
 
     @Override

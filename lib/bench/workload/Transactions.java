@@ -14,6 +14,8 @@ import bench.check.liveness.LivenessChecker;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Keyword;
+import bench.workload.model.Model;
+import bench.workload.model.TxnModel;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -93,6 +95,11 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
     @Override
     public Coordination coordination() {
         return Coordination.CONSENSUS;
+    }
+
+    @Override
+    public Model model() {
+        return new TxnModel(ofLists, !settings.consistencyModels().contains("strict-serializable"));
     }
 
     @Override

@@ -8,6 +8,9 @@ import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
+import bench.workload.model.Due;
+import bench.workload.model.Model;
+import bench.workload.model.QuietClient;
 
 /** Asks nodes for ids, which may be any values as long as no two are equal. */
 public record UniqueIds(Settings settings) implements Workload {
@@ -50,6 +53,13 @@ public record UniqueIds(Settings settings) implements Workload {
         StressConfiguration dense = StressConfiguration.of(seconds, 100_000, 1);
         return Stream.concat(Stream.of(StressConfiguration.of(2, 100, 1)), Collections.nCopies(count, dense).stream())
                 .toList();
+    }
+
+    @Override
+    public Model model() {
+        Set<Object> ids = new HashSet<>();
+        Due unused = Due.like("id", new Due.Description("an unused id"), ids::add);
+        return client -> client.turns().forEach(node -> client.ask(node, QuietClient.body("generate"), unused));
     }
 
     @Override

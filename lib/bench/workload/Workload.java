@@ -9,6 +9,7 @@ import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Op;
 import bench.net.nemesis.Fates.Latency;
+import bench.workload.model.Model;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -26,6 +27,11 @@ public interface Workload {
     /** The same for a short test, where clients must come to the point at once. */
     default Generator briefGenerator(RandomGenerator random) {
         return generator(random);
+    }
+
+    /** Generates operations under {@code --chaos}, where a lost write must not hide among those that time out. */
+    default Generator chaosGenerator(RandomGenerator random) {
+        return briefGenerator(random);
     }
 
     /** Generates what they do after faults are healed and nodes had time to recover; null if there is no such phase. */
@@ -48,6 +54,9 @@ public interface Workload {
 
     /** Judges the history. Availability and messages are judged elsewhere. */
     Checker checker();
+
+    /** A new model, for one quiet run. */
+    Model model();
 
     /** A new checker for wrong replies that upstream Maelstrom accepts. */
     default SafetyChecker safetyChecker() {

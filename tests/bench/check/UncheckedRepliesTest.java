@@ -6,7 +6,6 @@ import bench.check.ReadChecker;
 import bench.check.Status;
 import bench.check.Violation;
 import bench.check.kafka.CommittedOffsetsChecker;
-import bench.check.kafka.FirstPollChecker;
 import bench.history.Event;
 import bench.history.FaultTarget;
 import bench.net.Message;
@@ -91,19 +90,6 @@ class UncheckedRepliesTest {
         Scripts.Run dropping = scripts.run("script", test, List.of("drop"), 1);
         assertEquals(Status.VALID, dropping.ending());
         assertTrue(dropping.outcome().warning().contains("committed offset"), dropping.outcome().warning());
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = ';', textBlock = """
-            0 ok poll x 0:1 1:2 | 1 ok assign ["x"] | 1 ok poll x 1:2;                                       true
-            0 ok poll x 0:1 1:2 | 1 ok assign ["x"] | 1 ok poll x | 1 ok poll x 1:2;                         true
-            0 ok poll x 5:1 7:2 | 1 ok assign ["x"] | 1 ok poll x 5:1 | 1 ok poll x 7:2;                     false
-            0 ok assign ["x"] | 0 ok poll x 0:1 | 0 ok assign ["x"] | 0 ok poll x 1:2;                       false
-            0 ok assign ["x"] | 0 ok poll x 0:1 | 0 ok assign ["y"] | 0 ok assign ["x"] | 0 ok poll x 1:2;   true
-            0 ok poll x 0:1 | 1 ok assign ["x"] | 1 fail(11) poll | 1 ok assign ["x"] | 1 ok poll x 1:2;     false
-            """)
-    void aPollFromZeroBeginsWithTheFirstMessage(String history, boolean isWrong) {
-        assertEquals(isWrong, FirstPollChecker.skippedStart(Histories.of(history)).isPresent());
     }
 
     @ParameterizedTest

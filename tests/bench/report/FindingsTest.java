@@ -124,14 +124,14 @@ class FindingsTest {
                 flooding.replace("../Maelstrom", Shell.home() + "/lib/Maelstrom").replace(correct, buggy));
         assertEquals(1, maelstrom("challenge 3b node.java").status());
         assertTrue(leading().label().startsWith(label), leading().label());
-        assertEquals(Anomaly.named("lost").hint(),
+        assertEquals(Anomaly.named("wrong-reply").hint(),
                 ExplanationFile.read(folder.resolve("store/latest")).errors().get(1).hint());
     }
 
     @Test
     void deafnessIsAnErrorEvenIfARequestTimedOutBeforeIt() throws IOException {
         echo("if (++count == 2) node.sleep(60_000); if (count == 9) node.send(\"n7\", request);");
-        assertEquals(1, maelstrom("challenge 1 node.java").status());
+        assertEquals(1, maelstrom("challenge 1 node.java --time-limit 20").status());
         assertEquals(Kind.DEAF_NODE, leading().finding().kind());
         assertEquals(Finding.Severity.ERROR, leading().finding().severity());
     }

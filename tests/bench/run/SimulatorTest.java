@@ -465,7 +465,7 @@ class SimulatorTest {
 
     private static Message message(String body) {
         ObjectNode json = (ObjectNode) JsonMapper.shared().readTree(body);
-        return new Message(1, "c0", "n0", Body.of(json));
+        return new Message(1, "c0", "n0", Body.of(json), "c0");
     }
 
     @Test

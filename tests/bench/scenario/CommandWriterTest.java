@@ -38,6 +38,8 @@ class CommandWriterTest {
             --max-latency 600
             --stress
             --stress --stall-at main.go:7 --stall-at ../store/log.go:12
+            --stress --chaos
+            --quiet-run
             --without crash
             --require liveness,safety
             --seed 7

@@ -16,6 +16,7 @@ public final class TrainCommand extends Subcommand {
 
     /** The level, the script, and options that make its test short. */
     private static final List<String> TESTS = List.of(
+            "1 echo.java",
             "2 unique_ids.java --time-limit 1",
             "3d broadcast.java --time-limit 5",
             "4 counter.java --time-limit 2",

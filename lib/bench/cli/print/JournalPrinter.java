@@ -25,7 +25,7 @@ public final class JournalPrinter implements Journal {
     @Override
     public void record(long nanos, Event event) {
         switch (event) {
-            case Event.Send(long id, String src, String dest, String body) -> {
+            case Event.Send(long id, String src, String dest, String body, _) -> {
                 underWay.put(id, body);
                 print(sends, nanos, "send", src, dest, body);
             }

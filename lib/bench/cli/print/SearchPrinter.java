@@ -93,8 +93,8 @@ record SearchPrinter(Context context, TestSpec spec) {
         }
     }
 
-    /** The command that repeats a randomized run. */
-    private String command(TestOptions test) {
+    /** The command that repeats a run. */
+    String command(TestOptions test) {
         return "maelstrom "
                 + ShellWords.join(CommandWriter.write(test, true, List.of("--bin", spec.bin()), spec.args()));
     }

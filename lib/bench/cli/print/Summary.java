@@ -13,6 +13,7 @@ import bench.history.format.EdnMap;
 import bench.report.RunReport;
 import bench.report.RunSummary;
 import bench.report.StoredRun;
+import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.run.result.Figures;
 import bench.run.result.Judge;
@@ -45,7 +46,7 @@ public final class Summary {
         }
         out.println("\n" + (run.isRunaway() ? out.bad("✗ The nodes never come to rest") : verdict(run.reason())));
         findings(report);
-        if (run.failure().isEmpty()) {
+        if (run.failure().isEmpty() && !run.test().isQuietRun()) {
             figures(run, run.verdicts(), report);
         }
         notesAndFiles(report);
@@ -90,6 +91,12 @@ public final class Summary {
         if (!findings.warning().isEmpty()) {
             out.println(out.doubtful(out.fitted("Warning     " + Printable.text(findings.warning()), LABEL)));
         }
+    }
+
+    /** Prints in one line what a pass says nothing about. */
+    void unchecked(Explanations findings) {
+        figure("Unchecked", findings.with(Finding.Kind.UNCHECKED).stream().map(Explanation::label)
+                .collect(Collectors.joining("; ")).lines().toList());
     }
 
     private void findings(RunReport report) {

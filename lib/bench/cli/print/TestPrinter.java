@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.base.os.ShutdownHook;
 import bench.base.shell.Arguments;
 import bench.base.term.TerminalStream;
+import bench.base.text.Nouns;
 import bench.check.Status;
 import bench.engine.Engine;
 import bench.engine.Engine.Request;
@@ -18,7 +19,9 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.program.ShellWords;
 import bench.report.RunReport;
+import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
+import bench.run.TestOption;
 import bench.run.result.Judge;
 import bench.run.result.RunResult;
 import bench.verify.SearchResult;
@@ -63,6 +66,7 @@ public final class TestPrinter implements TestListener {
             progress.clear();
         }
         ShutdownHook.haltIfEnding();
+        new Summary(context).unchecked(result.isValid() ? result.findings() : Explanations.NONE);
         closingLine(result.ending(), result.run().flatMap(RunResult::upstream).isPresent());
         if (spec.testCount() > 1) {
             out.printf("Runs        %d of %d ran, %d passed%n", repetitions + 1, spec.testCount(),
@@ -89,7 +93,10 @@ public final class TestPrinter implements TestListener {
             return;
         }
         RunResult run = result.run().orElseThrow();
-        if (Judge.exceedsOnlyLimits(result.results())) {
+        if (run.test().isQuietRun()) {
+            out.println("Repeat      " + new SearchPrinter(context, test.spec())
+                    .command(result.ranOn(EngineKind.SIM) ? run.test() : run.test().reset(TestOption.SEED)));
+        } else if (Judge.exceedsOnlyLimits(result.results())) {
             out.println(CounterexamplePrinter.LIMITS);
         } else if (result.ranOn(EngineKind.SIM) && !run.test().hasPlan() && run.failure().isEmpty()) {
             out.println("Find the step that caused it:  "
@@ -117,6 +124,9 @@ public final class TestPrinter implements TestListener {
             case TestEvent.UpstreamOutput(byte[] bytes, boolean isError) ->
                     (isError ? context.err() : out).writeBytes(bytes);
             case TestEvent.RunEnded(RunReport report) -> new Summary(context).print(report);
+            case TestEvent.ModelMatched(long requests) ->
+                    out.println("Quiet run: the replies to " + Nouns.count(requests, "request") + " match the model");
+            case TestEvent.Warned(Explanations warnings) -> new FindingPrinter(out).print(warnings);
             case TestEvent.Searched(SearchResult result) -> {
                 search = Optional.of(result);
                 new SearchPrinter(context, test.spec()).print(result, hasOfficialRun);
@@ -147,6 +157,9 @@ public final class TestPrinter implements TestListener {
         }
         search = Optional.empty();
         hasOfficialRun = true;
+        if (request.options().isQuietRun()) {
+            out.println("Quiet run: no faults, and one request at a time");
+        }
         switch (engine) {
             case SimEngine sim -> out.printf("Engine: sim (%svirtual time; --seed %d %s this run)%n",
                     sim.sharesJvm(request) ? "in this JVM, " : "", request.options().seed(),

@@ -131,7 +131,8 @@ final class TestInput {
     /** The engine that the options name or need. Which one {@code --debug} needs is known only after the build. */
     private Optional<EngineKind> engine(TestSpec spec, Optional<String> simOnly) {
         boolean needsLive = spec.flags().contains(RunFlag.LET_NODES_END);
-        if (flags.engine == null && simOnly.isEmpty()) {
+        boolean namesRun = has(TestOption.SEED) && !needsLive && spec.policy() != Policy.DEBUG;
+        if (flags.engine == null && simOnly.isEmpty() && !namesRun) {
             return needsLive ? Optional.of(EngineKind.LIVE) : Optional.empty();
         }
         EngineKind kind = flags.engine == null ? EngineKind.SIM : EngineKind.named(flags.engine);

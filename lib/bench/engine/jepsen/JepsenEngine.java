@@ -14,6 +14,7 @@ import bench.engine.RunFlag;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.History;
+import bench.history.Journal;
 import bench.history.Recording;
 import bench.history.format.EdnMap;
 import bench.net.Network;
@@ -25,6 +26,7 @@ import bench.run.result.Figures;
 import bench.run.result.Judge;
 import bench.run.result.RequirementChecker;
 import bench.run.result.RunResult;
+import bench.run.result.ServiceUseChecker;
 import bench.run.storage.Store;
 import bench.scenario.CommandWriter;
 
@@ -66,6 +68,8 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
         if (!request.options().without().isEmpty()) {
             return Optional.of(Arguments.invalid("--engine", name(),
                     "Upstream Maelstrom always tries all operations; --without needs sim or live"));
+        } else if (request.options().isQuietRun()) {
+            return Optional.of(Arguments.invalid("--engine", name(), "--quiet-run needs sim or live"));
         }
         return request.options().nemesis().stream()
                 .filter(fault -> maelstrom.isEmpty() && !fault.equals(EVERY_VERSIONS_FAULT)).findFirst()
@@ -174,8 +178,10 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
             findings.addAll(JepsenJournal.replay(folder, options.settings(), recording));
         }
         SafetyChecker safety = options.newWorkload().safetyChecker();
-        store.recording().replay(safety);
-        var requirements = new RequirementChecker(options, history, List.copyOf(findings), safety, List.of());
+        ServiceUseChecker serviceUse = new ServiceUseChecker();
+        store.recording().replay(Journal.all(List.of(safety, serviceUse)));
+        var requirements = new RequirementChecker(options, history, List.copyOf(findings), safety, serviceUse,
+                List.of());
         Map<String, Verdict> verdicts = Judge.judge(options, history);
         verdicts.putAll(requirements.verdicts());
         EdnMap results = store.readResults();

@@ -37,8 +37,14 @@ final class NodeReplay {
     }
 
     void schedule() {
-        remaining.stream().filter(step -> !step.isOwn()).forEach(step -> launcher.loop.at(step.nanos(), this::advance));
+        remaining.stream().filter(step -> !step.isOwn()).forEach(this::schedule);
         launcher.loop.at(remaining.getLast().nanos() + GRACE_NANOS, this::end);
+    }
+
+    /** A client's request has no latency, so a timer for the same moment was set before it, and fires first. */
+    private void schedule(Step input) {
+        boolean isRequest = input.event() instanceof Event.Send send && Message.isClient(send.src());
+        launcher.loop.at(input.nanos(), isRequest ? () -> launcher.loop.soon(this::advance) : this::advance);
     }
 
     /** Applies the inputs that are due. */
@@ -53,8 +59,8 @@ final class NodeReplay {
     }
 
     private void apply(Event input) {
-        if (input instanceof Event.Send(long number, String src, String dest, String body)) {
-            node.orElseThrow().receive(new Message(number, src, dest, Body.of(body)));
+        if (input instanceof Event.Send(long number, String src, String dest, String body, String claimedSrc)) {
+            node.orElseThrow().receive(new Message(number, src, dest, Body.of(body), claimedSrc));
             return;
         }
         switch (((Event.NodeChange) input).state()) {

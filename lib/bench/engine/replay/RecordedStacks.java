@@ -66,7 +66,7 @@ public final class RecordedStacks {
      * must be asked for in the order of the journal.
      */
     public synchronized List<Frame> take(Event.Send send) {
-        Deque<List<Frame>> equal = stacks.get(new Content(send.src(), send.dest(), send.body()));
+        Deque<List<Frame>> equal = stacks.get(new Content(send.claimedSrc(), send.dest(), send.body()));
         return equal == null || equal.isEmpty() || !confirmed.contains(send.id()) ? List.of() : equal.remove();
     }
 

@@ -46,7 +46,7 @@ public final class StackReplay {
                 .madeBy(around -> player.nodes().create(around.with(stacks.listener(around.id()))));
         try (NodeDisks disks = NodeDisks.temporary()) {
             StackReplay replay = new StackReplay(plan,
-                    new SimulatedLauncher(options, recording, disks::of, Journal.NOBODY, player.patience()));
+                    new SimulatedLauncher(options, recording, disks::of, Journal.NOBODY, player.patience(), List.of()));
             boolean endsAlike = Simulator.watch(replay.launcher, TestRun.Observer.NOBODY, replay::run, Optional::of)
                     .flatMap(NodeFailure::loopingTurn).equals(loopingTurn);
             replay.nodes.forEach((id, node) -> {

@@ -5,13 +5,19 @@ import bench.history.Journal;
 import bench.net.nemesis.Fates.Dice;
 import bench.node.NodeDisks;
 import bench.node.NodeFactory;
+import bench.run.InvariantChecker;
+import bench.run.SimulatedLauncher;
 import bench.run.Simulator;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.result.RunResult;
 
 /** Simulates the nodes of one program many times, as fast as possible: it prints and stores nothing. */
-public record Player(NodeFactory nodes, Duration patience) {
+public record Player(NodeFactory nodes, Duration patience, List<Supplier<InvariantChecker.Condition>> invariants) {
+
+    public Player(NodeFactory nodes, Duration patience) {
+        this(nodes, patience, List.of());
+    }
 
     /** The same, but all nodes draw the same random numbers. This shows what depends on chance alone. */
     public Player withTwins() {
@@ -20,12 +26,18 @@ public record Player(NodeFactory nodes, Duration patience) {
 
     /** The same, but no goroutine stalls. This shows whether a failure is a race. */
     public Player withoutStalls() {
-        return new Player(nodes.madeBy(around -> nodes.create(around.withoutStalls())), patience);
+        return new Player(nodes.madeBy(around -> nodes.create(around.withoutStalls())), patience, invariants);
     }
 
     public RunResult play(TestOptions options, Journal journal) {
         try (NodeDisks disks = NodeDisks.temporary()) {
-            return Simulator.run(options, nodes, disks::of, journal, TestRun.Observer.NOBODY, patience).checked();
+            return run(options, disks::of, journal, TestRun.Observer.NOBODY).checked();
         }
+    }
+
+    public RunResult run(TestOptions options, Function<String, Path> disks, Journal journal,
+                         TestRun.Observer observer) {
+        return Simulator.run(options, new SimulatedLauncher(options, nodes, disks, journal, patience, invariants),
+                journal, observer);
     }
 }

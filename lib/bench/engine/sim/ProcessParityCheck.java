@@ -1,10 +1,15 @@
 package bench.engine.sim;
 
 import module java.base;
+import bench.base.Lazy;
 import bench.engine.Engine.Request;
+import bench.finding.Code;
+import bench.finding.Finding;
+import bench.finding.Mistake;
 import bench.finding.Mistake.Type;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.history.OpError;
 import bench.net.EventLoop;
 import bench.net.Node;
 import bench.node.LaunchSpec;
@@ -14,6 +19,7 @@ import bench.node.live.ProcessNode;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.java.Build;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.log.HelperLine;
@@ -26,18 +32,21 @@ import java.lang.management.OperatingSystemMXBean;
  * Runs a new version of a script also as a process, beside its simulation in this JVM. Upstream Maelstrom starts it as
  * a process, which has its own folder, streams, options and end. So the script may fail there, or only here. One node
  * gets the first operations of the test, in real time. If it fails in a way in which no simulated node does, or can do
- * what none of them can, then the simulation says nothing about the script.
+ * what none of them can, then the simulation says nothing about the script. A process that is slow or silent proves
+ * nothing, because the machine may be busy.
  */
 public final class ProcessParityCheck implements AutoCloseable {
 
     private static final int OPERATIONS = 20;
     private static final double RATE = 1_000;
 
-    /** How long operations may take together. Some nodes do not answer at once; they get fewer. */
+    /** The virtual time that operations may take together. Some nodes do not answer at once; they get fewer. */
     private static final long WORK_NANOS = 500_000_000;
 
-    /** On a machine that is busier than that, a node that is silent may only be slow. */
-    private static final double MAX_SLOWNESS = 4;
+    /** After this much real time, the check ends without a result. */
+    private static final long MAX_SECONDS = 60;
+    private static final Set<Mistake.Type> TIMEOUTS =
+            Set.of(Mistake.Type.NO_ANSWER, Mistake.Type.UNUSABLE_ANSWER, Mistake.Type.UNFINISHED_ANSWER);
 
     private final Builder builder;
     private final Build build;
@@ -46,6 +55,9 @@ public final class ProcessParityCheck implements AutoCloseable {
     private final TestOptions options;
     private final Behaviour simulated = new Behaviour();
     private final Behaviour real = new Behaviour();
+    /** The same operations on one simulated node. Most checks do not need it. */
+    private final Supplier<Behaviour> twin = new Lazy<>(this::simulateTwin);
+    private boolean isComplete = true;
     private final Thread thread = Thread.ofPlatform().daemon().name("process-check").unstarted(this::run);
 
     private ProcessParityCheck(Builder builder, Request request, Player player) {
@@ -77,29 +89,50 @@ public final class ProcessParityCheck implements AutoCloseable {
 
     private void run() {
         EventLoop loop = new EventLoop(new EventLoop.Clock.Wall(slowness()));
-        Journal journal = (nanos, event) -> {
-            if (event instanceof Event.Operation && real.asked.isEmpty()) {
-                loop.after(WORK_NANOS, loop::stop);
-            }
-            real.record(nanos, event);
-            if (real.ended == OPERATIONS || real.mistakes.containsKey(Behaviour.STATE)) {
+        AtomicInteger due = new AtomicInteger(OPERATIONS);
+        Runnable stopIfDone = () -> {
+            isComplete = real.answered >= due.get() || real.mistakes.containsKey(Behaviour.STATE);
+            if (isComplete || real.hasTimeout) {
                 loop.stop();
             }
+        };
+        Journal journal = (nanos, event) -> {
+            if (event instanceof Event.Operation && real.asked.isEmpty()) {
+                loop.after(WORK_NANOS, () -> {
+                    due.set(Math.min(OPERATIONS, twin.get().answeredEarly));
+                    stopIfDone.run();
+                });
+            }
+            real.record(nanos, event);
+            stopIfDone.run();
         };
         LaunchSpec launch = new LaunchSpec(Stream.of(builder.command(build), args).flatMap(List::stream).toList(),
                 Path.of(System.getProperty("java.io.tmpdir")), builder.context().environment());
         try (NodeDisks disks = NodeDisks.temporary()) {
             Node.Launcher launcher = ProcessNode.launcher(loop, launch, disks::of, (node, line) ->
                     real.record(0, new Event.Log(node, line)));
-            Optional<NodeFailure> broken = new TestRun(options, loop, launcher, false, journal, TestRun.Observer.NOBODY)
-                    .run().failure();
-            boolean isSilent = loop.now() > WORK_NANOS; // otherwise it may not have started at all
-            if (broken.isPresent() && isSilent && slowness() < MAX_SLOWNESS) {
-                real.mistakes.putIfAbsent(Behaviour.STATE, broken.get().reason());
-            }
+            new TestRun(options.with(TestOption.TIME_LIMIT, MAX_SECONDS), loop, launcher, false, journal,
+                    TestRun.Observer.NOBODY).run().failure().filter(ProcessParityCheck::isNodesOwn)
+                    .ifPresent(broken -> real.mistakes.putIfAbsent(Behaviour.STATE, broken.reason()));
         } catch (BuildException | CancellationException e) {
-            // It has not been checked, and will be in the next run.
+            isComplete = false;
         }
+    }
+
+    private static boolean isNodesOwn(NodeFailure failure) {
+        return !TIMEOUTS.contains(failure.mistake().type()) && failure.mistake().type() != Mistake.Type.NOT_STARTED;
+    }
+
+    private Behaviour simulateTwin() {
+        Behaviour behaviour = new Behaviour();
+        player.play(options, behaviour).failure()
+                .ifPresent(broken -> behaviour.mistakes.putIfAbsent(Behaviour.STATE, broken.reason()));
+        return behaviour;
+    }
+
+    /** After {@link #difference}: a note if the process did not get far enough. The next test checks it again. */
+    public List<Finding> gaps() {
+        return isComplete ? List.of() : List.of(Finding.of(Code.NO_PARITY));
     }
 
     /** On a busy machine, a node gets only a part of the processor, and so it may take longer. */
@@ -126,10 +159,7 @@ public final class ProcessParityCheck implements AutoCloseable {
         }
         Map<String, String> differences = real.unlike(simulated);
         if (!differences.isEmpty()) { // the same operations with as few nodes may fail in a simulation, too
-            Behaviour twin = new Behaviour();
-            player.play(options, twin).failure()
-                    .ifPresent(broken -> twin.mistakes.putIfAbsent(Behaviour.STATE, broken.reason()));
-            differences.keySet().retainAll(real.unlike(twin).keySet());
+            differences.keySet().retainAll(real.unlike(twin.get()).keySet());
         }
         if (differences.isEmpty()) {
             notePassed();
@@ -142,7 +172,7 @@ public final class ProcessParityCheck implements AutoCloseable {
 
     private void notePassed() {
         try {
-            if (!real.done.isEmpty() && !Files.exists(passed())) {
+            if (isComplete && !real.done.isEmpty() && !Files.exists(passed())) {
                 Files.createFile(passed());
             }
         } catch (IOException e) {
@@ -169,7 +199,9 @@ public final class ProcessParityCheck implements AutoCloseable {
         private final Map<String, String> mistakes = new LinkedHashMap<>();
         private final Set<String> asked = new TreeSet<>();
         private final Set<String> done = new TreeSet<>();
-        private int ended;
+        private int answered;
+        private int answeredEarly;
+        private boolean hasTimeout;
         private boolean hasNoRoom;
 
         @Override
@@ -188,7 +220,9 @@ public final class ProcessParityCheck implements AutoCloseable {
                 }
                 case Event.Operation(var op, _, _) -> {
                     asked.add(op.f());
-                    ended += op.isInvoke() ? 0 : 1;
+                    hasTimeout |= op.error() instanceof OpError.Timeout;
+                    answered += op.isInvoke() || hasTimeout ? 0 : 1;
+                    answeredEarly = nanos <= WORK_NANOS ? answered : answeredEarly;
                     if (op.isOk()) {
                         done.add(op.f());
                     }

@@ -63,8 +63,10 @@ public final class JournalFile {
         private void line(long nanos, Event event) {
             out.writeStartObject().writeNumberProperty("t", nanos);
             switch (event) {
-                case Event.Send(long id, String src, String dest, String body) ->
-                        message("send", id, src, dest).out.writeName("body").writeRawValue(body); // already JSON
+                case Event.Send(long id, String src, String dest, String body, String claimedSrc) -> {
+                    message("send", id, src, dest).ifAny("as", claimedSrc.equals(src) ? null : claimedSrc);
+                    out.writeName("body").writeRawValue(body); // already JSON
+                }
                 case Event.Recv(long id, String src, String dest) -> message("recv", id, src, dest);
                 case Event.Lost(long id, String src, String dest, Event.Cause why) ->
                         message("lost", id, src, dest).field("why", lowerCase(why));
@@ -148,7 +150,8 @@ public final class JournalFile {
         String dest = json.path("dest").asString();
         String node = json.path("node").asString();
         return switch (json.path("event").asString()) {
-            case "send" -> new Event.Send(id, src, dest, plainBody.orElseGet(json.path("body")::toString));
+            case "send" -> new Event.Send(id, src, dest, plainBody.orElseGet(json.path("body")::toString),
+                    json.path("as").asString(src));
             case "recv" -> new Event.Recv(id, src, dest);
             case "lost" -> new Event.Lost(id, src, dest, constant(Event.Cause.class, json.path("why")));
             case "late" -> new Event.Late(id, src, dest, json.path("until").asLong());

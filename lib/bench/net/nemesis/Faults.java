@@ -46,6 +46,7 @@ public final class Faults {
     /** The faults that have begun and not ended, each with all that it has hit since. */
     private final Map<String, Set<FaultTarget>> active = new HashMap<>();
     private long restNanos;
+    private boolean isChaotic;
 
     /** Draws what to hit; begins and ends that. */
     private record Fault(Supplier<FaultTarget> draw, Consumer<FaultTarget> begin, Consumer<FaultTarget> end) {
@@ -102,21 +103,44 @@ public final class Faults {
     /**
      * Lets each of these faults alternate between on and off, like Maelstrom's partitions: it begins at once, and the
      * wait between two changes is uniform between 0 and twice the interval. Nothing changes after the limit.
+     *
+     * @param isChaotic whether a fault mostly moves or spreads when it changes, and only sometimes ends
      */
-    public void alternate(Collection<String> names, long intervalNanos, long limitNanos) {
+    public void alternate(Collection<String> names, long intervalNanos, long limitNanos, boolean isChaotic) {
+        this.isChaotic = isChaotic;
         restNanos = loop.now() + limitNanos;
         names.forEach(name -> alternate(name, intervalNanos));
     }
 
     private void alternate(String name, long intervalNanos) {
         if (loop.now() < restNanos) {
-            if (active.containsKey(name)) {
-                end(name);
-            } else {
+            if (!active.containsKey(name)) {
                 begin(name, faults.get(name).draw().get());
+            } else if (isChaotic) {
+                change(name);
+            } else {
+                end(name);
             }
             loop.after(random.nextLong(2 * intervalNanos), () -> alternate(name, intervalNanos));
         }
+    }
+
+    /** Of four changes, one ends a fault, one adds a target, and two move it to another target without a pause. */
+    private void change(String name) {
+        FaultTarget target = faults.get(name).draw().get();
+        int choice = random.nextInt(4);
+        boolean spreads = choice == 1 && target instanceof FaultTarget.Nodes && !active.get(name).contains(target);
+        if (!spreads) {
+            end(name);
+        }
+        if (choice != 0) {
+            begin(name, target);
+        }
+    }
+
+    /** One of Maelstrom's partitions, which may separate no nodes. */
+    public static Partition drawPartition(List<String> nodes, RandomGenerator random) {
+        return Shape.draw(nodes, random, false);
     }
 
     /** Ends these faults, and from now on none begins by itself. */

@@ -161,6 +161,11 @@ public final class ExternalSimNode extends SimulatedNode {
         return next.message().line();
     }
 
+    @Override
+    public boolean hasThreads() {
+        return process != null && process.hasThreads();
+    }
+
     private void answer() {
         process.answer(clock.now(), around.random().seed());
     }

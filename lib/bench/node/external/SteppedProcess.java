@@ -34,6 +34,11 @@ public interface SteppedProcess {
         return false;
     }
 
+    /** See {@link bench.node.SimulatedNode#hasThreads}. */
+    default boolean hasThreads() {
+        return false;
+    }
+
     int exitValue();
 
     /** The process that asks, which may be a child of the one that was started. */

@@ -102,6 +102,11 @@ public final class Script implements NodeFactory {
 
     /** Runs main, as the java launcher would. */
     public Void run() throws Throwable {
+        return run(_ -> { });
+    }
+
+    /** Runs main. The listener gets the instance, or the class if main is static. */
+    Void run(Consumer<Object> listener) throws Throwable {
         Loader loader = shared != null ? shared : scriptLoader();
         Thread.currentThread().setContextClassLoader(loader); // many libraries look for their parts by it
         if (loader.findResource(DRIVERS) != null) {
@@ -116,6 +121,7 @@ public final class Script implements NodeFactory {
             constructor.setAccessible(true);
             script = constructor.newInstance();
         }
+        listener.accept(script != null ? script : type);
         Object[] given = main.getParameterCount() == 0 ? new Object[0] : new Object[] {args.toArray(String[]::new)};
         try {
             main.invoke(script, given);

@@ -43,6 +43,7 @@ final class ScriptNode extends SimulatedNode {
     private int turnsAtOnce;
     private Path disk; // null until the script asks for it
     private NodeConsole console;
+    private Optional<Object> state = Optional.empty();
     /** Until when the script waits at most. */
     private long deadlineNanos = Long.MAX_VALUE;
     /** When the last {@code Thread.sleep} ends. */
@@ -68,7 +69,7 @@ final class ScriptNode extends SimulatedNode {
             console = NodeConsole.connect(this::print, around.log());
             try {
                 Machine machine = new NodeMachine();
-                Machine.call(() -> machine, () -> host().call(script::run));
+                Machine.call(() -> machine, () -> host().call(() -> script.run(main -> state = Optional.of(main))));
                 end(0, "its main returned without a call of Maelstrom.serve");
             } catch (Throwable e) {
                 fail(e);
@@ -97,6 +98,11 @@ final class ScriptNode extends SimulatedNode {
             throw new SimulationAbortedException(endlessLoop.get());
         }
         return deadlineNanos;
+    }
+
+    @Override
+    public Optional<Object> state() {
+        return state;
     }
 
     @Override

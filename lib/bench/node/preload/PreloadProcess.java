@@ -52,6 +52,7 @@ public final class PreloadProcess implements SteppedProcess {
     /** The time and the seed of the last answer. A transfer repeats them. */
     private long answeredNanos;
     private long answeredSeed;
+    private boolean hasThreads;
 
     /**
      * What a program says when all its threads wait: until when, in nanoseconds of its clock; how many bytes it has not
@@ -187,7 +188,8 @@ public final class PreloadProcess implements SteppedProcess {
                     throw new SimulationAbortedException(node, MISFITS.get(question.get(15) - 1), null);
                 }
                 stdin.notePipe(question.getInt(8), question.getInt(16));
-                if (question.getInt(20) == 0) {
+                if (question.getShort(20) == 0) {
+                    hasThreads = question.getShort(22) != 0;
                     return new Question(question.getLong(0), question.getInt(8) + stdin.heldBytes(),
                             question.get(12) > 0, question.get(12) > 1, question.get(13) != 0 || stdout.isBuffering(),
                             question.get(14) != 0, question.get(13) == 1);
@@ -198,6 +200,11 @@ public final class PreloadProcess implements SteppedProcess {
                 connection = null;
             }
         }
+    }
+
+    @Override
+    public boolean hasThreads() {
+        return hasThreads;
     }
 
     /** Empties stdout and stderr and refills stdin within the program's turn: see {@code virtual_time/pipes.c}. */

@@ -77,7 +77,7 @@ public final class Stories {
         return Finding.of(violation.anomaly(), kind, Finding.Severity.ERROR).with("violation", violation)
                 .at(proof.stream().map(run::nodeOf).filter(Objects::nonNull).distinct().toList(),
                         proof.stream().mapToLong(Op::time).max())
-                .provenBy(proof.stream().map(Op::index).toList(), List.of());
+                .provenBy(proof.stream().map(Op::index).toList(), violation.messages());
     }
 
     private boolean followsFromStuckNode(Violation violation) {

@@ -49,7 +49,7 @@ public final class Traffic {
         BitSet sent = new BitSet(1 << HASH_BITS);
         events.accept((nanos, event) -> {
             all.note(nanos, event);
-            if (event instanceof Event.Send(long _, String src, String dest, String body)) {
+            if (event instanceof Event.Send(long _, String src, String dest, String body, _)) {
                 int hash = Objects.hash(src, dest, MSG_ID.matcher(body).replaceFirst("")) >>> Integer.SIZE - HASH_BITS;
                 if (sent.get(hash)) {
                     repeated.note(nanos, event);
@@ -83,7 +83,7 @@ public final class Traffic {
     }
 
     private void note(long nanos, Event event) {
-        if (event instanceof Event.Send(long _, String src, String dest, String body)
+        if (event instanceof Event.Send(long _, String src, String dest, String body, _)
                 && Message.isBetweenServers(src, dest)) {
             byType.merge(typeOf(body), 1, Integer::sum);
             bySender.merge(src, 1, Integer::sum);

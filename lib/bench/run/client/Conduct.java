@@ -4,7 +4,9 @@ import module java.base;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.net.EventLoop;
+import bench.net.Message;
 import bench.net.Node;
+import bench.net.StdoutLine;
 
 /**
  * Records how nodes mistreat clients and services. Maelstrom ignores replies that nobody can use, and a test may be
@@ -33,7 +35,9 @@ public final class Conduct {
     public Node.Launcher overhear(Node.Launcher launcher, EventLoop loop) {
         return (id, output) -> launcher.launch(id, line -> {
             if (line.mistake() == null) {
-                if (!line.src().equals(id)) {
+                if (isForwarded(id, line)) {
+                    note(id, Code.FORWARDED, "", loop.now(), line.text());
+                } else if (!line.src().equals(id)) {
                     note(id, Code.WRONG_SENDER, line.body().type(), loop.now(), line.text());
                 }
                 if (line.goesOn()) {
@@ -42,6 +46,12 @@ public final class Conduct {
             }
             output.hear(line);
         });
+    }
+
+    /** Whether a node hands on a request in its client's name, so that the receiver answers the client. */
+    private static boolean isForwarded(String node, StdoutLine line) {
+        return Message.isClient(line.src()) && !Message.isClient(line.dest()) && !line.dest().equals(node)
+                && !line.body().json().hasNonNull("in_reply_to");
     }
 
     /** Whether a node has sent anything that nobody could use. */

@@ -55,7 +55,8 @@ public final class Judge {
                     verdicts.put("memory", Verdict.of(Map.of(), List.of(found))));
         }
         Map<?, ?> latencies = stableLatencies(verdicts.get("workload"));
-        verdicts.put(LIMITS, limits(options.limits(), traffic.serverMessagesPerOp(operations),
+        TestOptions.Limits limits = options.isQuietRun() ? TestOptions.Limits.NONE : options.limits();
+        verdicts.put(LIMITS, limits(limits, traffic.serverMessagesPerOp(operations),
                 millis(latencies.get(0.5)), millis(latencies.get(1))));
         return verdicts;
     }
@@ -66,7 +67,8 @@ public final class Judge {
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
         Set<String> exempt = options.hasPlan() ? workload.mayAlwaysFailInScenario(history) : workload.mayAlwaysFail();
         verdicts.put(STATS, check(new Stats(exempt), history));
-        verdicts.put("availability", check(Stats.availability(options.availability()), history));
+        Double availability = options.isQuietRun() ? null : options.availability(); // the model judges each error
+        verdicts.put("availability", check(Stats.availability(availability), history));
         verdicts.put("workload", check(workload.checker(), history));
         return verdicts;
     }

@@ -14,6 +14,7 @@ import bench.history.Op;
 import bench.history.OpError;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.TestOptions;
+import bench.workload.model.QuietRun;
 
 /**
  * Checks a run of any engine for what upstream Maelstrom accepts, although the node does not work. The violations of a
@@ -27,6 +28,8 @@ public final class RequirementChecker {
     private final History history;
     private final List<Finding> deafNodes;
     private final SafetyChecker safety;
+    private final ServiceUseChecker serviceUse;
+    private final Optional<QuietRun.Deviations> quiet;
     private final List<Violation> audited;
     private final Map<Requirement, List<Violation>> violations = new ConcurrentHashMap<>();
 
@@ -36,12 +39,14 @@ public final class RequirementChecker {
      * @param audited   the violations of safety that a closing audit has found; upstream Maelstrom has no audit
      */
     public RequirementChecker(TestOptions options, History history, List<Finding> deafNodes,
-                              SafetyChecker safety, List<Violation> audited) {
+                              SafetyChecker safety, ServiceUseChecker serviceUse, List<Violation> audited) {
         this.options = options;
         this.history = history;
         this.deafNodes = deafNodes;
         this.safety = safety;
+        this.serviceUse = serviceUse;
         this.audited = audited;
+        this.quiet = options.isQuietRun() ? Optional.of(options.newQuietRun().check(history)) : Optional.empty();
     }
 
     /** A verdict for each requirement of the test, by its name. */
@@ -55,14 +60,17 @@ public final class RequirementChecker {
     /** The violations of all other requirements, the mistakes that never fail a test, and this further advice. */
     public Map<String, Verdict> advice(Map<String, Verdict> further) {
         Map<String, Verdict> advice = new LinkedHashMap<>();
-        Stream.of(Requirement.values()).filter(each -> !options.required().contains(each))
+        Stream.of(Requirement.LIVENESS, Requirement.SAFETY, Requirement.MAJORITY)
+                .filter(each -> !options.required().contains(each))
                 .forEach(each -> advice.put(each.toString(), Verdict.of(Map.of(), violations(each))));
-        if (violations(Requirement.SAFETY).isEmpty() && !hasOwnRequests()) {
+        if (violations(Requirement.SAFETY).isEmpty() && !options.hasOwnRequests()) {
             advice.put("replies", Verdict.of(Map.of(), options.newWorkload().oddReply(history).stream().toList()));
         }
         if (violations(Requirement.LIVENESS).isEmpty()) {
             advice.put("answers", Verdict.of(Map.of(), liveness().map(LivenessChecker::warnings).orElse(List.of())));
         }
+        quiet.flatMap(QuietRun.Deviations::warning)
+                .ifPresent(warning -> advice.put("replies", Verdict.of(Map.of(), List.of(warning))));
         advice.values().removeIf(verdict -> verdict.violations().isEmpty());
         advice.putAll(further);
         return advice;
@@ -70,23 +78,23 @@ public final class RequirementChecker {
 
     private List<Violation> violations(Requirement requirement) {
         return violations.computeIfAbsent(requirement, _ -> switch (requirement) {
-            case LIVENESS -> deafness().or(() -> liveness().flatMap(checker -> checker.violation(options.stress())))
-                    .stream().toList();
-            case SAFETY -> hasOwnRequests() ? List.of()
+            case LIVENESS -> deafness().or(() -> ofModel(requirement))
+                    .or(() -> liveness().flatMap(checker -> checker.violation(options.stress()))).stream().toList();
+            case SAFETY -> options.hasOwnRequests() ? ofModel(requirement).stream().toList()
                     : Stream.concat(audited.stream(), safety.violations(history, audited).stream()).toList();
             case MAJORITY -> stalledMajority().stream().toList();
+            case NO_SERVICES -> serviceUse.violation().stream().toList();
         });
     }
 
-    /** A scenario's own requests may change anything, and may expect errors. */
-    private boolean hasOwnRequests() {
-        return options.hasPlan() && options.plan().hasOwnRequests();
+    private Optional<Violation> ofModel(Requirement requirement) {
+        return quiet.map(found -> found.violations().get(requirement));
     }
 
     /** Whether requests failed, and the history has all faults. It lacks the single messages that a scenario loses. */
     private boolean hasFailuresToCheck() {
-        return history.clientOps().anyMatch(op -> op.error() != null) && !hasOwnRequests() && (!options.hasPlan()
-                || options.plan().mishaps().stream().noneMatch(Mishap.Loss.class::isInstance));
+        return history.clientOps().anyMatch(op -> op.error() != null) && !options.hasOwnRequests()
+                && (!options.hasPlan() || options.plan().mishaps().stream().noneMatch(Mishap.Loss.class::isInstance));
     }
 
     private Optional<LivenessChecker> liveness() {

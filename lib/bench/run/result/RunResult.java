@@ -51,6 +51,20 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
         return new RunResult(test, history, stats, findings, Optional.of(other), checkers, advisers, store, upstream);
     }
 
+    public RunResult with(Finding finding) {
+        return new RunResult(test, history, stats, Stream.concat(findings.stream(), Stream.of(finding)).toList(),
+                failure, checkers, advisers, store, upstream);
+    }
+
+    /** Puts a violation before all verdicts, under its anomaly's name. It counts even if the run broke later. */
+    public RunResult failedBy(Violation violation) {
+        return new RunResult(test, history, stats, findings, Optional.empty(), new Lazy<>(() -> {
+            SequencedMap<String, Verdict> all = new LinkedHashMap<>(checkers.get());
+            all.putFirst(violation.anomaly(), Verdict.of(Map.of(), List.of(violation)));
+            return all;
+        }), advisers, store, upstream);
+    }
+
     /** Runs the checkers now, on this thread. */
     public RunResult checked() {
         verdicts();

@@ -21,7 +21,7 @@ public enum StricterCheck {
     READ_AFTER_NIL("internal"),
     LIMITS(Judge.LIMITS),
     REQUIREMENTS(LivenessChecker.NO_ANSWERS, LivenessChecker.FAILED_REQUESTS, RequirementChecker.DEAF_NODE,
-            MajorityChecker.STALLED_MAJORITY,
+            MajorityChecker.STALLED_MAJORITY, ServiceUseChecker.SERVICE_USED,
             ReplicaAudit.INVISIBLE_WRITE, FailedCasChecker.WRONG_CAS_FAILURE, "left-over", "nothing-read",
             "impossible-total", "no-commit-listed", "lost-commit", "uncommitted-offset");
 

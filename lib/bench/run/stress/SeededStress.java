@@ -6,6 +6,7 @@ import bench.net.EventLoop;
 import bench.net.nemesis.Fates.Delays;
 import bench.net.nemesis.Fates.Dice;
 import bench.net.nemesis.Fates.Latency;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.client.Stagger;
@@ -60,7 +61,7 @@ final class SeededStress implements Stress {
 
     @Override
     public Workload.Generator generator(Workload workload, RandomGenerator random) {
-        return workload.briefGenerator(random);
+        return test.get(TestOption.CHAOS) ? workload.chaosGenerator(random) : workload.briefGenerator(random);
     }
 
     @Override

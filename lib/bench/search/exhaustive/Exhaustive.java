@@ -198,7 +198,7 @@ public record Exhaustive(SimulationPool pool, TestOptions options, BooleanSuppli
         @Override
         public void record(long nanos, Event event) {
             switch (event) {
-                case Event.Send(long id, String src, String dest, _) -> {
+                case Event.Send(long id, String src, String dest, _, _) -> {
                     step(src, nanos);
                     if (Message.isBetweenServers(src, dest)) {
                         long number = counts.merge(src + " " + dest, 1L, Long::sum);

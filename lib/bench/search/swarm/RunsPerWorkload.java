@@ -14,13 +14,15 @@ import bench.workload.Workload;
  * The tests that a search draws its runs from: the {@link Workload#stressConfigurations} of the official test.
  *
  * @param tests          each gets the same share of the work
+ * @param chaos          the {@link ChaosRuns}, which have a budget of their own
  * @param fewestFailures how many runs must fail before the node is to blame
  * @param shortIds       what speaks against the node even if no run fails
  */
-public record RunsPerWorkload(List<TestOptions> tests, int fewestFailures, Optional<IdEntropyEstimator> shortIds) {
+public record RunsPerWorkload(List<TestOptions> tests, List<TestOptions> chaos, int fewestFailures,
+                              Optional<IdEntropyEstimator> shortIds) {
 
     public RunsPerWorkload(List<TestOptions> tests, int fewestFailures) {
-        this(tests, fewestFailures, Optional.empty());
+        this(tests, List.of(), fewestFailures, Optional.empty());
     }
 
     /** Whether a correct node can fail like this, however rarely. */
@@ -37,11 +39,12 @@ public record RunsPerWorkload(List<TestOptions> tests, int fewestFailures, Optio
         boolean hasIds = workload instanceof UniqueIds;
         Optional<IdEntropyEstimator> shortIds = hasIds ? IdEntropyEstimator.of(test, player) : Optional.empty();
         if (shortIds.isPresent()) {
-            return new RunsPerWorkload(apply(UniqueIds.forShortIds(), test), 1, shortIds);
+            return new RunsPerWorkload(apply(UniqueIds.forShortIds(), test), List.of(), 1, shortIds);
         }
         OfficialTest official = new OfficialTest(test.rate(), test.nemesis(), !test.limits().none(),
                 test.settings().nodes().size() > 1);
-        return new RunsPerWorkload(apply(workload.stressConfigurations(official), test), hasIds ? 2 : 1);
+        return new RunsPerWorkload(apply(workload.stressConfigurations(official), test), ChaosRuns.of(test, player),
+                hasIds ? 2 : 1, Optional.empty());
     }
 
     private static List<TestOptions> apply(List<StressConfiguration> configurations, TestOptions official) {

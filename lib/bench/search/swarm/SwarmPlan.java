@@ -27,6 +27,8 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, int early
 
     /** Tests that cost more than their share run once, until the mix has cost this many times its budget. */
     private static final int MAX_BUDGETS = 2;
+    /** This gives a script about 18 runs, of which one in three detects a Raft that elects a stale leader. */
+    private static final double CHAOS_EFFORT = 0.5;
     private static final int FEWEST_RUNS = 2;
 
     /** Seeds are short, because people type them. */
@@ -36,18 +38,24 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, int early
     private record Slot(TestOptions test, double position) {
     }
 
-    public static SwarmPlan of(TestOptions official, List<TestOptions> mix, CostModel costs) {
-        double share = costs.searchMillis() * official.newWorkload().searchEffort() / mix.size();
-        List<TestOptions> ordered = mix.stream().flatMap(test -> slots(test, (int) (share / costs.millis(test))))
-                .sorted(Comparator.comparingDouble(Slot::position)).map(Slot::test).toList();
-        int affordable = countWithin(MAX_BUDGETS * costs.searchMillis(), ordered, costs);
+    public static SwarmPlan of(TestOptions official, RunsPerWorkload mix, CostModel costs) {
         long officialRuns = official.rate() * official.timeLimitSeconds() > MAX_REPEATED_OPERATIONS ? 0
                 : Math.min(MORE_OFFICIAL_RUNS, (long) (costs.searchMillis() / costs.millis(official)));
-        List<TestOptions> tests = Stream.of(ordered.stream().limit(Math.max(FEWEST_RUNS, affordable)),
+        List<TestOptions> tests = Stream.of(shared(mix.tests(), official.newWorkload().searchEffort(), costs),
+                shared(mix.chaos(), CHAOS_EFFORT, costs),
                 RequirementRuns.of(official).stream(), Stream.generate(() -> official).limit(officialRuns))
                 .flatMap(part -> part).toList();
         double earlyMillis = costs.millis(official) > LONG_RUN_MILLIS ? EARLY_SHARE * costs.millis(official) : 0;
         return new SwarmPlan(official, tests, countWithin(earlyMillis, tests, costs));
+    }
+
+    /** The runs that these tests get of one budget. */
+    private static Stream<TestOptions> shared(List<TestOptions> mix, double effort, CostModel costs) {
+        double share = costs.searchMillis() * effort / mix.size();
+        List<TestOptions> ordered = mix.stream().flatMap(test -> slots(test, (int) (share / costs.millis(test))))
+                .sorted(Comparator.comparingDouble(Slot::position)).map(Slot::test).toList();
+        int affordable = countWithin(MAX_BUDGETS * costs.searchMillis(), ordered, costs);
+        return ordered.stream().limit(Math.max(FEWEST_RUNS, affordable));
     }
 
     /** How many runs a whole search has. */

@@ -4,6 +4,7 @@ import module java.base;
 import bench.check.Status;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
@@ -39,7 +40,7 @@ public final class SwarmSearch {
     /** @param official its seed decides the search */
     public SwarmSearch(TestOptions official, RunsPerWorkload mix, CostModel costs) {
         this.mix = mix;
-        this.plan = SwarmPlan.of(official, mix.tests(), costs);
+        this.plan = SwarmPlan.of(official, mix, costs);
         this.costs = costs;
         this.budget = new WorkBudget(plan, costs);
     }
@@ -112,8 +113,8 @@ public final class SwarmSearch {
     private Ended playOne(int index, Player player) {
         RecordedRun run = RecordedRun.of(plan.run(index), player);
         Status status = status(run.result(), plan.official());
-        return new Ended(status, run.result().gaveUp(), costs.millis(run.result()),
-                status.isFailure() ? Optional.of(run) : Optional.empty());
+        return new Ended(status, status == Status.UNKNOWN && run.result().failure().isPresent(),
+                costs.millis(run.result()), status.isFailure() ? Optional.of(run) : Optional.empty());
     }
 
     /**
@@ -122,6 +123,7 @@ public final class SwarmSearch {
      */
     public static Status status(RunResult played, TestOptions official) {
         RunResult run = played.inSearchOf(official);
-        return run.gaveUp() || run.hasNothingToJudge() ? Status.UNKNOWN : run.reason().ending();
+        boolean isLivelock = run.isRunaway() && run.test().get(TestOption.CHAOS); // only safety counts there
+        return run.gaveUp() || isLivelock || run.hasNothingToJudge() ? Status.UNKNOWN : run.reason().ending();
     }
 }

@@ -52,7 +52,7 @@ class ProcessNodeTest {
 
     private static Message message(long id, String text) {
         var body = JsonMapper.shared().createObjectNode().put("text", text);
-        return new Message(id, "n1", "n0", Body.of(body));
+        return new Message(id, "n1", "n0", Body.of(body), "n1");
     }
 
     @Test

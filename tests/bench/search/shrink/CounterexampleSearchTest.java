@@ -3,11 +3,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.check.Requirement;
 import bench.check.Status;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.history.OpError;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.scenario.Scenario;
@@ -115,7 +117,9 @@ class CounterexampleSearchTest {
         TestOptions small = Scripts.parse(Scripts.scenario(stored));
         assertTrue(Fairness.isFair(small, large.test().settings().nodes()), stored);
         assertTrue(large.result().failsLike(buggy.play(small, Journal.NOBODY)), stored);
-        RunResult fixed = correctNode(large.test()).play(small, Journal.NOBODY);
+        Set<Requirement> required = new HashSet<>(small.required());
+        required.remove(Requirement.NO_SERVICES); // the correct registers use lin-kv
+        RunResult fixed = correctNode(large.test()).play(small.with(TestOption.REQUIRE, required), Journal.NOBODY);
         assertFalse(fails(fixed), fixed.reason() + "\n" + stored);
     }
 

@@ -5,6 +5,7 @@ import module java.base;
 import bench.course.Catalogue;
 import bench.engine.CostModel;
 import bench.run.TestOptions;
+import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmPlan;
 import bench.workload.StressConfiguration;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class SwarmPlanTest {
         TestOptions official = official(level);
         TestOptions brief = official.stressed(1, 20, 1);
         CostModel costs = CostModel.IN_JVM;
-        SwarmPlan plan = SwarmPlan.of(official, List.of(brief), costs);
+        SwarmPlan plan = SwarmPlan.of(official, new RunsPerWorkload(List.of(brief), 1), costs);
         assertEquals(isLong ? 0.05 : 0, plan.earlyRuns() * costs.millis(brief) / costs.millis(official), 0.01);
         assertTrue(plan.earlyRuns() < plan.size());
     }

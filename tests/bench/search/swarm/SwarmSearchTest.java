@@ -63,10 +63,11 @@ class SwarmSearchTest {
         assertFalse(result.out().contains("Everything looks good!"), result.out());
     }
 
+    /** With a changed option it is no level, so the quiet run does not fail it first. */
     @Test
     void aScriptInThisJvmFailsBeforeALongOfficialRun(@TempDir Path folder) {
         Shell.Result result = MaelstromCommand.run(folder, "challenge", "6b",
-                Shell.home().resolve("tests/broken/txn_alone.java").toString());
+                Shell.home().resolve("tests/broken/txn_alone.java").toString(), "--time-limit", "21");
         assertEquals(1, result.status(), result.out());
         assertTrue(result.out().contains("✗ Before the official run: randomized run 1 fails"), result.out());
     }

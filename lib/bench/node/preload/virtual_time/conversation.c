@@ -22,7 +22,8 @@ typedef struct {
     int8_t hasLogged; /* and on stderr */
     int8_t misfit;    /* one of those below, or 0 */
     int32_t capacity; /* of the pipe on stdin, in bytes */
-    int32_t isTransfer; /* 1 if the turn goes on, and the simulator only empties stdout and stderr and refills stdin */
+    int16_t isTransfer; /* 1 if the turn goes on, and the simulator only empties stdout and stderr and refills stdin */
+    int16_t hasThreads; /* 1 if more than one thread has read or written messages */
 } Question;
 
 typedef struct {
@@ -115,12 +116,21 @@ static Answer exchange(Question question) {
     return answer;
 }
 
+static int hasThreads;
+
+/* Is called by a thread that reads or writes messages. The threads of a runtime, such as a collector, never do. */
+static void noteMessageThread(void) {
+    static int firstThread;
+    if (!firstThread) firstThread = me->number;
+    hasThreads |= firstThread != me->number;
+}
+
 static void ask(int64_t until) {
     if (!misfit && hasOtherThreads()) misfit = HAS_OTHER_THREADS;
     /* There are more ways to write than we stand in front of. */
     int hasSpoken = hasPrinted ? 1 : mayHavePrinted || bytesIn(STDOUT_FILENO) ? 2 : 0;
     Question question = {.until = until, .children = children(), .hasSpoken = hasSpoken, .hasLogged = mayHaveLogged,
-                         .misfit = misfit};
+                         .misfit = misfit, .hasThreads = hasThreads};
     hasPrinted = mayHavePrinted = mayHaveLogged = outputInTurn = 0;
     Answer answer = exchange(question);
     if (answer.now > now) now = answer.now;

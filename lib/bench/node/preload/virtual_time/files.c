@@ -48,6 +48,7 @@ static void tellReader(void) {
 }
 
 ssize_t read(int fd, void *to, size_t size) {
+    if (isSimulated() && fd == STDIN_FILENO) noteMessageThread();
     if (isRandomDevice(fd)) return getrandom(to, size, 0);
     if (fd == 0 && isStartedByNode) tellReader();
     if (!awaitInput(fd, 0)) return -1;

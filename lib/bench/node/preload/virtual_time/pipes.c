@@ -53,6 +53,7 @@ static size_t readHeldInput(int fd, char *to, size_t size) {
 
 /* Notes where the simulator has to look for output. Another file may be stdout or stderr by another name. */
 static void noteWrite(int fd) {
+    if (fd == STDOUT_FILENO) noteMessageThread();
     hasPrinted |= fd == STDOUT_FILENO;
     mayHavePrinted |= fd != STDERR_FILENO;
     mayHaveLogged |= fd != STDOUT_FILENO;

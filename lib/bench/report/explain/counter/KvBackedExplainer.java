@@ -75,7 +75,7 @@ final class KvBackedExplainer implements Journal {
 
     @Override
     public void record(long nanos, Event event) {
-        if (event instanceof Event.Send(long id, String src, String dest, String text) 
+        if (event instanceof Event.Send(long id, String src, String dest, String text, _) 
                 && nanos <= read.time() + CLOCKS_DIFFER_NANOS) {
             if (Service.NAMES.contains(dest)) {
                 JsonNode body = JsonMapper.shared().readTree(text);

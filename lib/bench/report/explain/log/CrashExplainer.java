@@ -5,6 +5,7 @@ import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Phrases;
 import bench.finding.Frame;
+import bench.finding.Mistake;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.net.Exit;
@@ -40,7 +41,9 @@ public final class CrashExplainer implements Journal {
 
     /** @param log the last lines of the node's log */
     public static Explanation tell(NodeFailure broken, Run run, List<String> log) {
-        return broken.kind().isRunaway() ? RunawayExplainer.explain(broken, run)
+        Mistake.Type type = broken.mistake().type();
+        boolean isFlood = type == Mistake.Type.MESSAGE_RATE || type == Mistake.Type.CONGESTION;
+        return broken.kind().isRunaway() || isFlood ? RunawayExplainer.explain(broken, run)
                 : new CrashExplainer(broken, run).tell(log);
     }
 

@@ -26,6 +26,9 @@ final class RunawayExplainer implements Journal {
     private final Map<String, Event.Send> examplesByType = new HashMap<>();
     private final Map<Forward, Integer> forwards = new LinkedHashMap<>();
     private String received = "";
+    private String sender = "";
+    /** Whether the node has passed each body back to where it came from. */
+    private boolean onlyBounces = true;
     private long receivedNanos = -1;
     private int repliesToReplies;
     private int sent;
@@ -57,6 +60,7 @@ final class RunawayExplainer implements Journal {
             }
         } else if (event instanceof Event.Recv recv && incoming.containsKey(recv.id())) {
             received = incoming.remove(recv.id()).body();
+            sender = recv.src();
             receivedNanos = nanos;
         }
     }
@@ -69,6 +73,7 @@ final class RunawayExplainer implements Journal {
             }
             repliesToReplies++;
         } else if (isReaction && Message.withoutIds(send.body()).equals(Message.withoutIds(received))) {
+            onlyBounces &= sender.equals(send.dest());
             forwards.merge(new Forward(send.dest(), Message.withoutIds(received)), 1, Integer::sum);
         }
         String type = Traffic.typeOf(send.body());
@@ -86,8 +91,9 @@ final class RunawayExplainer implements Journal {
                 "%,d of the %,d server messages of %s have the type %s.", countsByType.get(most), sent,
                 failure.node(), most)));
         circulating.ifPresent(each -> lines.add(String.format(Locale.ROOT,
-                "It received the same body and passed it on to %s %,d times: %s", each.dest, forwards.get(each),
-                Printable.brief(each.body))));
+                onlyBounces ? "The same body went back and forth between %s and %s %,d times: %s"
+                        : "%s received the same body and passed it on to %s %,d times: %s",
+                failure.node(), each.dest, forwards.get(each), Printable.brief(each.body))));
         List<Long> example = type.map(examplesByType::get).map(Event.Send::id).stream().toList();
         return new Explanation(failure.toFinding(), lines.getFirst(), lines,
                 Hint.of(List.of(hint(circulating.isPresent())))).withMessages(example);
@@ -99,7 +105,7 @@ final class RunawayExplainer implements Journal {
 
     private String hint(boolean circulates) {
         if (circulates) {
-            return "Forward only new values: if the node has seen a value before, do not send it on.";
+            return "Forward only new values and requests: if the node has seen one before, do not send it on.";
         } else if (repliesToReplies > sent / 2) {
             return "Do not answer a message that has in_reply_to: it is an answer itself.";
         }

@@ -132,7 +132,7 @@ public final class Carriers {
         Set<String> ofClients = new HashSet<>();
         AtomicInteger messages = new AtomicInteger();
         events.accept((nanos, event) -> {
-            if (event instanceof Event.Send(long _, String src, String dest, String body) && nodes.contains(dest)
+            if (event instanceof Event.Send(long _, String src, String dest, String body, _) && nodes.contains(dest)
                     && (Message.isClient(src) ? ofClients.isEmpty() : messages.getAndIncrement() < MOST_MESSAGES)) {
                 walk("", Json.tree(body), (field, scalar) -> {
                     boolean isValue = begun.getOrDefault(scalar, Long.MAX_VALUE) - CLOCKS_DIFFER_NANOS <= nanos;

@@ -65,7 +65,7 @@ public final class ReorderingExplainer implements Journal {
     @Override
     public void record(long nanos, Event event) {
         switch (event) {
-            case Event.Send(long id, String src, String dest, String body) -> {
+            case Event.Send(long id, String src, String dest, String body, _) -> {
                 if (run.isToNode(src, dest) && !Service.NAMES.contains(src) && body.contains(key)) {
                     JsonNode json = Json.tree(body);
                     Map<String, String> fields = new LinkedHashMap<>();

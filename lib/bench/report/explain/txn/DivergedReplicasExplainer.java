@@ -55,7 +55,7 @@ public final class DivergedReplicasExplainer {
 
     /** The last answers come from the check of the replicas, which asks after the clients have ended. */
     private void note(long nanos, Event event) {
-        if (event instanceof Event.Send(long _, String src, String dest, String text) && Message.isClient(dest)
+        if (event instanceof Event.Send(long _, String src, String dest, String text, _) && Message.isClient(dest)
                 && text.contains(Json.write(key))) {
             JsonMapper.shared().readTree(text).path("txn").valueStream()
                     .filter(step -> step.path(1).toString().equals(Json.write(key))).forEach(step -> {

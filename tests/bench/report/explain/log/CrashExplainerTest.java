@@ -76,9 +76,9 @@ class CrashExplainerTest {
 
     @Test
     void aNodeThatWasKilledForAFloodDidNotCrash() {
-        Explanation story = story(new NodeFailure(Kind.OVERLOAD, "n1", Type.CONGESTION.with(9)),
+        Explanation story = story(new NodeFailure(Kind.OVERLOAD, "n1", Type.BUSY_SECOND.with(9)),
                 "Traceback (most recent call last):", "KeyError: 'value'");
-        assertEquals(List.of("n1 " + Type.CONGESTION.with(9), "It had logged: KeyError: 'value'",
+        assertEquals(List.of("n1 " + Type.BUSY_SECOND.with(9), "It had logged: KeyError: 'value'",
                 "The last message that it received came from n0 at 0.001 s: {\"type\":\"news\"}"), story.text());
     }
 

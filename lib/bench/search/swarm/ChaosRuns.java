@@ -1,0 +1,52 @@
+package bench.search.swarm;
+
+import module java.base;
+import bench.check.Requirement;
+import bench.check.liveness.Coordination;
+import bench.engine.sim.Player;
+import bench.net.nemesis.Fates.Latency;
+import bench.run.TestOption;
+import bench.run.TestOptions;
+
+/**
+ * The runs for nodes that must agree in spite of faults, or survive kills. Faults follow each other at the pace of the
+ * nodes' own timeouts, and latencies come near these. Correct nodes may then make no progress, so only safety counts.
+ */
+public final class ChaosRuns {
+
+    /** Mean latencies, as shares of a timeout. They are exponential, so some messages take several times as long. */
+    private static final List<Double> LATENCIES = List.of(0.0, 0.05, 0.2);
+    /** Between two changes of a fault, in timeouts: often enough for an election and a few commits, but not always. */
+    private static final int FAULT_INTERVAL = 3;
+    private static final int FAULT_CHANGES = 30;
+    private static final double OPERATIONS = 400;
+
+    private ChaosRuns() {
+    }
+
+    /** Whether a test asks its nodes to agree on an order in spite of faults. */
+    public static boolean needsConsensus(TestOptions official) {
+        return official.required().contains(Requirement.SAFETY) && !official.nemesis().isEmpty()
+                && official.availability() == null && official.newWorkload().coordination() == Coordination.CONSENSUS;
+    }
+
+    static List<TestOptions> of(TestOptions official, Player player) {
+        boolean mustBeDurable = official.required().contains(Requirement.SAFETY) && official.nemesis().contains("kill");
+        if (!needsConsensus(official) && !mustBeDurable) {
+            return List.of();
+        }
+        long timeoutMillis = TimeoutEstimator.millis(official, player);
+        double interval = FAULT_INTERVAL * timeoutMillis / 1e3;
+        long seconds = Math.round(FAULT_CHANGES * interval);
+        Set<Requirement> required = EnumSet.copyOf(official.required());
+        required.removeAll(Set.of(Requirement.LIVENESS, Requirement.MAJORITY));
+        TestOptions test = official.stressed(seconds, Math.min(official.rate(), Math.ceil(OPERATIONS / seconds)),
+                interval).with(TestOption.CHAOS, true).with(TestOption.REQUIRE, required);
+        if (!needsConsensus(official)) {
+            return List.of(test); // final reads need progress, which a slow network may prevent
+        }
+        return LATENCIES.stream().map(share -> share == 0 ? test
+                : test.withLatency(new Latency(Latency.Distribution.EXPONENTIAL, Math.round(share * timeoutMillis))))
+                .toList();
+    }
+}

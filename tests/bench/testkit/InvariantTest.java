@@ -1,0 +1,71 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each test runs a user's test file, because the test kit works in the folder of its JVM. */
+class InvariantTest {
+
+    private static final Path EXAMPLES = Shell.home().resolve("lib/examples");
+
+    @TempDir
+    Path folder;
+
+    private Shell.Result junit(String body) throws IOException {
+        Files.writeString(folder.resolve("MyTest.java"), """
+                //DEPS org.junit.jupiter:junit-jupiter:6.1.3
+                //SOURCES %s/RaftSafety.java
+                import static org.junit.jupiter.api.Assertions.*;
+                import module java.base;
+                import bench.testkit.*;
+                class MyTest {
+                    @org.junit.jupiter.api.Test
+                    void test() {
+                        %s
+                    }
+                }
+                """.formatted(EXAMPLES, body));
+        return MaelstromCommand.alone(Shell.in(folder), "junit", "MyTest.java");
+    }
+
+    @Test
+    void aLevelFindsAndShrinksAnUnsavedVote() throws IOException {
+        Shell.Result run = junit("Levels.assertPasses(\"7d\", \"%s\", 1, RaftSafety.all());"
+                .formatted(RaftBug.UNSAVED_VOTE.writeTo(folder, Shell.home())));
+        assertEquals(1, run.status(), run.out() + run.err());
+        assertTrue(run.out().contains("invariant: a vote lasts for its term") && run.out().contains("report.html"),
+                run.out());
+        assertTrue(Files.readAllLines(folder.resolve("store/latest/history.edn")).size() < 40);
+    }
+
+    @Test
+    void aClusterChecksFieldsAndMessagesAfterEachStep() throws IOException {
+        Shell.Result run = junit("""
+                Consumer<Invariant[]> run = invariants -> {
+                    try (var cluster = Cluster.of("%s/raft.java").nodes(3).invariants(invariants).start()) {
+                        for (String node : cluster.nodes()) {
+                            cluster.isolate(node);
+                            cluster.advance(Duration.ofSeconds(5));
+                            cluster.heal();
+                        }
+                    }
+                };
+                run.accept(RaftSafety.all());
+                for (Invariant wrong : List.of(
+                        Invariant.always("agreement", step ->
+                                step.nodes().stream().map(node -> node.get("log")).distinct().count() == 1),
+                        Invariant.unique("one leader ever", (step, facts) -> step.messages().stream()
+                                .filter(sent -> sent.type().equals("append"))
+                                .forEach(sent -> facts.put("the leader", sent.src()))))) {
+                    assertTrue(assertThrows(AssertionError.class, () -> run.accept(new Invariant[] {wrong}))
+                            .getMessage().contains(wrong.name()));
+                }
+                Invariant[] typo = {Invariant.always("typo", step -> step.node().get("trem").isNull())};
+                assertTrue(assertThrows(IllegalArgumentException.class, () -> run.accept(typo)).getMessage()
+                        .contains("votedFor"));
+                """.formatted(EXAMPLES));
+        assertEquals(0, run.status(), run.out() + run.err());
+    }
+}

@@ -1,0 +1,62 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import module java.base;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What the result of a whole command says about the runs that it has made, and about those that it has not. */
+class BlindSpotsTest {
+
+    private static final String ECHO = """
+            import json, sys, threading
+            def answer(message):
+                body = message["body"]
+                body.update(type=body["type"] + "_ok", in_reply_to=body["msg_id"])
+                if sys.argv[1] == "loops" and "echo" in body:
+                    message["src"] = message["dest"]
+                    body["type"] = "echo"
+                if sys.argv[1] == "tires" and body["msg_id"] == 12:
+                    body.update(type="error", code=11)
+                sys.stdout.write(json.dumps({"src": message["dest"], "dest": message["src"], "body": body}) + "\\n")
+                sys.stdout.flush()
+            for line in sys.stdin:
+                thread = threading.Thread(target=answer, args=[json.loads(line)])
+                thread.start() if sys.argv[1] == "threads" else thread.run()
+            """;
+
+    @TempDir
+    Path folder;
+
+    private Shell.Result run(String command, String habit) throws IOException {
+        Python.assumeSimulated();
+        Files.writeString(folder.resolve("node.py"), "#!/usr/bin/env python3\n" + ECHO).toFile().setExecutable(true);
+        return MaelstromCommand.run(folder, (command + " --bin node.py --json out.json -- " + habit).split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            challenge 1 --other-runs 2,                                   plain,   0, ''
+            challenge 1 --once,                                           plain,   0, no-search
+            challenge 1 --seed 3,                                         threads, 0, no-search threads
+            challenge 1 --once,                                           tires,   1, failed-requests
+            test -w echo --time-limit 1 --nodes n0 --seed 1,              tires,   0, no-search
+            test -w echo --time-limit 1 --nodes n0 --seed 1 --require liveness, tires, 1, failed-requests
+            """)
+    void theFindingsOfACommand(String command, String habit, int status, String codes) throws IOException {
+        Shell.Result run = run(command, habit);
+        assertEquals(status, run.status(), run.out() + run.err());
+        List<String> found = JsonMapper.shared().readTree(folder.resolve("out.json")).findValuesAsString("code");
+        assertEquals(codes, status == 0 ? String.join(" ", found) : found.getFirst());
+    }
+
+    @Test
+    void aSeedNeverFallsBackToRealTime() throws IOException {
+        Shell.Result run = run("test -w echo --time-limit 3 --nodes n0 --seed 1", "loops");
+        assertEquals(255, run.status(), run.out());
+        assertFalse(run.out().contains("Engine: live"), run.out());
+    }
+}
