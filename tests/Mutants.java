@@ -71,12 +71,19 @@ void main(String... args) throws Exception {
     targets.put("records/counter", record("counter", store, "CounterRecordTest", "RecordsTest"));
     targets.put("records/kafka", record("kafka", store, "RecordsTest"));
     targets.put("records/txn", record("txn", store, "RecordsTest"));
+    targets.put("3b", atLevel("3b", "lib/examples/flooding", "flooding", store));
+    targets.put("3c", atLevel("3c", "lib/examples/retry", "retry", store));
+    targets.put("4", atLevel("4", "tests/good/counter_refreshed_by_a_write", "counter_refreshed_by_a_write", store));
+    targets.put("5b", atLevel("5b", "lib/examples/owner_logs", "owner_logs", store));
+    targets.put("6c", atLevel("6c", "txn", "txn", store));
+    targets.put("7a", atLevel("7a", "lib/examples/leader", "Registers", store));
     Path mutants = Shell.home().resolve("tests/mutants");
     KnownEquivalents ofRecords = KnownEquivalents.in(mutants.resolve("equivalent_records.txt"));
+    KnownEquivalents ofLevels = KnownEquivalents.in(mutants.resolve("equivalent_levels.txt"));
     KnownEquivalents ofOthers = KnownEquivalents.in(mutants.resolve("equivalent.txt"));
     List<Tally> tallies = new ArrayList<>();
     for (String name : args.length > 1 ? List.of(args).subList(1, args.length) : targets.keySet()) {
-        KnownEquivalents known = name.startsWith("records/") ? ofRecords : ofOthers;
+        KnownEquivalents known = name.startsWith("records/") ? ofRecords : name.matches("\\d.?") ? ofLevels : ofOthers;
         tallies.add(targets.containsKey(name)
                 ? targets.get(name).run(seeds, MUTATORS, known, IO::println)
                 : new CheckerMutation(name, store).run(MUTATORS, known));
@@ -89,6 +96,11 @@ void main(String... args) throws Exception {
 
 ScriptMutation script(String name, Path store, String... tests) {
     return new ScriptMutation(name, List.of(file(name)), List.of(tests), store);
+}
+
+/** Mutates one class of a correct node, to see what a level lets through. */
+ScriptMutation atLevel(String level, String script, String type, Path store) {
+    return new ScriptMutation(type, List.of(file(script)), List.of(), store.resolve(level)).atLevel(level);
 }
 
 /** The records have the same names as the scripts at the top. */

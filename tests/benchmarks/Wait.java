@@ -13,10 +13,11 @@ import tools.jackson.databind.node.ObjectNode;
 //
 //     lib/bin/jbang tests/benchmarks/Wait.java OTHER-CHECKOUT [pairs, 3 by default] [languages and levels ...]
 
-static final List<String> LEVELS = List.of("2", "3d", "5a", "5c", "6a", "6c");
+static final List<String> LEVELS = List.of("1", "2", "3a", "3b", "3c", "3d", "4", "5a", "5c", "6a", "6c");
+static final Set<String> ONLY_IN_JAVA = Set.of("1", "3c", "4");
 static final List<String> LANGUAGES = List.of("Java", "Go", "Python");
-static final Map<Character, String> SCRIPTS =
-        Map.of('2', "unique_ids.java", '3', "broadcast.java", '5', "kafka.java", '6', "txn.java");
+static final Map<Character, String> SCRIPTS = Map.of('1', "echo.java", '2', "unique_ids.java", '3', "broadcast.java",
+        '4', "counter.java", '5', "kafka.java", '6', "txn.java");
 static final Duration ARCHIVE_PATIENCE = Duration.ofMinutes(3);
 
 final Path here = Path.of("").toAbsolutePath();
@@ -33,7 +34,7 @@ void main(String... args) throws Exception {
     IO.println("| level | node | official verdict (s) | end (s) | CPU time (s) | memory (MB) | bare driver (s) |");
     IO.println("| --- | --- | --- | --- | --- | --- | --- |");
     for (String level : chosen(LEVELS, args)) {
-        for (String language : chosen(LANGUAGES, args)) {
+        for (String language : ONLY_IN_JAVA.contains(level) ? List.of("Java") : chosen(LANGUAGES, args)) {
             measure(other, level, language, "--once", "--time-limit", "1"); // builds what is not built yet
             measure(here, level, language, "--once", "--time-limit", "1");
             awaitStartupArchives();

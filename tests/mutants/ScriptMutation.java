@@ -10,6 +10,7 @@ final class ScriptMutation {
     private final List<Path> scripts;
     private final List<String> tests;
     private final Path store;
+    private Optional<String> level = Optional.empty();
 
     /**
      * @param target  the class to mutate
@@ -22,6 +23,12 @@ final class ScriptMutation {
         this.scripts = scripts;
         this.tests = tests;
         this.store = store;
+    }
+
+    /** Lets only this level judge the mutants, as it would judge a participant's node. */
+    ScriptMutation atLevel(String name) {
+        level = Optional.of(name);
+        return this;
     }
 
     /**
@@ -41,11 +48,12 @@ final class ScriptMutation {
                 List.of(scripts.getFirst().getParent(), Shell.home().resolve("lib")));
         Tally tally = new Tally(target);
         known.unused(key -> key.split("[.$]")[0].equals(target), keys).forEach(tally::noteUnused);
-        try (TrialProcess trial = new TrialProcess(originals,
-                scripts.stream().map(ScriptMutation::name).toList())) {
+        try (TrialProcess trial = level.isPresent() ? new TrialProcess(level.get(), name(scripts.getFirst()))
+                : new TrialProcess(originals, scripts.stream().map(ScriptMutation::name).toList())) {
             Verdicts byRuns = new Verdicts(store.resolve(target + ".txt"), trial::convict);
             Verdicts byTests = new Verdicts(store.resolve(target + ".tests.txt"), TestTrial::convict);
-            Optional<String> failure = byTests.first(tests, originals);
+            Optional<String> failure = level.isPresent() ? byRuns.first(List.of("1"), originals)
+                    : byTests.first(tests, originals);
             if (failure.isPresent()) {
                 throw new IllegalStateException("The tests do not pass without a mutant: " + failure.get());
             }

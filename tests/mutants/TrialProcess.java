@@ -20,7 +20,12 @@ final class TrialProcess implements AutoCloseable {
      * @param scripts   the names of the scripts among them
      */
     TrialProcess(Path originals, List<String> scripts) {
-        args = Stream.concat(Stream.of(originals.toString()), scripts.stream()).toList();
+        args = Stream.concat(Stream.of(Trial.class.getName(), originals.toString()), scripts.stream()).toList();
+    }
+
+    /** Tries the mutants of one script at one level. */
+    TrialProcess(String level, String script) {
+        args = List.of(LevelTrial.class.getName(), level, script);
     }
 
     /** Which run on this seed has convicted these classes, and of what; empty if they have survived all. */
@@ -62,7 +67,6 @@ final class TrialProcess implements AutoCloseable {
                 "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "-Djdk.virtualThreadScheduler.parallelism=1",
                 "-Djdk.trackAllThreads=false", "-cp", System.getProperty("java.class.path")));
         command.addAll(ShellWords.split(System.getenv().getOrDefault(Context.JAVA_OPTIONS, "")));
-        command.add(Trial.class.getName());
         command.addAll(args);
         process = Children.start(new ProcessBuilder(command).redirectError(Redirect.DISCARD));
         lines = new LinkedBlockingQueue<>();
