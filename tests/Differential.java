@@ -9,6 +9,7 @@
 //SOURCES support/Histories.java
 //SOURCES support/HistoryBuilder.java
 //SOURCES support/Scripts.java
+//SOURCES support/Explainer.java
 //SOURCES support/Shell.java
 //SOURCES support/MissingTool.java
 //SOURCES ../lib/Maelstrom.java

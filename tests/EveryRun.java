@@ -7,6 +7,7 @@
 //DEPS org.fressian:fressian:0.6.6
 //SOURCES support/KeptScenario.java
 //SOURCES support/Scripts.java
+//SOURCES support/Explainer.java
 //SOURCES support/Shell.java
 //SOURCES support/MissingTool.java
 //SOURCES ../lib/Maelstrom.java

@@ -8,6 +8,7 @@
 //SOURCES support/Fuzzer.java
 //SOURCES support/HandHeldNode.java
 //SOURCES support/Scripts.java
+//SOURCES support/Explainer.java
 //SOURCES support/Shell.java
 //SOURCES support/MissingTool.java
 //SOURCES ../lib/Maelstrom.java

@@ -30,6 +30,7 @@
 //SOURCES support/HistoryBuilder.java
 //SOURCES support/ScriptPromise.java
 //SOURCES support/Scripts.java
+//SOURCES support/Explainer.java
 //SOURCES support/Shell.java
 //SOURCES support/MissingTool.java
 //SOURCES support/Specimen.java

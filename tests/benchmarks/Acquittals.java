@@ -6,6 +6,7 @@
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //DEPS org.fressian:fressian:0.6.6
 //SOURCES NodeAtLevel.java ../support/Contexts.java ../support/Scripts.java ../support/Shell.java
+//SOURCES ../support/Explainer.java
 //SOURCES ../support/MissingTool.java ../BenchBuild.java
 //SOURCES ../../lib/Maelstrom.java ../../lib/bench/*.java ../../lib/bench/**/*.java
 //RUNTIME_OPTIONS -Djdk.virtualThreadScheduler.parallelism=1 -Djdk.trackAllThreads=false -XX:+UseSerialGC
