@@ -49,6 +49,8 @@
 //
 //     lib/bin/jbang tests/Mutants.java [seeds, 50 by default] [only these targets: echo, Replica, bench.check.Set ...]
 //
+// A target such as 3c mutates a correct node of that level, and lets only the level judge the mutants.
+//
 // PIT does the same with the checkers, and with what scripts include, and has their tests convict the mutants. Such a
 // target is a class without a package (Replica), a package (bench.check.elle), or the beginning of the names of classes
 // in one (bench.check.elle.C).
@@ -72,12 +74,12 @@ void main(String... args) throws Exception {
     targets.put("records/counter", record("counter", store, "CounterRecordTest", "RecordsTest"));
     targets.put("records/kafka", record("kafka", store, "RecordsTest"));
     targets.put("records/txn", record("txn", store, "RecordsTest"));
-    targets.put("3b", atLevel("3b", "lib/examples/flooding", "flooding", store));
-    targets.put("3c", atLevel("3c", "lib/examples/retry", "retry", store));
-    targets.put("4", atLevel("4", "tests/good/counter_refreshed_by_a_write", "counter_refreshed_by_a_write", store));
-    targets.put("5b", atLevel("5b", "lib/examples/owner_logs", "owner_logs", store));
-    targets.put("6c", atLevel("6c", "txn", "txn", store));
-    targets.put("7a", atLevel("7a", "lib/examples/leader", "Registers", store));
+    targets.put("3b", atLevel("3b", "lib/examples/flooding", store));
+    targets.put("3c", atLevel("3c", "lib/examples/retry", store));
+    targets.put("4", atLevel("4", "tests/good/counter_refreshed_by_a_write", store));
+    targets.put("5b", atLevel("5b", "lib/examples/owner_logs", store));
+    targets.put("6c", atLevel("6c", "txn", store));
+    targets.put("7a", atLevel("7a", "lib/examples/leader", store));
     Path mutants = Shell.home().resolve("tests/mutants");
     KnownEquivalents ofRecords = KnownEquivalents.in(mutants.resolve("equivalent_records.txt"));
     KnownEquivalents ofLevels = KnownEquivalents.in(mutants.resolve("equivalent_levels.txt"));
@@ -99,8 +101,9 @@ ScriptMutation script(String name, Path store, String... tests) {
     return new ScriptMutation(name, List.of(file(name)), List.of(tests), store);
 }
 
-/** Mutates one class of a correct node, to see what a level lets through. */
-ScriptMutation atLevel(String level, String script, String type, Path store) {
+/** Mutates a correct node, to see what a level lets through. */
+ScriptMutation atLevel(String level, String script, Path store) {
+    String type = Path.of(script).getFileName().toString();
     return new ScriptMutation(type, List.of(file(script)), List.of(), store.resolve(level)).atLevel(level);
 }
 
