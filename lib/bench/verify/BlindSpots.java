@@ -16,7 +16,7 @@ final class BlindSpots {
     private BlindSpots() {
     }
 
-    static List<Finding> of(TestRuns runs, TestResult passed, SearchResult search) {
+    static List<Finding> of(TestRuns runs, TestResult passed, SearchResult search, QuietCheck quiet) {
         TestSpec spec = runs.test.spec();
         TestOptions test = spec.options();
         List<Finding> found = new ArrayList<>();
@@ -27,6 +27,9 @@ final class BlindSpots {
             found.add(Finding.of(Code.NO_SEARCH));
         } else if (!search.showsBug() && search.swarm().get().valid() < FEW_RUNS && spec.randomizedRuns().isEmpty()) {
             found.add(Finding.of(Code.FEW_RUNS).with("runs", search.swarm().get().valid()));
+        }
+        if (quiet.isIncomplete()) {
+            found.add(Finding.of(Code.NO_QUIET_RUN));
         }
         passed.run().ifPresent(run -> found.addAll(run.findings(Finding.Kind.UNCHECKED)));
         if (ChaosRuns.needsConsensus(test) && test.required().contains(Requirement.NO_SERVICES)

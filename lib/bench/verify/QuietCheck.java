@@ -51,10 +51,8 @@ final class QuietCheck {
 
     /** Adds what the quiet run says against a node that has passed all others. */
     TestResult afterOtherRuns(TestResult others) throws IOException, InterruptedException {
-        if (!others.isValid() || !applies()) {
+        if (!others.isValid() || !applies() || !spec.options().without().isEmpty() || trial().run().gaveUp()) {
             return others;
-        } else if (!spec.options().without().isEmpty() || trial().run().gaveUp()) {
-            return others.and(List.of(Finding.of(Code.NO_QUIET_RUN)));
         } else if (trial().run().ending().isFailure() && !spec.options().required().isEmpty()) {
             Optional<TestResult> failure = failure();
             if (failure.isPresent()) {
@@ -69,10 +67,13 @@ final class QuietCheck {
         if (!warnings.ranked().isEmpty()) {
             runs.listener.on(new TestEvent.Warned(warnings));
         }
-        Set<String> advised = trial().run().advice().keySet();
-        boolean hasEndedEarly = trial().run().failure().isPresent()
-                || advised.contains(Requirement.LIVENESS.toString());
-        return others.and(warnings).and(hasEndedEarly ? List.of(Finding.of(Code.NO_QUIET_RUN)) : List.of());
+        return others.and(warnings);
+    }
+
+    /** Whether the test should have had a quiet run, and none has come to its end. */
+    boolean isIncomplete() {
+        return applies() && trial.map(RunReport::run).filter(run -> run.failure().isEmpty()
+                && !run.advice().containsKey(Requirement.LIVENESS.toString())).isEmpty();
     }
 
     /** Not if the command asks for one particular run. */

@@ -68,7 +68,7 @@ public record TestService(Engines engines, int cores) {
         QuietCheck quiet = new QuietCheck(runs);
         Optional<TestResult> mismatch = quiet.beforeOtherRuns();
         if (mismatch.isPresent()) {
-            return conclude(runs, mismatch.get(), SearchResult.empty(spec.options().seed(), 0));
+            return conclude(runs, quiet, mismatch.get(), SearchResult.empty(spec.options().seed(), 0));
         }
 
         // Run, check and search. Short runs that may fail sooner come before the official one.
@@ -102,14 +102,14 @@ public record TestService(Engines engines, int cores) {
             result = quiet.afterOtherRuns(official.and(found.problems()));
         }
 
-        return conclude(runs, result, found);
+        return conclude(runs, quiet, result, found);
     }
 
     /** Lets upstream Maelstrom or real time take over, where the simulator does not have the last word. */
-    private static TestResult conclude(TestRuns runs, TestResult simulated, SearchResult found)
+    private static TestResult conclude(TestRuns runs, QuietCheck quiet, TestResult simulated, SearchResult found)
             throws IOException, InterruptedException {
         TestResult result = new Handover(runs, found.seed()).settle(simulated);
-        return runs.finish(result.isValid() ? result.and(BlindSpots.of(runs, result, found)) : result, found);
+        return runs.finish(result.isValid() ? result.and(BlindSpots.of(runs, result, found, quiet)) : result, found);
     }
 
     /**
