@@ -71,6 +71,7 @@ public final class Maelstrom {
 
         private Node(Host host, Setup setup) {
             this.host = host;
+            host.inspect(handlers.values());
             // A restarted node must not use an id again: a late answer would match it. This clock goes on meanwhile.
             this.lastMsgId = host.nanoTime() / 1_000;
             on(Init.class, init -> {
@@ -768,6 +769,7 @@ public final class Maelstrom {
         default JsonNode parse(String line) { return JSON.readTree(line); }
         default String format(JsonNode message) { return JSON.writeValueAsString(message); }
 
+        default void inspect(Collection<?> handlers) { } // a simulator shows the state that they hold
         default void log(String line) { System.err.println(line); }
         default void log(Throwable failure) { failure.printStackTrace(); }
 

@@ -6,6 +6,7 @@
 //SOURCES support/MissingTool.java
 
 import org.openqa.selenium.By;
+import org.openqa.selenium.Dimension;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.chrome.ChromeDriver;
 
@@ -25,15 +26,16 @@ void main() throws Exception {
     List<String> command = new ArrayList<>(List.of(home.resolve("lib/bin/maelstrom").toString()));
     command.addAll(RUN);
     // In the folder of the run, so that the picture shows no path of this machine.
-    Path script = Files.createSymbolicLink(folder.resolve("broadcast.java"),
-            home.resolve("tests/broken/broadcast_sent_once.java"));
+    Path script = Files.createSymbolicLink(folder.resolve("flooding.java"),
+            home.resolve("lib/examples/flooding.java"));
     command.addAll(List.of("--bin", script.toString()));
     new ProcessBuilder(command).directory(folder.toFile()).inheritIO().start().waitFor();
     ChromeDriver browser = Chromium.start();
     try {
         browser.manage().timeouts().implicitlyWait(Duration.ofSeconds(30));
         browser.get(folder.toRealPath().resolve("store/latest/report.html").toUri().toString());
-        browser.findElement(By.cssSelector("button.mark")); // the journal has been read
+        browser.findElement(By.cssSelector("#trace em:not(:empty)")).click(); // the dropped message
+        browser.manage().window().setSize(new Dimension(1280, 1150));
         browser.executeScript("page.diagram.draw()");
         Files.write(PICTURE, browser.getScreenshotAs(OutputType.BYTES));
     } finally {

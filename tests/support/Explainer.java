@@ -6,20 +6,24 @@ import bench.history.Journal;
 import bench.node.NodeFailure;
 import bench.report.explain.Explanation;
 import bench.report.explain.FindingText;
-import bench.report.explain.Hint;
-import bench.report.explain.Stories;
+import bench.report.explain.RunExplainer;
 import bench.report.explain.log.CrashExplainer;
 import bench.run.result.RunResult;
 
 /** Explains single parts of a run that a test has made up or recorded. */
-record Explainer(Stories stories) {
+record Explainer(RunExplainer stories) {
 
-    Explainer(String workload, History history, Consumer<Journal> events) {
-        this(new Stories(workload, history, events));
+    Explainer(History history, Consumer<Journal> events) {
+        this(new RunExplainer(history, events));
     }
 
     List<Explanation> tell(Map<String, Verdict> verdicts) {
-        return stories.findings(verdicts).stream().map(stories::explain).toList();
+        return stories.findings(verdicts).stream().map(finding -> stories.explain(finding, false)).toList();
+    }
+
+    /** The first violation, with its trace. */
+    Explanation leading(Map<String, Verdict> verdicts) {
+        return stories.trace(stories.explain(stories.findings(verdicts).getFirst(), true));
     }
 
     Explanation tell(NodeFailure broken, List<String> log) {
@@ -29,7 +33,7 @@ record Explainer(Stories stories) {
     /** A violation with these sentences. */
     static Explanation madeUp(List<String> text, List<String> hint, List<Integer> operations) {
         return new Explanation(Finding.of("lost", Finding.Kind.VIOLATION, Finding.Severity.ERROR)
-                .provenBy(operations, List.of()), text.getFirst(), text, Hint.of(hint));
+                .provenBy(operations, List.of()), text.getFirst(), text, hint);
     }
 
     /** The text of each finding of this kind that was noticed during a run. */

@@ -14,30 +14,10 @@ import bench.history.format.Keyword;
  * @param meaning what happened, where neither the name nor the checker says it; otherwise null
  * @param hint    the rule that it breaks, and which page explains it; may be empty
  * @param causes  others that explain it completely, so that its own words would mislead; mostly none
+ * @param showsAtEnd whether it is about the state in which a run ends, so that its trace goes on after its operations
  */
 public record Anomaly(String name, String noun, String meaning, List<String> hint, Set<String> causes,
-                      Set<Trait> traits) {
-
-    /** What matters for the explanation of an anomaly. */
-    public enum Trait {
-        /** Its explanation mentions partitions, kills and silence itself. */
-        EXPLAINS_FAULTS,
-        /** Its first value stands in no message. That of other anomalies is a key, an id or an element. */
-        NO_SUBJECT,
-        /** Nodes took the same changes in different orders. */
-        ORDERING,
-        /** It does not follow from a node that began with the values of an earlier run. */
-        OWN_CAUSE;
-
-        private static Set<Trait> parse(String list) {
-            return Stream.ofNullable(list).flatMap(names -> Stream.of(names.split(", ")))
-                    .map(name -> valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'))).collect(Collectors.toSet());
-        }
-
-        public boolean holdsFor(Violation violation) {
-            return named(violation.anomaly()).traits.contains(this);
-        }
-    }
+                      boolean showsAtEnd) {
 
     /** The suffix of a cycle that needs more than the data: the order of each process. */
     public static final String PROCESS = "-process";
@@ -50,7 +30,7 @@ public record Anomaly(String name, String noun, String meaning, List<String> hin
             "incompatible-order", "inconsistent-offsets", "duplicate", "lost-write", "int-nonmonotonic-send",
             "nonmonotonic-send", "G0", "G1c", "lost-update", "fractured-read", "stale-initial-read", "stale-read");
 
-    private static final Pattern HEAD = Pattern.compile("(\\S+?)(?: \\((.*?)\\))?(?: \\[(.*?)])?(?:: (.*))?");
+    private static final Pattern HEAD = Pattern.compile("(\\S+?)(?: \\((.*?)\\))?(?: \\[(at-end)])?(?:: (.*))?");
     private static final String FOLLOWS_FROM = "follows from: ";
     private static final Map<String, Anomaly> BY_NAME = new HashMap<>();
 
@@ -70,7 +50,7 @@ public record Anomaly(String name, String noun, String meaning, List<String> hin
             String name = head.group(1);
             BY_NAME.put(name, new Anomaly(name, Objects.requireNonNullElse(head.group(2), name), head.group(4),
                     hint.stream().map(line -> line.replace("{name}", name)).toList(), causes,
-                    Trait.parse(head.group(3))));
+                    head.group(3) != null));
         });
     }
 
@@ -81,12 +61,12 @@ public record Anomaly(String name, String noun, String meaning, List<String> hin
         if (known != null && name.equals(plain)) {
             return known;
         } else if (known == null || known.meaning == null) {
-            return new Anomaly(name, name, null, List.of(), Set.of(), Set.of());
+            return new Anomaly(name, name, null, List.of(), Set.of(), false);
         }
         return new Anomaly(name, name, known.meaning
                 + (name.endsWith(PROCESS) ? ", counting the order of each process" : ", counting real time"),
                 List.of("A transaction must take effect after those that ended before it began.",
-                        "See jepsen.io/consistency/phenomena, " + name + "."), Set.of(), Set.of());
+                        "See jepsen.io/consistency/phenomena, " + name + "."), Set.of(), false);
     }
 
     /** Where it stands among others that a checker found: the smaller, the more it explains. */

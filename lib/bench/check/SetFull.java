@@ -81,7 +81,9 @@ public record SetFull(String add) implements Checker {
         String misread = lookalike == null ? "" : ": reads have %s%s".formatted(
                 Json.write(lookalike), Phrases.difference(element.value, lookalike));
         return new Violation("lost", List.of(element.value), List.of(element.known, element.lastAbsent),
-                clients -> List.of("The value %s is lost%s.".formatted(Json.write(element.value), misread),
+                clients -> clients.areTraced() ? List.of("The value %s is lost: the last read, by %s, misses it%s."
+                        .formatted(Json.write(element.value), clients.at(element.lastAbsent), misread))
+                        : List.of("The value %s is lost%s.".formatted(Json.write(element.value), misread),
                         element.known.f().equals("read")
                                 ? "%s read it.".formatted(clients.at(element.known))
                                 : "%s was told that it had been kept.".formatted(clients.at(element.known)),

@@ -24,6 +24,7 @@ public record Stats(Set<String> exempt) implements Checker {
         details.put(Keyword.of("by-f"), detailsByF);
         return Verdict.of(details, byF.keySet().stream()
                 .filter(f -> !exempt.contains(f) && byF.get(f).stream().noneMatch(Op::isOk))
+                .sorted(Comparator.comparingInt(f -> -byF.get(f).size()))
                 .map(f -> violation(f, byF.get(f))).toList());
     }
 

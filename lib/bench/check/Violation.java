@@ -12,7 +12,7 @@ import bench.history.format.Json;
  *
  * @param anomaly    its name: Jepsen's if there is one, such as {@code lost} or {@code G1c}
  * @param values     what the case is about, such as the lost element, or the key and the offset of a message
- * @param operations the operations that prove it, in the order of the history; completions where there are any
+ * @param operations the operations that prove it, completions where there are any. It shows in the last one
  * @param proof      what they prove
  * @param others     how much else is wrong in the same way
  */
@@ -37,6 +37,11 @@ public record Violation(String anomaly, List<Object> values, List<Op> operations
 
         /** Such as {@code n2's client}. */
         String of(Op op);
+
+        /** Whether the reader sees the operations in a trace, so that the proof need not list them. */
+        default boolean areTraced() {
+            return false;
+        }
 
         /** Who did it and when: {@code n2's client at 1.2 s}. */
         default String at(Op op) {

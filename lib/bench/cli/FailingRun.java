@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.check.Status;
 import bench.cli.print.CounterexamplePrinter;
+import bench.cli.print.FindingPrinter;
 import bench.cli.print.ProgressPrinter;
 import bench.cli.print.WhyPrinter;
 import bench.engine.Engines;
@@ -52,11 +53,11 @@ public final class FailingRun {
         }
         RunReport report = investigation.explain(smallest(run));
         Scenario scenario = showScenario(report, cause);
-        printer.source(report.findings().errors());
         if (runs.isRace(report)) {
             printer.race();
         }
         keep(scenario, folder.resolve(SHRUNK));
+        new FindingPrinter(context.out()).print(report.findings());
     }
 
     /** Shows the scenario of a stored run, and adds it to its folder. */
@@ -69,6 +70,7 @@ public final class FailingRun {
     public void store(Reason reason) throws IOException, InterruptedException {
         RunReport report = runs.explain(runs.simulate(spec.options()));
         store(report, showScenario(report, reason), FAILING);
+        new FindingPrinter(context.out()).print(report.findings());
     }
 
     /** Finds the step at which the run went wrong, and stores the run as small as it can be. */
@@ -77,16 +79,18 @@ public final class FailingRun {
         Reason cause = run.result().cause();
         WhyPrinter.replayed(context.out(), spec.options(), cause);
         TestResult result = runs.withoutRun();
-        if (!cause.isValid() && !cause.isOnlyLimits()) {
+        if (!cause.isValid() && (cause.isOnlyLimits() || spec.options().isQuietRun())) { // no schedule is to blame
+            new FindingPrinter(context.out()).printAllSteps(investigation.explain(spec.options()).findings());
+        } else if (!cause.isValid()) {
             boolean isScenario = spec.options().hasPlan();
             TestOptions small = isScenario ? run.scenario() : smallest(run);
             RunReport report = runs.explain(runs.simulate(small));
             Scenario scenario = isScenario ? new Scenario("", small, spec.args(), "") : showScenario(report, cause);
             Investigation.DecisiveStep step = investigation.findDecisiveStep(small, run.result());
             WhyPrinter.print(context.out(), step.answer(), step.steps());
-            printer.source(report.findings().errors());
             WhyText.write(report.folder(), step.answer(), step.steps());
             store(report, scenario, SHRUNK);
+            new FindingPrinter(context.out()).printAllSteps(report.findings());
             result = runs.resultOf(report);
         }
         return runs.finish(result.withEnding(cause.ending()), SearchResult.empty(spec.options().seed(), 0));

@@ -10,7 +10,7 @@ import bench.verify.TestService;
 import bench.verify.TestSpec;
 
 /**
- * Runs one test on the console, up to the shrunk scenario or the next step.
+ * Runs one test on the console, up to the shrunk scenario or the trace of its failure.
  *
  * @param why      the command that explains a run of this test, without a seed
  * @param expected the verdict that its scenario expects
@@ -31,10 +31,12 @@ public record PrintedTest(TestService service, TestSpec spec, Arguments why, Opt
         expected.ifPresent(verdict ->
                 new CounterexamplePrinter(context).expectation(verdict, result.run().orElseThrow().reason()));
         if (spec.shrinkTime().isPresent() && !result.isValid()) {
+            printer.printFailure();
             new FailingRun(service.engines(), printer.test().withOptions(result.run().orElseThrow().test()))
                     .shrink(result.store().orElseThrow());
         } else {
-            printer.printNextStep(result, why);
+            printer.printCommands(result, why);
+            printer.printFailure();
         }
         return result;
     }

@@ -22,6 +22,9 @@ public enum Code {
     UNCAUGHT_TIMEOUT(Kind.EXCEPTION, Severity.WARNING),
     UNHANDLED_MESSAGE(Kind.EXCEPTION, Severity.WARNING),
 
+    // From a replay.
+    DEADLOCK(Kind.HANG, Severity.ERROR),
+
     // From what a node sent.
     DEAF_NODE(Kind.DEAF_NODE, Severity.WARNING),
     MISSING_REPLY(Kind.PROTOCOL, Severity.NOTE),

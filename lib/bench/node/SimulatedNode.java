@@ -57,6 +57,11 @@ public abstract class SimulatedNode implements Node {
         return Optional.empty();
     }
 
+    /** The lambdas that a script in this JVM has given to the helper. They may hold further state. */
+    public Collection<?> handlers() {
+        return List.of();
+    }
+
     /** Whether several threads handle its messages. They take turns here, and no race detector watches them. */
     public boolean hasThreads() {
         return false;

@@ -12,7 +12,7 @@ import bench.history.Event;
 import bench.history.OpError;
 import bench.net.Message;
 import bench.node.NodeFailure;
-import bench.report.explain.Stories;
+import bench.report.explain.RunExplainer;
 import bench.report.explain.Traffic;
 import bench.run.result.FaultCoverage;
 import bench.run.result.Judge;
@@ -21,7 +21,7 @@ import bench.run.result.StricterCheck;
 import bench.workload.Workload;
 
 /** Collects the findings of one run, on any engine, and decides how serious each is. It reads no sentence. */
-record Diagnosis(RunResult run, Stories stories) {
+record Diagnosis(RunResult run, RunExplainer explainer) {
 
     List<Finding> findings() {
         List<Finding> all = new ArrayList<>(run.findings(Kind.BREAKDOWN));
@@ -48,7 +48,7 @@ record Diagnosis(RunResult run, Stories stories) {
     private List<Finding> ofChecked() {
         List<Finding> all = new ArrayList<>();
         List<Finding> incidents = incidents();
-        List<Finding> failures = stories.findings(run.verdicts());
+        List<Finding> failures = explainer.findings(run.verdicts());
         boolean isValid = run.reason().isValid();
         for (Finding incident : incidents) {
             boolean leads = !isValid && failures.stream().anyMatch(failure -> mayHaveCaused(incident, failure));
@@ -56,11 +56,10 @@ record Diagnosis(RunResult run, Stories stories) {
                 all.add(leads ? incident.with(Severity.ERROR) : incident);
             }
         }
-        for (Finding each : Stream.concat(failures.stream(), stories.findings(run.advice()).stream()).toList()) {
+        for (Finding each : Stream.concat(failures.stream(), explainer.findings(run.advice()).stream()).toList()) {
             boolean isError = !isValid && (failures.contains(each) || each.kind() == Kind.HANG);
             if (!each.is(Code.DEAF_NODE)) { // that is among the incidents, with its reason
-                all.add(each.with(isError ? Severity.ERROR : Severity.WARNING)
-                        .with("caused", incidents.stream().anyMatch(incident -> mayHaveCaused(incident, each))));
+                all.add(each.with(isError ? Severity.ERROR : Severity.WARNING));
             }
         }
         if (!run.test().hasPlan() && !run.test().isQuietRun() && run.reason().ending() != Status.INVALID) {
@@ -91,7 +90,7 @@ record Diagnosis(RunResult run, Stories stories) {
      * on the faults, so that is left to the liveness checker.
      */
     List<Finding> incidents() {
-        List<Finding> all = new ArrayList<>(stories.run.log.all().stream().map(this::inContext).toList());
+        List<Finding> all = new ArrayList<>(explainer.run.log.all().stream().map(this::inContext).toList());
         Map<Mistake.Type, Finding> deafByMistake = new LinkedHashMap<>();
         run.findings(Kind.DEAF_NODE).forEach(deaf -> deafByMistake.merge(
                 deaf.fact("mistake", Mistake.class).orElseThrow().type(), deaf, Finding::again));
@@ -125,7 +124,7 @@ record Diagnosis(RunResult run, Stories stories) {
     /** 0 if there was none. */
     private long firstRequestNanos(String node, String type) {
         List<Long> found = new ArrayList<>();
-        stories.run.replay((nanos, event) -> {
+        explainer.run.replay((nanos, event) -> {
             if (found.isEmpty() && event instanceof Event.Send send && Message.isClient(send.src())
                     && send.dest().equals(node) && Traffic.typeOf(send.body()).equals(type)) {
                 found.add(nanos);
@@ -140,10 +139,19 @@ record Diagnosis(RunResult run, Stories stories) {
     }
 
     /** Whether an incident came before a violation was proven. An exceeded limit follows from no single event. */
-    private static boolean mayHaveCaused(Finding incident, Finding violation) {
+    private boolean mayHaveCaused(Finding incident, Finding violation) {
         return incident.kind().isCause() && incident.severity() != Severity.NOTE
                 && !violation.code().equals(Judge.LIMITS)
-                && since(incident) <= violation.nanos().orElse(Long.MAX_VALUE);
+                && since(incident) <= violation.nanos().orElse(Long.MAX_VALUE)
+                && (violation.has("failed") || !incident.has("handler") && !hasOnlyFailedItsRequest(incident));
+    }
+
+    /** Whether an exception has ended a request, and the node lived on. Checkers allow for such an operation. */
+    private boolean hasOnlyFailedItsRequest(Finding incident) {
+        return incident.kind() == Kind.EXCEPTION && !incident.has("ended-thread") && run.history().clientOps()
+                .filter(op -> op.error() != null && incident.nodes().getFirst().equals(explainer.run.nodeOf(op)))
+                .anyMatch(op -> op.time() == since(incident)
+                        || run.history().invocationOf(op).time() == since(incident));
     }
 
     /** Whether an incident is the malformed reply that ended one of a violation's operations. */

@@ -11,9 +11,8 @@ import bench.program.Program;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
-import bench.report.explain.Hint;
+import bench.report.explain.RunExplainer;
 import bench.report.explain.SourceExcerpt;
-import bench.report.explain.Stories;
 import bench.report.explain.log.CrashExplainer;
 import bench.report.explain.log.LastWords;
 import bench.report.explain.source.SourceAnnotator;
@@ -26,9 +25,9 @@ import bench.run.storage.Store;
 /**
  * What is shown of a run: its findings in sentences.
  *
- * @param stories has read the run's journal
+ * @param explainer has read the run's journal
  */
-public record RunReport(RunResult run, Stories stories, Explanations findings) {
+public record RunReport(RunResult run, RunExplainer explainer, Explanations findings) {
 
     /** The field of {@code results.edn} that says what a valid run leaves open. */
     public static final String WARNING = "warning";
@@ -36,32 +35,33 @@ public record RunReport(RunResult run, Stories stories, Explanations findings) {
     /** Explains a run of an engine. */
     public static RunReport of(RunResult run, Program program, Context context) throws IOException {
         BackgroundTask<?> advice = BackgroundTask.start(run::advice);
-        Stories stories = new Stories(run.test().workload(), run.history(),
+        RunExplainer explainer = new RunExplainer(run.history(),
                 hasJournal(run) ? run.store().orElseThrow().recording()::replay : _ -> { });
         if (run.upstream().isPresent() && run.store().isPresent()) {
-            stories.run.log.readFiles(run.store().get().folder(), run.test().settings().nodes());
+            explainer.run.log.readFiles(run.store().get().folder(), run.test().settings().nodes());
         }
         advice.await();
-        return render(run, stories, new Diagnosis(run, stories).findings(), () -> program, context);
+        return render(run, explainer, new Diagnosis(run, explainer).findings(), () -> program, context);
     }
 
     /** Explains only what nodes did wrong beside the history, for a run that no checker can judge. */
-    public static RunReport ofIncidents(RunResult run, Stories stories, Supplier<Program> program, Context context) {
-        return render(run, stories, new Diagnosis(run, stories).incidents(), program, context);
+    public static RunReport ofIncidents(RunResult run, RunExplainer explainer, Supplier<Program> program,
+                                        Context context) {
+        return render(run, explainer, new Diagnosis(run, explainer).incidents(), program, context);
     }
 
-    private static RunReport render(RunResult run, Stories stories, List<Finding> all, Supplier<Program> program,
+    private static RunReport render(RunResult run, RunExplainer explainer, List<Finding> all, Supplier<Program> program,
                                     Context context) {
         List<Explanation> rendered = new ArrayList<>();
         for (Finding finding : all) {
             if (finding.has("violation")) {
-                rendered.add(stories.explain(finding));
+                rendered.add(explainer.explain(finding, rendered.isEmpty()));
             } else if (finding.has("failure")) {
                 Path log = Store.nodeLog(run.store().orElseThrow().folder(), finding.nodes().getFirst());
-                Explanation crash = CrashExplainer.tell(run.failure().orElseThrow(), stories.run,
+                Explanation crash = CrashExplainer.tell(run.failure().orElseThrow(), explainer.run,
                         LastWords.of(HelperLine.withoutCodes(LastWords.end(log))));
                 rendered.add(Program.whyNotHere(program.get().file(), context)
-                        .map(why -> crash.withHint(Hint.of(List.of(why)))).orElse(crash));
+                        .map(why -> crash.withHint(List.of(why))).orElse(crash));
             } else {
                 List<SourceExcerpt> source = finding.stack().isEmpty() ? List.of()
                         : SourceAnnotator.ofLoggedStack(finding.stack(), SourceFiles.of(program.get(), context));
@@ -69,7 +69,16 @@ public record RunReport(RunResult run, Stories stories, Explanations findings) {
                         .withSource(source));
             }
         }
-        return new RunReport(run, stories, new Explanations(rendered));
+        if (!all.isEmpty() && needsTrace(all.getFirst())) {
+            rendered.set(0, explainer.trace(rendered.getFirst()));
+        }
+        return new RunReport(run, explainer, new Explanations(rendered));
+    }
+
+    /** A misuse is in the code, whatever happens. Other warnings than violations have their line, which is enough. */
+    private static boolean needsTrace(Finding leading) {
+        return leading.has("violation")
+                || leading.severity() == Finding.Severity.ERROR && leading.kind() != Finding.Kind.MISUSE;
     }
 
     /** Upstream Maelstrom leaves none if a test breaks. */
@@ -82,7 +91,7 @@ public record RunReport(RunResult run, Stories stories, Explanations findings) {
     }
 
     public RunReport with(Explanations other) {
-        return new RunReport(run, stories, other);
+        return new RunReport(run, explainer, other);
     }
 
     /** The content of {@code results.edn}; nothing if the run broke. */
@@ -117,7 +126,7 @@ public record RunReport(RunResult run, Stories stories, Explanations findings) {
     public Optional<Finding> storePage(Context.Installation bench) {
         try {
             if (hasJournal(run)) {
-                new StoredRun(folder()).report(bench, results(), findings, run.store().get().recording(), stories);
+                new StoredRun(folder()).report(bench, results(), findings, run.store().get().recording(), explainer);
             }
             return Optional.empty();
         } catch (IOException e) {

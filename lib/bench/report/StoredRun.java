@@ -10,7 +10,7 @@ import bench.history.Recording;
 import bench.history.format.EdnMap;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
-import bench.report.explain.Stories;
+import bench.report.explain.RunExplainer;
 import bench.report.html.Report;
 import bench.run.storage.OwnedRun;
 import bench.run.storage.Store;
@@ -84,10 +84,10 @@ public record StoredRun(Path folder) {
 
     /** Writes down what went wrong in a run that has just ended, and makes its report. */
     public void report(Context.Installation bench, EdnMap results, Explanations findings, Recording recording,
-                       Stories stories) throws IOException {
+                       RunExplainer explainer) throws IOException {
         ExplanationFile.write(folder, findings);
         new Report(workload(), StoredCommand.read(folder), results, findings)
-                .write(bench.build(), folder, stories.run, recording);
+                .write(bench.build(), folder, explainer.run, recording);
         OwnedRun.writeManifest(folder);
     }
 

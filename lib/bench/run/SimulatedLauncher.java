@@ -55,7 +55,7 @@ public final class SimulatedLauncher implements Node.Launcher {
     }
 
     @Override
-    public Node launch(String id, Node.Output output) {
+    public SimulatedNode launch(String id, Node.Output output) {
         SimulatedNode node = factory.create(new NodeContext(loop, id, output,
                 line -> logs.record(loop.now(), new Event.Log(id, line)), nextDice(id), () -> disks.apply(id),
                 () -> wallClocks.lagNanos(id), Stress.of(options).stallsGoroutines(), patience));

@@ -17,8 +17,10 @@ import bench.report.RunReport;
 import bench.report.StoredRun;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
+import bench.report.explain.FindingText;
+import bench.report.explain.RunExplainer;
 import bench.report.explain.SourceExcerpt;
-import bench.report.explain.Stories;
+import bench.report.explain.trace.TraceTable;
 import bench.run.SteppedRun;
 import bench.run.result.RunResult;
 import bench.run.storage.RunLogs;
@@ -73,6 +75,9 @@ final class ClusterRun {
     /** Stores the run as a failure. Returns a text that names the nodes' mistakes and the report. */
     String report(String failure) throws IOException {
         RunReport mistakes = mistakes();
+        Explanation failed = mistakes.explainer().trace(FindingText.of(Finding.of(Code.FAILED_TEST)
+                .with("reason", failure)).withOperations(mistakes.run().history().invocations().toList().reversed()
+                .stream().limit(1).toList()));
         EdnMap results = EdnMap.NONE.with("valid?", false);
         Store store = Store.create(context.absoluteFolder(), STORE_FOLDER);
         try (Recording recording = store.recording(); RunLogs.NodeLogs logs = new RunLogs.NodeLogs(store)) {
@@ -81,10 +86,12 @@ final class ClusterRun {
         store.writeHistory(mistakes.run().history());
         store.writeResults(results, RunReport.closingLine(Status.INVALID));
         new StoredRun(store.folder()).report(context.installation(), results,
-                Explanations.of(List.of(Finding.of(Code.FAILED_TEST).with("reason", failure))).and(mistakes.findings()),
-                store.recording(), mistakes.stories());
+                new Explanations(List.of(failed)).and(mistakes.findings()),
+                store.recording(), mistakes.explainer());
         return mistakes.findings().ranked().stream().map(ClusterRun::text).filter(text -> !failure.contains(text))
                 .map(text -> text + "\n").collect(Collectors.joining())
+                + (failed.trace().steps().isEmpty() ? ""
+                        : "Up to the last request:" + TraceTable.forMessage(failed.trace()) + "\n")
                 + "Report: " + context.shown(store.folder().resolve("report.html"));
     }
 
@@ -106,7 +113,7 @@ final class ClusterRun {
 
     private RunReport mistakes() {
         RunResult run = steps.result();
-        return RunReport.ofIncidents(run, new Stories(STORE_FOLDER, run.history(), this::replay),
+        return RunReport.ofIncidents(run, new RunExplainer(run.history(), this::replay),
                 () -> Program.parse(spec.bin(), context), context);
     }
 

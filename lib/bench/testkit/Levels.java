@@ -6,6 +6,7 @@ import bench.course.Catalogue;
 import bench.engine.EngineKind;
 import bench.engine.Engines;
 import bench.node.jvm.NodeConsole;
+import bench.report.explain.trace.TraceTable;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
@@ -35,7 +36,7 @@ public final class Levels {
         TestResult result = run(context, Catalogue.require(level), program, seed, List.of(invariants));
         if (!result.isValid()) {
             throw new AssertionError("%s does not pass level %s.\n%s%s".formatted(program, level,
-                    String.join("\n", result.story()),
+                    String.join("\n", result.story()) + TraceTable.forMessage(result.findings().trace()),
                     result.report().map(report -> "\nReport: " + context.shown(report)).orElse("")));
         }
     }

@@ -8,6 +8,7 @@ import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
 import bench.finding.Code;
 import bench.finding.Finding;
+import bench.history.Op;
 import bench.run.InvariantChecker;
 import bench.run.TestOption;
 import bench.run.TestOptions;
@@ -111,7 +112,7 @@ final class FailureSearch {
 
     private SearchResult afterFailure(RunResult official) {
         boolean fails = official.ending().isFailure() && !official.gaveUp();
-        if (official.verdicts().containsKey(InvariantChecker.BROKEN_INVARIANT)) { // no command could shrink it later
+        if (needsShrinking(official)) {
             return nothing().withFailure(RecordedRun.of(official.test(), engine.player(request)));
         } else if (isOfficialRemembered) {
             return nothing().withRemembered(fails ? stillFails() : undecided(), Optional.empty());
@@ -119,6 +120,14 @@ final class FailureSearch {
             memory.ifPresent(kept -> kept.keep(official.test(), official.test(), spec.args()));
         }
         return nothing();
+    }
+
+    /** No command could shrink a broken invariant later. And a proof of final reads alone gives no useful trace. */
+    private boolean needsShrinking(RunResult official) {
+        List<Op> proof = official.verdicts().values().stream().flatMap(verdict -> verdict.violations().stream())
+                .flatMap(violation -> violation.operations().stream()).toList();
+        return official.verdicts().containsKey(InvariantChecker.BROKEN_INVARIANT)
+                || spec.level().isPresent() && !proof.isEmpty() && proof.stream().allMatch(Op::isFinal);
     }
 
     Counterexample shrink(RecordedRun run) {

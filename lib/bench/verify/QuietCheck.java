@@ -5,8 +5,6 @@ import bench.check.Requirement;
 import bench.check.Status;
 import bench.engine.Engine;
 import bench.engine.Engine.Request;
-import bench.finding.Code;
-import bench.finding.Finding;
 import bench.report.RunReport;
 import bench.report.explain.Explanations;
 import bench.run.TestOption;

@@ -98,7 +98,7 @@ public record UniqueIds(Settings settings) implements Workload {
     private static Violation violation(List<List<Op>> duplicated) {
         List<Op> owners = duplicated.getFirst();
         Object id = owners.getFirst().value();
-        return new Violation("duplicate-id", Collections.singletonList(id), owners,
+        return new Violation("duplicate-id", Collections.singletonList(id), owners.subList(0, 2),
                 clients -> List.of("The id %s was given out %s: to %s%s.".formatted(Json.write(id),
                         owners.size() == 2 ? "twice" : owners.size() + " times",
                         owners.stream().limit(OWNERS_SHOWN).map(clients::at).collect(Collectors.joining("; to ")),

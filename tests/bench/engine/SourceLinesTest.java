@@ -76,16 +76,16 @@ class SourceLinesTest {
         List<String> lines = Files.readAllLines(file);
         int line = 1 + IntStream.range(0, lines.size()).filter(i -> lines.get(i).contains(code)).findFirst()
                 .orElseThrow();
-        assertTrue(out.contains(sentence + " " + file.getFileName() + ":" + line), out);
-        assertTrue(out.lines().anyMatch(text -> text.matches(" +> +" + line + " \\| .*") && text.contains(code)), out);
+        assertTrue(out.lines().anyMatch(text -> text.contains(sentence)
+                && text.contains(file.getFileName() + ":" + line)), out);
+        assertTrue(out.lines().anyMatch(text -> text.contains(line + " | ") && text.contains(code)), out);
     }
 
     @Test
-    void aScriptShowsSenderAndReceiverAndTheStoredRunKeepsThem() throws IOException {
+    void aScriptShowsTheSenderAndTheStoredRunKeepsThem() throws IOException {
         Path script = Shell.home().resolve("lib/examples/flooding.java");
         String out = run(LOST_IN_A_PARTITION, script.toString());
-        assertNames(out, "n0 sent \"news\" to n1 at", script, "node.send(peer");
-        assertNames(out, "n1 would have handled \"news\" at", script, "node.hear(News.class");
+        assertNames(out, "n0 → n1", script, "node.send(peer");
 
         Path run = folder.resolve("store/latest");
         assertEquals(2, ExplanationFile.read(run).errors().getFirst().source().size());
@@ -101,7 +101,7 @@ class SourceLinesTest {
                 script.toString(), "--node-count", "25", "--time-limit", "10", "--rate", "100", "--nemesis",
                 "partition", "--seed", "1").out();
         assertTrue(Files.readAllLines(folder.resolve("store/latest/journal.jsonl")).size() > 20_000);
-        assertNames(out, "at", script, "node.send(peer");
+        assertNames(out, "→", script, "node.send(peer");
     }
 
     @Test
@@ -119,7 +119,7 @@ class SourceLinesTest {
                 """.formatted(Shell.home().resolve("lib/Maelstrom.java")));
         String out = MaelstromCommand.run(folder, "test", "--engine", "sim", "-w", "echo", "--bin", "late.java",
                 "--node-count", "1", "--time-limit", "4", "--rate", "1000", "--seed", "1").out();
-        assertNames(out, "n0 handled \"echo\" at", script, "node.on(Echo.class");
+        assertNames(out, "→ n0", script, "node.on(Echo.class");
     }
 
     @Test
@@ -200,7 +200,7 @@ class SourceLinesTest {
         Python.assumeSimulated();
         Path program = Files.writeString(folder.resolve("node.py"),
                 unnamedHandler("reply(request, type='echo_ok', echo='x')"));
-        assertNames(run(TWO_ECHOES, "python3 node.py"), "at", program, "echo='x'");
+        assertNames(run(TWO_ECHOES, "python3 node.py"), "→", program, "echo='x'");
     }
 
     @Test
@@ -237,7 +237,7 @@ class SourceLinesTest {
                 "reply(request, type='echo_ok', echo='x')").replace("def on_init(request):", """
                 def on_init(request):
                     import time; time.sleep(0.01 * (request["dest"] == "n0" and "faulthandler" in sys.modules))"""));
-        assertNames(run(TWO_ECHOES.replace("--nodes n0", "--nodes n0,n1"), "python3 node.py"), "at", program,
+        assertNames(run(TWO_ECHOES.replace("--nodes n0", "--nodes n0,n1"), "python3 node.py"), "→", program,
                 "echo='x'");
     }
 
@@ -258,7 +258,7 @@ class SourceLinesTest {
                             asyncio.create_task(reply(request, type="echo_ok", echo="x"))
                 asyncio.run(main())
                 """);
-        assertNames(run(TWO_ECHOES, "python3 node.py"), "at", program, "create_task");
+        assertNames(run(TWO_ECHOES, "python3 node.py"), "→", program, "create_task");
     }
 
     @Test
@@ -278,7 +278,7 @@ class SourceLinesTest {
     @ParameterizedTest
     @ValueSource(strings = {"node.js", "my node.mjs"})
     @EnabledOnOs(OS.LINUX)
-    void javaScriptShowsSenderAndReceiver(String name) throws IOException {
+    void javaScriptShowsTheSender(String name) throws IOException {
         Shell.assumeThereIs("node", "cc");
         Path program = Files.writeString(folder.resolve(name), """
                 let src;
@@ -302,8 +302,7 @@ class SourceLinesTest {
 
         String out = run(LOST_IN_A_PARTITION, "node '" + name + "'");
 
-        assertNames(out, "n0 sent \"news\" to n1 at", program, "setTimeout");
-        assertNames(out, "n1 would have handled \"news\" at", program, "news({");
+        assertNames(out, "n0 → n1", program, "setTimeout");
     }
 
     /** The second message reaches the dead process before the test notices its end. */
@@ -328,7 +327,7 @@ class SourceLinesTest {
         String out = run(TWO_ECHOES.replace("--nodes n0", "--nodes n0,n1"), "python3 node.py");
 
         assertTrue(out.contains("before the crash came from n0 at 0.10 s: {\"type\":\"fatal\"}"), out);
-        assertNames(out, "n0 sent \"fatal\" to n1 at", program, "fatal");
+        assertNames(out, "n0 → n1", program, "fatal");
     }
 
     @Test
@@ -339,7 +338,7 @@ class SourceLinesTest {
                 "def complain(): print(f'cannot find the text of {1 + 1}', file=sys.stderr)\n"
                         + PYTHON_ECHO.replace("BODY", "reply(request, type='echo_ok', echo=complain())"));
 
-        assertNames(run(TWO_ECHOES, "python3 node.py"), "The text of the logged error is at", program, "cannot find");
+        assertNames(run(TWO_ECHOES, "python3 node.py"), "logs: cannot find", program, "cannot find");
     }
 
     @Test
@@ -358,7 +357,7 @@ class SourceLinesTest {
                 """.formatted(Shell.home().resolve("lib/Maelstrom.java")));
         String out = MaelstromCommand.run(folder, "test", "--engine", "sim", "--once", "-w", "echo", "--bin",
                 "late.java", "--node-count", "1", "--time-limit", "10", "--rate", "220", "--seed", "1").out();
-        assertNames(out, "at", script, "node.on(Echo.class");
+        assertNames(out, "→", script, "node.on(Echo.class");
     }
 
     @Test
@@ -382,6 +381,6 @@ class SourceLinesTest {
                 }
                 """);
         assertEquals(0, Shell.in(folder).run("", "cc", "-g", "-o", "node", "node.c").status());
-        assertNames(run(TWO_ECHOES, "./node"), "at", source, "echo_ok");
+        assertNames(run(TWO_ECHOES, "./node"), "→", source, "echo_ok");
     }
 }

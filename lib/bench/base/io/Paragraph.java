@@ -3,8 +3,8 @@ package bench.base.io;
 import module java.base;
 
 /**
- * An entry in one of the bench's own tables of text, such as {@code hints.txt}. Empty lines separate the entries, and
- * a line that begins with {@code #} is a comment.
+ * An entry in one of the bench's own tables of text, such as {@code findings.txt}. Empty lines separate the entries,
+ * and a line that begins with {@code #} is a comment.
  */
 public record Paragraph(List<String> lines) {
 

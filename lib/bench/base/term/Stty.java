@@ -7,21 +7,23 @@ public final class Stty {
 
     private static final long SECOND_NANOS = 1_000_000_000;
 
-    private static OptionalInt columns;
+    private static Optional<Size> size;
     private static long askedNanos;
 
     private Stty() {
     }
 
-    /** The terminal's width. It is asked for again after a second, because the window may have been resized. */
-    static synchronized OptionalInt columns() {
-        if (columns == null || System.nanoTime() - askedNanos > SECOND_NANOS) {
-            String[] rowsAndColumns = run("size </dev/tty").split(" "); // a worker's stdin is a pipe
-            columns = rowsAndColumns.length == 2 && rowsAndColumns[1].matches("[1-9]\\d{0,5}")
-                    ? OptionalInt.of(Integer.parseInt(rowsAndColumns[1])) : OptionalInt.empty();
+    record Size(int rows, int columns) { }
+
+    /** The terminal's size. It is asked for again after a second, because the window may have been resized. */
+    static synchronized Optional<Size> size() {
+        if (size == null || System.nanoTime() - askedNanos > SECOND_NANOS) {
+            size = Optional.of(run("size </dev/tty")) // a worker's stdin is a pipe
+                    .filter(answer -> answer.matches("\\d{1,6} [1-9]\\d{0,5}")).map(answer -> answer.split(" "))
+                    .map(numbers -> new Size(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1])));
             askedNanos = System.nanoTime();
         }
-        return columns;
+        return size;
     }
 
     /** What {@code stty} prints; empty if stdin is no terminal, or there is no {@code stty}. */

@@ -11,6 +11,8 @@ public final class TerminalStream extends PrintStream {
     /** With less, there would be one word a line. */
     private static final int NARROWEST = 40;
 
+    private static final int USUAL_ROWS = 30;
+
     private final boolean isTerminal;
     private final boolean hasColours;
 
@@ -36,6 +38,20 @@ public final class TerminalStream extends PrintStream {
         return isTerminal;
     }
 
+    /** The width of the window; that of a usual one if this is no terminal. */
+    public int columns() {
+        return Math.max(NARROWEST, size().map(Stty.Size::columns).orElse(WIDEST));
+    }
+
+    /** The height of the window; that of a usual one if this is no terminal. */
+    public int rows() {
+        return size().map(Stty.Size::rows).filter(rows -> rows > 0).orElse(USUAL_ROWS);
+    }
+
+    private Optional<Stty.Size> size() {
+        return isTerminal ? Stty.size() : Optional.empty();
+    }
+
     public String good(String text) {
         return paint("1;32", text);
     }
@@ -59,7 +75,7 @@ public final class TerminalStream extends PrintStream {
     /** The text wrapped to the terminal's width, with continuation lines indented. A pipe gets whole lines. */
     public String fitted(String text, int indent) {
         return isTerminal && text.length() > NARROWEST
-                ? LineWrapper.wrap(text, indent, Math.clamp(Stty.columns().orElse(WIDEST), NARROWEST, WIDEST)) : text;
+                ? LineWrapper.wrap(text, indent, Math.min(columns(), WIDEST)) : text;
     }
 
     /** The same for a text that already has line breaks within its sentences. */

@@ -42,4 +42,22 @@ public final class Printable {
     public static String lines(String text) {
         return String.join("\n", text.lines().map(Printable::text).toList());
     }
+
+    /** The text with at most this length. Its middle is left out, because the end of a list is mostly the news. */
+    public static String shortened(String text, int length) {
+        if (text.length() <= length) {
+            return text;
+        }
+        int head = length / 2;
+        int tail = text.length() - (length - 1 - head);
+        return text.substring(0, head > 0 && Character.isLowSurrogate(text.charAt(head)) ? head - 1 : head) + "…"
+                + text.substring(Character.isHighSurrogate(text.charAt(tail - 1)) ? Math.min(tail + 1, text.length())
+                        : tail);
+    }
+
+    /** The beginning of the text, with at most this length. */
+    public static String truncated(String text, int length) {
+        return text.length() <= length ? text
+                : text.substring(0, length - (Character.isLowSurrogate(text.charAt(length - 1)) ? 2 : 1)) + "…";
+    }
 }

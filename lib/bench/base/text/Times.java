@@ -17,6 +17,11 @@ public final class Times {
         return number(nanos) + " s";
     }
 
+    /** A moment to the millisecond, for a column of times in seconds. */
+    public static String exact(long nanos) {
+        return String.format(Locale.ROOT, "%.3f", nanos / NANOS_PER_SECOND);
+    }
+
     /** A period, such as {@code 0 to 9.94 s}. */
     public static String span(long fromNanos, long toNanos) {
         return number(fromNanos) + " to " + seconds(toNanos);

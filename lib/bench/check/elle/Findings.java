@@ -27,7 +27,8 @@ final class Findings {
         static Example of(List<Txn> txns, String claim, Object... namesAndValues) {
             return of(txns.stream().map(Txn::completion).toList(), clients -> {
                 List<String> lines = new ArrayList<>(List.of(claim + "."));
-                txns.forEach(txn -> lines.add("T%d = %s".formatted(lines.size(), txn.describe(clients))));
+                txns.stream().filter(_ -> !clients.areTraced())
+                        .forEach(txn -> lines.add("T%d = %s".formatted(lines.size(), txn.describe(clients))));
                 return lines;
             }, namesAndValues);
         }
@@ -95,8 +96,8 @@ final class Findings {
             Example first = examples.get(anomaly).getFirst();
             return new Violation(anomaly, List.of(), first.operations(), clients -> {
                 List<String> lines = new ArrayList<>(first.proof().lines(clients));
-                lines.set(0, "%s%s: %s".formatted(Anomaly.named(anomaly).describe(), forbiddenBy(anomaly, models),
-                        lines.getFirst()));
+                String claim = Anomaly.named(anomaly).describe() + forbiddenBy(anomaly, models);
+                lines.addFirst(claim + (clients.areTraced() ? "." : ": " + lines.removeFirst()));
                 return lines;
             }, new Violation.Others(counts.get(anomaly) - 1, "case of " + anomaly, List.of()));
         }).toList();
@@ -136,9 +137,9 @@ final class Findings {
         /** The claim, then its proof. Where space is short, it lacks what each transaction did, then middle steps. */
         private List<String> lines(String claim, Violation.Clients clients) {
             List<String> lines = new ArrayList<>(List.of(claim + "."));
-            if (names.size() + steps.size() <= MOST_LINES) {
+            if (!clients.areTraced() && names.size() + steps.size() <= MOST_LINES) {
                 names.forEach((txn, name) -> lines.add(name + " = " + txn.describe(clients)));
-            } else {
+            } else if (!clients.areTraced()) {
                 lines.add(places(clients));
             }
             int room = 1 + MOST_LINES - lines.size();

@@ -47,7 +47,8 @@ final class TxnAnomalies {
             List<String> lines = new ArrayList<>();
             lines.add("Each of %d transactions read key %s = %s and then wrote to it, as if the others had not."
                     .formatted(rivals.size(), Json.write(version.key()), Json.write(version.value())));
-            rivals.stream().limit(MAX_RIVALS).forEach(txn -> lines.add(txn.describe(clients)));
+            rivals.stream().limit(clients.areTraced() ? 0 : MAX_RIVALS)
+                    .forEach(txn -> lines.add(txn.describe(clients)));
             return lines;
         }, "key", version.key(), "value", version.value(), "txns", operations);
     }

@@ -49,14 +49,16 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
     private static final class Request {
 
         private final String node;
+        private final Event.Send message;
         private final JsonNode body;
         private final long sentNanos;
         private long acknowledgedNanos = Long.MAX_VALUE;
         private List<Op> completion = List.of();
 
-        Request(String node, JsonNode body, long sentNanos) {
-            this.node = node;
-            this.body = body;
+        Request(Event.Send message, long sentNanos) {
+            this.node = message.dest();
+            this.message = message;
+            this.body = Json.tree(message.body());
             this.sentNanos = sentNanos;
         }
 
@@ -69,7 +71,8 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
     private record Commit(Request request, long offset) {
     }
 
-    private record WrongListing(Request request, String sentence) {
+    /** @param missed the message of the commit that it misses, if any */
+    private record WrongListing(Request request, String sentence, List<Object> missed) {
     }
 
     /** @param isClient whether a name in the network is that of a client; nodes may forward the same requests */
@@ -93,7 +96,7 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
     private void noteRequest(long nanos, Event.Send send) {
         pending.remove(send.src());
         if (send.body().contains(COMMIT) || send.body().contains(LIST)) { // which saves parsing all other requests
-            Request request = new Request(send.dest(), Json.tree(send.body()), nanos);
+            Request request = new Request(send, nanos);
             pending.put(send.src(), request);
             if (request.type().equals(COMMIT)) {
                 request.body.path("offsets").forEachEntry((key, offset) ->
@@ -122,7 +125,7 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
 
     private void checkListing(Request request, JsonNode offsets, long nanos) {
         String firstInvented = null;
-        String firstStale = null;
+        WrongListing firstStale = null;
         for (JsonNode asked : request.body.path("keys")) {
             String key = asked.asString("");
             long offset = offsets.path(key).asLong(0);
@@ -132,13 +135,15 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
                 firstInvented = firstInvented != null ? firstInvented : listing(request, key, offsets, nanos)
                         + ", but no client had committed that offset.";
             } else if (!hadFault && firstStale == null) {
-                firstStale = missedCommit(request, offset, ofKey).map(missed -> listing(request, key, offsets, nanos)
-                        + ", but it had acknowledged a commit of offset %d at %s.".formatted(missed.offset,
-                                Times.seconds(missed.request.acknowledgedNanos))).orElse(null);
+                firstStale = missedCommit(request, offset, ofKey).map(missed -> new WrongListing(request,
+                        listing(request, key, offsets, nanos) + ", but it had acknowledged a commit of offset %d at %s."
+                                .formatted(missed.offset, Times.seconds(missed.request.acknowledgedNanos)),
+                        List.of(missed.request.message))).orElse(null);
             }
         }
-        Optional.ofNullable(firstInvented).ifPresent(sentence -> invented.add(new WrongListing(request, sentence)));
-        Optional.ofNullable(firstStale).ifPresent(sentence -> stale.add(new WrongListing(request, sentence)));
+        Optional.ofNullable(firstInvented).ifPresent(sentence -> invented.add(new WrongListing(request, sentence,
+                List.of())));
+        Optional.ofNullable(firstStale).ifPresent(stale::add);
     }
 
     /**
@@ -172,7 +177,8 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
         }
         if (stale.size() >= FEWEST_STALE_REPLIES) {
             violations.add(hasListedAnOffset ? violation("lost-commit", stale)
-                    : new Violation("no-commit-listed", List.of(), stale.getFirst().request.completion, _ -> List.of(
+                    : new Violation("no-commit-listed", stale.getFirst().missed, stale.getFirst().request.completion,
+                            _ -> List.of(
                             "%s acknowledged, but %s never returned the offset of one.".formatted(
                                     Nouns.count(acknowledged, "commit") + (acknowledged == 1 ? " was" : " were"), LIST),
                             stale.getFirst().sentence)));
@@ -182,7 +188,7 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
 
     private static Violation violation(String anomaly, List<WrongListing> listings) {
         WrongListing first = listings.getFirst();
-        return new Violation(anomaly, List.of(), first.request.completion, _ -> List.of(first.sentence),
+        return new Violation(anomaly, first.missed, first.request.completion, _ -> List.of(first.sentence),
                 new Violation.Others(listings.size() - 1, "listing", List.of()));
     }
 }

@@ -100,8 +100,7 @@ final class OffsetOrderChecker {
     /** The operations that prove a skip: these, and the send of the first message that was skipped. */
     private static List<Op> skip(KeyLog log, Object from, Object to, Op... operations) {
         Op sender = log.senders.get(log.between(from, to).getFirst());
-        return Stream.concat(Stream.of(operations), Stream.of(sender))
-                .sorted(Comparator.comparingInt(Op::index)).toList();
+        return Stream.concat(Stream.of(sender), Stream.of(operations)).toList();
     }
 
     private static String place(KeyLog log, Object value) {

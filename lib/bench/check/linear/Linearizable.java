@@ -6,8 +6,8 @@ import bench.base.text.Times;
 import bench.check.Checker;
 import bench.check.Status;
 import bench.check.Verdict;
-import bench.check.Violation.Clients;
 import bench.check.Violation;
+import bench.check.Violation.Clients;
 import bench.check.linear.RegisterSearch.Finding;
 import bench.history.History;
 import bench.history.Op;
@@ -75,13 +75,24 @@ public record Linearizable(long budget) implements Checker {
     private static Violation violation(History history, List<Op> ops, Finding finding, List<Object> keys) {
         SmallestPiece piece = new SmallestPiece(history, ops, finding);
         List<Op> ends = piece.calls.stream().map(history::completionOf).toList();
-        return new Violation("not-linearizable", List.of(keys.getFirst()), ends, clients ->
+        Object found = RegisterCall.of(finding.stuckAt()).found();
+        Predicate<Op> isSource = op -> found != null && found.equals(RegisterCall.of(history.invocationOf(op)).left())
+                && history.invocationOf(op).index() < finding.stuckAt().index();
+        Stream<Op> refused = ops.reversed().stream().filter(Op::isFail).filter(isSource).limit(1)
+                .filter(_ -> ends.stream().noneMatch(isSource) && ops.stream().filter(Op::isOk).noneMatch(isSource));
+        List<Op> proof = Stream.concat(refused, ends.stream())
+                .sorted(Comparator.comparing(finding.stuckAt()::equals)).toList();
+        return new Violation("not-linearizable", List.of(keys.getFirst()), proof, clients ->
                 lines(clients, history, keys.getFirst(), ends, piece.finding), Violation.Others.after(keys, "key"));
     }
 
     private static List<String> lines(Clients clients, History history, Object key, List<Op> ends, Finding finding) {
         List<String> lines = new ArrayList<>(List.of(
                 "Key %s is not linearizable: no order explains these operations.".formatted(Json.write(key))));
+        if (clients.areTraced()) {
+            lines.add(contradiction(history, ends, finding));
+            return lines;
+        }
         int skipped = Math.max(0, ends.size() - MOST_SHOWN);
         if (skipped > 0) {
             lines.add("… %s before …".formatted(Nouns.count(skipped, "operation")));
@@ -90,6 +101,17 @@ public record Linearizable(long budget) implements Checker {
         lines.add("When the last one ended, the register can only have held %s.".formatted(
                 finding.values().stream().map(Json::write).collect(Collectors.joining(" or "))));
         return lines;
+    }
+
+    private static String contradiction(History history, List<Op> ends, Finding finding) {
+        Op last = history.invocationOf(finding.stuckAt());
+        String missed = ends.stream().filter(op -> op.isOk() && op.index() < last.index())
+                .sorted(Comparator.comparingInt(Op::index)).map(op -> RegisterCall.of(op).left())
+                .filter(value -> value != null && finding.values().contains(value)).reduce((_, later) -> later)
+                .map(value -> " It misses the acknowledged write of " + Json.write(value) + ".").orElse("");
+        return "The marked %s found %s, but only %s is possible.%s".formatted(last.f(),
+                Json.write(RegisterCall.of(history, last).found()),
+                finding.values().stream().map(Json::write).collect(Collectors.joining(" or ")), missed);
     }
 
     private static String sentence(Clients clients, History history, Op op) {
@@ -135,13 +157,29 @@ public record Linearizable(long budget) implements Checker {
                 before = calls.size();
                 List.copyOf(calls).forEach(this::tryWithout);
             } while (calls.size() < before); // a write may go once the read that saw it is gone
+            if (calls.size() > MOST_SHOWN) {
+                calls.reversed().stream().filter(this::isLoneWrite).findFirst().map(write -> calls.stream()
+                        .filter(call -> call.index() >= write.index() || !history.completionOf(call).isOk()).toList())
+                        .ifPresent(this::tryOnly);
+            }
+        }
+
+        /** After a write that overlaps no other successful operation, the successful ones before it do not matter. */
+        private boolean isLoneWrite(Op write) {
+            Op end = history.completionOf(write);
+            return write.f().equals("write") && end.isOk() && calls.stream().noneMatch(other -> other != write
+                    && history.completionOf(other).isOk() && other.index() < end.index()
+                    && history.completionOf(other).index() > write.index());
         }
 
         private void tryWithout(Op call) {
             List<Op> rest = calls.stream().filter(other -> other != call).toList();
-            if (rest.stream().anyMatch(other -> hasSeen(other, call))) {
-                return;
+            if (rest.stream().noneMatch(other -> hasSeen(other, call))) {
+                tryOnly(rest);
             }
+        }
+
+        private void tryOnly(List<Op> rest) {
             List<Op> events = rest.stream().flatMap(other -> Stream.of(other, history.completionOf(other))).distinct()
                     .filter(op -> op.index() <= whole.stuckAt().index())
                     .sorted(Comparator.comparing(Op::index)).toList();

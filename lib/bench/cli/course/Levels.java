@@ -85,11 +85,10 @@ public final class Levels {
         out.println("A hint:            maelstrom hint " + challenge.level());
     }
 
-    /** Saves how a script did at a level, and says what to do next. */
+    /** Saves how a script did at a level, and after a pass says what to do next. */
     public static void conclude(Context context, String level, Path script, TestResult result) {
         progress(context).update(progress -> progress.withResult(level, context.shown(script), result));
         if (!result.isValid()) {
-            context.out().println("A hint: maelstrom hint " + level);
             return;
         }
         String warnings = result.findings().warning();

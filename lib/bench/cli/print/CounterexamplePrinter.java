@@ -7,7 +7,6 @@ import bench.base.text.Nouns;
 import bench.finding.Finding;
 import bench.program.ShellWords;
 import bench.report.RunReport;
-import bench.report.explain.Explanation;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.result.Figures;
@@ -55,16 +54,6 @@ public final class CounterexamplePrinter {
         }
         out.println();
         replay.findings().with(Finding.Severity.NOTE).forEach(note -> new Summary(context).note(note.title()));
-    }
-
-    /** Prints the source lines of the first explanation that has any. */
-    public void source(List<Explanation> stories) {
-        stories.stream().map(story -> story.source()).filter(source -> !source.isEmpty()).findFirst()
-                .ifPresent(source -> {
-                    out.println("In the source:");
-                    new SourcePrinter(out).print(source);
-                    out.println();
-                });
     }
 
     /** No replay can show what no seed decides. */

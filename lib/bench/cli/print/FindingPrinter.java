@@ -2,7 +2,6 @@ package bench.cli.print;
 
 import module java.base;
 import bench.base.term.TerminalStream;
-import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.finding.Code;
 import bench.finding.Finding;
@@ -11,30 +10,45 @@ import bench.finding.Finding.Severity;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
+import bench.report.explain.SourceExcerpt;
+import bench.report.explain.trace.TraceTable;
 
-/**
- * Prints errors and warnings so that they fit on one screen. The first is printed in full, and so are later ones while
- * there is room. The others get their title; the report has them all.
- */
+/** Prints errors and warnings on one screen: the first with its trace, and a line for each further one. */
 public record FindingPrinter(TerminalStream out) {
 
-    /** With verdict, metrics and commands, this fills a terminal of 40 lines. */
-    private static final int MAX_LINES = 22;
+    /** For what follows: the next step or the keys of a watch session, and the prompt. */
+    private static final int RESERVED_ROWS = 5;
     private static final int MAX_TITLES = 3;
+    /** A wider table is hard to follow from a step to its source line. */
+    private static final int MAX_COLUMNS = 120;
 
     public void print(Explanations findings) {
         List<Explanation> problems = findings.problems();
-        int shown = 0;
-        int room = MAX_LINES;
-        for (Explanation each : problems) {
-            room -= height(each);
-            if (shown > 0 && (room < 0 || isOvershadowed(each.finding(), problems.getFirst().finding()))) {
+        if (problems.isEmpty()) {
+            return;
+        }
+        Explanation first = problems.getFirst();
+        List<String> titles = titles(problems.subList(1, problems.size()));
+        int room = out.rows() - RESERVED_ROWS - titles.size() - printTitle(first);
+        int traceRows = Math.min(table(first).within(room).size(), room / 2);
+        for (String line : details(first)) {
+            if (height(line) >= room - traceRows) {
                 break;
             }
-            print(each);
-            shown++;
+            out.println(fitted(line));
+            room -= height(line);
         }
-        printTitles(problems.subList(shown, problems.size()));
+        printTrace(table(first).within(first.finding().severity() == Severity.ERROR ? room - 1 : traceRows));
+        titles.forEach(out::println);
+    }
+
+    /** Prints the first finding with all of its steps, however many rows that takes. */
+    public void printAllSteps(Explanations findings) {
+        findings.problems().stream().findFirst().ifPresent(first -> {
+            printTitle(first);
+            details(first).forEach(line -> out.println(fitted(line)));
+            printTrace(table(first).all());
+        });
     }
 
     /** Prints a finding that belongs to no single run. */
@@ -56,39 +70,57 @@ public record FindingPrinter(TerminalStream out) {
         findings.forEach(finding -> printAlone(FindingText.of(finding)));
     }
 
-    /** The advice for a violation misleads as long as its cause is there, and a warning can wait for a pass. */
-    private static boolean isOvershadowed(Finding finding, Finding first) {
-        return finding.severity() != first.severity() || first.kind().isCause() && finding.kind() == Kind.VIOLATION;
+    /** Returns how many rows it takes. */
+    private int printTitle(Explanation explanation) {
+        boolean isError = explanation.finding().severity() == Severity.ERROR;
+        String title = (isError ? "✗ " : "  Warning: ") + Printable.lines(explanation.title());
+        out.println("\n" + (isError ? out.bad(fitted(title)) : out.doubtful(fitted(title))));
+        return height(title);
     }
 
-    private static int height(Explanation story) {
-        return 1 + story.text().size() + story.log().size() + story.hint().size()
-                + story.source().stream().mapToInt(excerpt -> 2 + excerpt.code().size()).sum();
-    }
-
-    private void print(Explanation story) {
-        out.println();
-        out.println(story.finding().severity() == Severity.WARNING ? out.doubtful(line("Warning: " + story.title()))
-                : line(story.title()));
-        story.lines().forEach(text -> out.println(line(text)));
-        story.log().forEach(text -> out.println("    | " + Printable.brief(text)));
-        if (!story.hint().isEmpty()) {
-            out.println(out.paragraph(Printable.lines(String.join("\n", story.hint())).indent(2).stripTrailing(), 4));
+    /** The most important lines first. Beside a trace, the rule that a violation breaks is left to the report. */
+    private static List<String> details(Explanation explanation) {
+        List<String> lines = new ArrayList<>(explanation.lines());
+        if (explanation.trace().steps().isEmpty() || !explanation.finding().has("violation")) {
+            lines.addAll(explanation.hint());
         }
-        new SourcePrinter(out).print(story.source());
+        for (SourceExcerpt excerpt : explanation.sourceBesideTrace()) {
+            if (!excerpt.text().equals(explanation.title())) {
+                lines.add(excerpt.text());
+            }
+            excerpt.listing().forEach(line -> lines.add("  " + line));
+        }
+        explanation.log().forEach(line -> lines.add("  | " + Printable.brief(line)));
+        return lines.stream().flatMap(String::lines).map(line -> "  " + Printable.text(line)).toList();
     }
 
-    private void printTitles(List<Explanation> rest) {
-        if (!rest.isEmpty()) {
+    private TraceTable table(Explanation explanation) {
+        return new TraceTable(explanation.trace(), Math.min(out.columns(), MAX_COLUMNS));
+    }
+
+    private void printTrace(List<String> lines) {
+        if (!lines.isEmpty()) {
             out.println();
         }
-        rest.stream().limit(MAX_TITLES).forEach(finding -> out.println(line("Also: " + finding.title())));
-        if (rest.size() > MAX_TITLES) {
-            out.println(line("The report has %s.".formatted(Nouns.count(rest.size() - MAX_TITLES, "more finding"))));
-        }
+        lines.forEach(line -> out.println(line.startsWith("✗") ? out.bad(line) : line));
     }
 
-    private String line(String text) {
-        return out.fitted(Printable.lines(text).indent(2).stripTrailing(), 4);
+    private List<String> titles(List<Explanation> rest) {
+        List<String> lines = new ArrayList<>(rest.stream().limit(MAX_TITLES)
+                .map(each -> "  Also: " + Printable.text(each.title()))
+                .map(line -> Printable.truncated(line, out.columns())).toList());
+        if (rest.size() > MAX_TITLES) {
+            lines.set(MAX_TITLES - 1, "  The report has %d more findings.".formatted(rest.size() - MAX_TITLES + 1));
+        }
+        return lines;
+    }
+
+    private String fitted(String line) {
+        return out.fitted(line, 4);
+    }
+
+    /** A word that is longer than a row is broken by the terminal. */
+    private int height(String line) {
+        return fitted(line).lines().mapToInt(row -> Math.max(1, Math.ceilDiv(row.length(), out.columns()))).sum();
     }
 }

@@ -37,7 +37,7 @@ public final class Summary {
         this.out = context.out();
     }
 
-    /** Prints a run, without the closing line. */
+    /** Prints a run, without the closing line and its errors: those come last, where they stay on the screen. */
     public void print(RunReport report) {
         RunResult run = report.run();
         if (run.upstream().isPresent()) {
@@ -58,7 +58,6 @@ public final class Summary {
             out.println("The installed Maelstrom refuses this test; --engine sim has all faults.");
         }
         if (report.run().store().isEmpty()) {
-            report.findings().errors().forEach(error -> out.println(error.title()));
             return;
         }
         if (JepsenEngine.isQuiet(report.run().test())) {
@@ -80,7 +79,9 @@ public final class Summary {
     /** Prints why upstream Maelstrom has given up: it buries that under a stack trace. */
     private void broken(Explanations findings, Path folder) {
         out.println("\n" + verdict(Reason.broken()));
-        new FindingPrinter(out).print(findings);
+        if (findings.errors().isEmpty()) {
+            new FindingPrinter(out).print(findings);
+        }
         out.println();
         file("Results", folder);
         file("Logs", folder.resolve("node-logs"));
@@ -100,9 +101,11 @@ public final class Summary {
     }
 
     private void findings(RunReport report) {
-        new FindingPrinter(out).print(report.findings());
+        if (report.findings().errors().isEmpty()) {
+            new FindingPrinter(out).print(report.findings());
+        }
         out.println();
-        List<String> faults = report.stories().faults();
+        List<String> faults = report.explainer().faults();
         int room = report.run().ending() == Status.VALID ? 1 : MAX_FAULTS;
         List<String> lines = new ArrayList<>(faults.stream().limit(room).toList());
         if (faults.size() > room) {
@@ -116,7 +119,7 @@ public final class Summary {
         if (Files.notExists(report.folder())) {
             return;
         }
-        long lines = report.stories().run.log.lineCount();
+        long lines = report.explainer().run.log.lineCount();
         if (lines > 0) {
             figure("Logs", List.of("the nodes printed %s: see %s, or add --log-stderr".formatted(
                     Nouns.count(lines, "line"), context.shown(report.folder().resolve("node-logs")))));
@@ -168,9 +171,9 @@ public final class Summary {
                 .map(figure -> " (before: " + Figures.digits(figure) + ")").orElse("");
         figure("Messages", Stream.concat(Stream.of(Figures.digits(perOperation)
                 + " server messages per operation" + limit + before),
-                report.stories().excess(perOperation).stream()).toList());
-        if (report.stories().bytesPerOperation() > 0) {
-            figure("Bytes", List.of(Figures.digits(report.stories().bytesPerOperation()) + " per operation"));
+                report.explainer().excess(perOperation).stream()).toList());
+        if (report.explainer().bytesPerOperation() > 0) {
+            figure("Bytes", List.of(Figures.digits(report.explainer().bytesPerOperation()) + " per operation"));
         }
     }
 

@@ -48,6 +48,8 @@ public final class TestPrinter implements TestListener {
     /** Present if no official run has begun since the search. */
     private Optional<SearchResult> search = Optional.empty();
     private boolean isInterrupted;
+    /** The findings of the last run, until its errors are printed. */
+    private Explanations pending = Explanations.NONE;
 
     /** @param preface is printed once the node is built */
     public TestPrinter(Context context, String preface) {
@@ -88,7 +90,7 @@ public final class TestPrinter implements TestListener {
      *
      * @param why the command that explains a run of this test, without a seed
      */
-    public void printNextStep(TestResult result, Arguments why) {
+    public void printCommands(TestResult result, Arguments why) {
         if (result.ending() != Status.INVALID || search.filter(SearchResult::showsBug).isPresent()) {
             return;
         }
@@ -102,6 +104,26 @@ public final class TestPrinter implements TestListener {
             out.println("Find the step that caused it:  "
                     + ShellWords.join(why.with(List.of("--seed", Long.toString(run.test().seed()))).all()));
         }
+    }
+
+    /** Prints the last line of a command whose test has failed. */
+    public static void printNextStep(TerminalStream out, TestSpec spec, TestResult result) {
+        List<String> commands = new ArrayList<>();
+        if (result.ending() == Status.INVALID && !result.findings().trace().steps().isEmpty()) {
+            commands.add("maelstrom " + (result.ranOn(EngineKind.SIM) ? "why" : "report") + " shows all steps");
+        }
+        spec.level().ifPresent(level -> commands.add("maelstrom hint " + level + " gives a hint"));
+        if (!result.isValid() && !commands.isEmpty()) {
+            out.println("\nNext: " + String.join(", and ", commands) + ".");
+        }
+    }
+
+    /** Prints the errors of the last run with their trace, if it has any. */
+    public void printFailure() {
+        if (!pending.errors().isEmpty()) {
+            new FindingPrinter(out).print(pending);
+        }
+        pending = Explanations.NONE;
     }
 
     /** Nothing is printed after this: the nodes are dying, too, and the test would blame them for it. */
@@ -123,7 +145,10 @@ public final class TestPrinter implements TestListener {
             case TestEvent.RunBegan(Engine engine, Request request) -> runBegan(engine, request);
             case TestEvent.UpstreamOutput(byte[] bytes, boolean isError) ->
                     (isError ? context.err() : out).writeBytes(bytes);
-            case TestEvent.RunEnded(RunReport report) -> new Summary(context).print(report);
+            case TestEvent.RunEnded(RunReport report) -> {
+                new Summary(context).print(report);
+                pending = report.findings();
+            }
             case TestEvent.ModelMatched(long requests) ->
                     out.println("Quiet run: the replies to " + Nouns.count(requests, "request") + " match the model");
             case TestEvent.Warned(Explanations warnings) -> new FindingPrinter(out).print(warnings);
@@ -131,7 +156,10 @@ public final class TestPrinter implements TestListener {
                 search = Optional.of(result);
                 new SearchPrinter(context, test.spec()).print(result, hasOfficialRun);
             }
-            case TestEvent.Shrunk shrunk -> new SearchPrinter(context, test.spec()).print(shrunk);
+            case TestEvent.Shrunk shrunk -> {
+                new SearchPrinter(context, test.spec()).print(shrunk);
+                pending = shrunk.replay().findings();
+            }
             case TestEvent.Noticed(Finding finding) -> new FindingPrinter(out).printAlone(FindingText.of(finding));
             case TestEvent.Restart restart -> restart(restart);
         }
@@ -149,6 +177,7 @@ public final class TestPrinter implements TestListener {
     }
 
     private void runBegan(Engine engine, Request request) {
+        printFailure();
         if (search.isPresent() && test.search() == SearchRole.DECIDES) {
             out.println();
         } else if (search.filter(SearchResult::showsBug).isPresent()) {
@@ -173,6 +202,7 @@ public final class TestPrinter implements TestListener {
     }
 
     private void restart(TestEvent.Restart restart) {
+        printFailure();
         search = Optional.empty();
         switch (restart) {
             case REPETITION -> {

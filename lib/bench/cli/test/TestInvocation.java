@@ -17,6 +17,7 @@ import bench.cli.options.HuntOptions;
 import bench.cli.options.Validation;
 import bench.cli.print.FindingPrinter;
 import bench.cli.print.Summary;
+import bench.cli.print.TestPrinter;
 import bench.cli.watch.RerunSession;
 import bench.cli.watch.WatchRunner;
 import bench.engine.EngineKind;
@@ -137,8 +138,10 @@ final class TestInvocation {
     }
 
     private TestResult runOne(TestSpec spec, String preface) throws IOException, InterruptedException {
-        return new PrintedTest(service, spec, whyCommand(), expectedVerdict())
-                .run(preface, result -> publish(spec, result));
+        TestResult result = new PrintedTest(service, spec, whyCommand(), expectedVerdict())
+                .run(preface, ended -> publish(spec, ended));
+        TestPrinter.printNextStep(context.out(), spec, result);
+        return result;
     }
 
     /** Must be read before the run: the scenario may be in store/latest, which is another folder afterwards. */

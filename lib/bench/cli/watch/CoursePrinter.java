@@ -71,9 +71,9 @@ record CoursePrinter(TerminalStream out) {
     }
 
     void keys(Exercise exercise, boolean isPassed) {
-        out.printf("%nLevel %s, watching %s.%s%n", exercise.level(), exercise.fileName(),
+        out.printf("Level %s, watching %s.%s%n", exercise.level(), exercise.fileName(),
                 isPassed ? " You have passed it: n next level, s our solution" : "");
-        out.println("Keys: h hint, t task, l levels, p printed lines, o open the report, r rerun, q quit");
+        out.println("Keys: h hint, w all steps, t task, l levels, p logs, o report, r rerun, q quit");
     }
 
     void levels(Exercise current, Progress progress) {

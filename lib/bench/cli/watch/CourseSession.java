@@ -104,6 +104,7 @@ final class CourseSession implements WatchLoop.Session {
         }
         switch (key) {
             case 'h' -> showHint();
+            case 'w' -> showAllSteps();
             case 'p' -> showNodeLogs();
             case 't' -> {
                 printer.statement(exercise);
@@ -149,6 +150,12 @@ final class CourseSession implements WatchLoop.Session {
                     .flatMap(result -> result.findings().errors().stream().findFirst()).ifPresent(hints::advice);
             hints.next(exercise.level(), progress);
         }
+        printKeys();
+    }
+
+    private void showAllSteps() {
+        noteEarlierVersion();
+        loop.showAllSteps(last);
         printKeys();
     }
 

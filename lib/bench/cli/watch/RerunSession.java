@@ -57,6 +57,8 @@ public final class RerunSession implements WatchLoop.Session {
         if (key == 'n') {
             seed++;
             onRerun();
+        } else if (key == 'w') {
+            loop.showAllSteps(last);
         } else if (key == 'o') {
             if (!ending.isJudged() && last.isPresent()) {
                 context.out().println("This report is of an earlier run: the last one had no verdict.");
@@ -77,7 +79,7 @@ public final class RerunSession implements WatchLoop.Session {
 
     @Override
     public void onIdle() {
-        context.out().println("Watching %s. Keys: r rerun, n next seed (%d), o open the report, q quit".formatted(
+        context.out().println("Watching %s. Keys: r rerun, n next seed (%d), w all steps, o report, q quit".formatted(
                 Nouns.list(files().stream().map(file -> context.shown(file).toString()).toList()), seed + 1));
     }
 

@@ -6,6 +6,7 @@ import bench.base.os.Browser;
 import bench.base.os.ShutdownHook;
 import bench.base.term.TerminalStream;
 import bench.check.Status;
+import bench.cli.print.FindingPrinter;
 import bench.verify.Breakdown;
 import bench.verify.TestResult;
 
@@ -168,5 +169,11 @@ final class WatchLoop {
                 }
             });
         }
+    }
+
+    void showAllSteps(Optional<TestResult> last) {
+        last.map(TestResult::findings).filter(findings -> !findings.problems().isEmpty()).ifPresentOrElse(
+                new FindingPrinter(context.out())::printAllSteps,
+                () -> context.out().println("There is no failure to show."));
     }
 }

@@ -3,10 +3,12 @@ package bench.engine.replay;
 import module java.base;
 import bench.engine.replay.NodeTrace.Step;
 import bench.history.Event;
+import bench.history.format.Json;
 import bench.net.Body;
 import bench.net.Message;
 import bench.net.Node;
 import bench.net.StdoutLine;
+import bench.node.SimulatedNode;
 import bench.run.SimulatedLauncher;
 
 /**
@@ -25,11 +27,18 @@ final class NodeReplay {
     private final SimulatedLauncher launcher;
     private final Runnable onEnd;
     private final Set<Long> repeated = new HashSet<>();
-    private Optional<Node> node = Optional.empty();
+    private final Set<Long> wanted;
+    private final FieldRecorder fields;
+    /** Whether the node handles a message at the moment. */
+    private boolean isReceiving;
+    private Optional<SimulatedNode> node = Optional.empty();
     private boolean hasDiverged;
     private boolean isOver;
 
-    NodeReplay(String id, List<Step> steps, SimulatedLauncher launcher, Runnable onEnd) {
+    NodeReplay(String id, List<Step> steps, SimulatedLauncher launcher, Runnable onEnd, Set<Long> wanted,
+               Consumer<FieldRecorder.Turn> turns) {
+        this.wanted = wanted;
+        this.fields = new FieldRecorder(id, turns);
         this.id = id;
         this.remaining = new ArrayDeque<>(steps);
         this.launcher = launcher;
@@ -60,15 +69,38 @@ final class NodeReplay {
 
     private void apply(Event input) {
         if (input instanceof Event.Send(long number, String src, String dest, String body, String claimedSrc)) {
+            if (wanted.contains(number)) {
+                fields.beginTurn(node.orElseThrow(), number, Json.tree(body).path("type").asString("").equals("init"));
+            }
+            isReceiving = true;
             node.orElseThrow().receive(new Message(number, src, dest, Body.of(body), claimedSrc));
+            isReceiving = false;
             return;
         }
         switch (((Event.NodeChange) input).state()) {
-            case STARTED -> node = Optional.of(launcher.launch(id, this::hear));
+            case STARTED -> start();
             case PAUSED -> node.orElseThrow().pause();
             case RESUMED -> node.orElseThrow().resume();
-            default -> kill();
+            default -> {
+                node.ifPresent(fields::beforeKill);
+                kill();
+            }
         }
+    }
+
+    private void start() {
+        SimulatedNode started = launcher.launch(id, this::hear);
+        node = Optional.of(started);
+        started.onWakeUp(() -> nextWanted().ifPresent(message -> fields.beginTurn(started, message, false)));
+        started.afterTurn(() ->
+                fields.endTurn(started, message -> !hasDiverged && (isReceiving || repeated.contains(message))));
+    }
+
+    /** The first wanted message that the node is due to send now. */
+    private Optional<Long> nextWanted() {
+        return remaining.stream().takeWhile(step -> step.isOwn() && step.nanos() <= launcher.loop.now())
+                .flatMap(step -> step.event() instanceof Event.Send send ? Stream.of(send.id()) : Stream.empty())
+                .filter(wanted::contains).findFirst();
     }
 
     private void hear(StdoutLine line) {

@@ -8,7 +8,7 @@ import bench.net.StdoutLine;
 import bench.node.stack.StackListener;
 import bench.node.stack.ThreadState;
 
-/** Collects the stacks that the nodes of one run report, and matches them with the messages of its journal. */
+/** Collects the stacks and fields of the nodes of one run, and matches them with the messages of its journal. */
 public final class RecordedStacks {
 
     private final Map<Content, Deque<List<Frame>>> stacks = new HashMap<>();
@@ -16,6 +16,7 @@ public final class RecordedStacks {
     /** By node, the stack of the first line for each reason for which the network may refuse a line. */
     private final Map<String, Map<String, List<Frame>>> firstLines = new HashMap<>();
     private final Set<Long> confirmed = new HashSet<>();
+    private final Map<Long, List<FieldRecorder.Turn>> turns = new HashMap<>();
 
     /** What a line on stdout and a message in the journal have in common. */
     private record Content(String src, String dest, String body) {
@@ -88,5 +89,18 @@ public final class RecordedStacks {
     /** The threads of each node when it was last killed. */
     public synchronized Map<String, List<ThreadState>> threads() {
         return new TreeMap<>(threads);
+    }
+
+    synchronized void add(FieldRecorder.Turn turn) {
+        turns.computeIfAbsent(turn.message(), _ -> new ArrayList<>()).add(turn);
+    }
+
+    /** Removes and returns the first turn of each node for a message. A duplicated message has more. */
+    public synchronized List<FieldRecorder.Turn> takeTurns(long message) {
+        List<FieldRecorder.Turn> all = turns.getOrDefault(message, List.of());
+        Set<String> nodes = new HashSet<>();
+        List<FieldRecorder.Turn> first = all.stream().filter(turn -> nodes.add(turn.node())).toList();
+        first.forEach(all::remove);
+        return first;
     }
 }

@@ -3,7 +3,6 @@ package bench.engine.replay;
 import module java.base;
 import bench.engine.CostModel;
 import bench.engine.replay.NodeTrace.Step;
-import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
@@ -28,9 +27,8 @@ public final class ReplayPlan {
     final List<Step> surroundings = new ArrayList<>();
     /** By node, the steps to replay. */
     final Map<String, List<Step>> steps = new LinkedHashMap<>();
-    /** The messages and operations that the explanations refer to, each with its nodes. */
+    /** The messages of the trace, each with its nodes. */
     final Map<Long, List<String>> messages = new LinkedHashMap<>();
-    final Map<Integer, List<String>> operations = new LinkedHashMap<>();
 
     private final Consumer<Journal> events;
     private final CostModel costs;
@@ -40,14 +38,11 @@ public final class ReplayPlan {
     private double millisLeft;
 
     /** @param culprit the node that has broken the run, if one has */
-    public ReplayPlan(Consumer<Journal> events, List<Finding> findings, Optional<String> culprit, CostModel costs) {
+    public ReplayPlan(Consumer<Journal> events, List<Long> wanted, Optional<String> culprit, CostModel costs) {
         this.events = events;
         this.costs = costs;
         this.millisLeft = costs.replayMillis();
-        for (Finding finding : findings) {
-            finding.messages().forEach(id -> messages.put(id, List.of()));
-            finding.operations().forEach(index -> operations.put(index, List.of()));
-        }
+        wanted.forEach(id -> messages.put(id, List.of()));
         events.accept(this::read);
         culprit.filter(traces::containsKey).ifPresentOrElse(this::extendToEnd, this::choose);
     }
@@ -102,15 +97,12 @@ public final class ReplayPlan {
         NodeTrace trace = traces.get(node);
         trace.hasTimeout |= op.error() instanceof OpError.Timeout;
         trace.lastRequestNanos = op.isFinal() ? trace.lastRequestNanos : op.time();
-        if (operations.replace(op.index(), List.of(node)) != null) {
-            trace.markDecisive();
-        }
     }
 
     /** Only the end of a run shows where a node is stuck, so such a node is replayed in full or not at all. */
     private void choose() {
         List<String> involved = Stream.concat(nodes(trace -> trace.isDeaf).limit(1),
-                        Stream.concat(messages.values().stream(), operations.values().stream()).flatMap(List::stream))
+                        messages.values().stream().flatMap(List::stream))
                 .filter(traces::containsKey).distinct().toList();
         nodes(trace -> trace.hasTimeout && trace.isWhole).limit(1).forEach(this::extendToEnd);
         involved.stream().limit(MAIN_NODES).forEach(this::extendToDecisive);
@@ -161,6 +153,12 @@ public final class ReplayPlan {
         return traces.get(node).isWhole && planned(node) == traces.get(node).steps.size();
     }
 
+    /** Whether every node is replayed up to its last message in the trace. */
+    public boolean coversTrace() {
+        return traces.entrySet().stream().allMatch(node -> planned(node.getKey()) >= node.getValue().decisiveSteps
+                && (node.getValue().isWhole || node.getValue().decisiveSteps < node.getValue().steps.size()));
+    }
+
     /** Whether the replay of some node stops early. */
     public boolean isPartial() {
         return steps.isEmpty() || !steps.keySet().stream().allMatch(this::isWhole);
@@ -173,6 +171,16 @@ public final class ReplayPlan {
 
     /** Passes on the part of the journal that is replayed, or that the explanations refer to. */
     public void events(Journal journal) {
-        events.accept(new ReplayedEvents(this, journal));
+        events.accept((nanos, event) -> {
+            boolean isWanted = switch (event) {
+                case Event.Send send -> covers(send.src(), nanos) || covers(send.dest(), nanos)
+                        || messages.containsKey(send.id());
+                case Event.Recv _, Event.NodeChange _ -> true;
+                default -> false;
+            };
+            if (isWanted) {
+                journal.record(nanos, event);
+            }
+        });
     }
 }

@@ -29,10 +29,11 @@ public final class StackReplay {
     /** The journal names the target of a fault only where it begins. */
     private final Map<String, FaultTarget> targets = new HashMap<>();
 
-    private StackReplay(ReplayPlan plan, SimulatedLauncher launcher) {
+    private StackReplay(ReplayPlan plan, SimulatedLauncher launcher, RecordedStacks stacks) {
         this.plan = plan;
         this.launcher = launcher;
-        plan.steps.forEach((id, steps) -> nodes.put(id, new NodeReplay(id, steps, launcher, this::stopIfAllAreOver)));
+        plan.steps.forEach((id, steps) -> nodes.put(id, new NodeReplay(id, steps, launcher, this::stopIfAllAreOver,
+                plan.messages.keySet(), stacks::add)));
     }
 
     /**
@@ -46,7 +47,8 @@ public final class StackReplay {
                 .madeBy(around -> player.nodes().create(around.with(stacks.listener(around.id()))));
         try (NodeDisks disks = NodeDisks.temporary()) {
             StackReplay replay = new StackReplay(plan,
-                    new SimulatedLauncher(options, recording, disks::of, Journal.NOBODY, player.patience(), List.of()));
+                    new SimulatedLauncher(options, recording, disks::of, Journal.NOBODY, player.patience(), List.of()),
+                    stacks);
             boolean endsAlike = Simulator.watch(replay.launcher, TestRun.Observer.NOBODY, replay::run, Optional::of)
                     .flatMap(NodeFailure::loopingTurn).equals(loopingTurn);
             replay.nodes.forEach((id, node) -> {

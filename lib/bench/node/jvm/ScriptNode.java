@@ -44,6 +44,7 @@ final class ScriptNode extends SimulatedNode {
     private Path disk; // null until the script asks for it
     private NodeConsole console;
     private Optional<Object> state = Optional.empty();
+    private Collection<?> handlers = List.of();
     /** Until when the script waits at most. */
     private long deadlineNanos = Long.MAX_VALUE;
     /** When the last {@code Thread.sleep} ends. */
@@ -103,6 +104,11 @@ final class ScriptNode extends SimulatedNode {
     @Override
     public Optional<Object> state() {
         return state;
+    }
+
+    @Override
+    public Collection<?> handlers() {
+        return handlers;
     }
 
     @Override
@@ -187,6 +193,7 @@ final class ScriptNode extends SimulatedNode {
                 yield json != null ? json : InvocationHandler.invokeDefault(host, method, args);
             }
             case "format" -> InvocationHandler.invokeDefault(host, method, args);
+            case "inspect" -> handlers = (Collection<?>) args[0];
             case "arrivedNanos" -> arrivedNanos;
             case "nanoTime" -> clock.now();
             case "random" -> around.random();

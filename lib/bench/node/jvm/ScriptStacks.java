@@ -13,7 +13,8 @@ record ScriptStacks(StackListener listener) {
     /** Reports that the current thread sends this line. */
     void sent(String line) {
         listener.wrote((line + "\n").getBytes(StandardCharsets.UTF_8),
-                frames(List.of(new Throwable().getStackTrace())), List.of());
+                frames(Stream.of(new Throwable().getStackTrace()).takeWhile(inHelper("loop").negate()).toList()),
+                List.of());
     }
 
     /** Reports the handlers and timers that wait, without the loop that called them. The other threads are idle. */

@@ -4,28 +4,24 @@ import module java.base;
 import bench.base.text.Printable;
 import bench.finding.Finding;
 import bench.history.Op;
+import bench.report.explain.trace.Trace;
 
 /**
  * A finding in sentences, for somebody whose run has just failed.
  *
  * @param label  a few words that stand for it in a list, such as {@code a value lost}
  * @param text   what is wrong, and then how it happened
+ * @param hint   the rule that it breaks
  * @param value  what all of it is about, as the report's filter takes it; mostly empty
  * @param log    what a node logged before it ended
  * @param source the lines of the program behind it
+ * @param trace  the steps that led to it. Only the leading finding of a run has any
  */
-public record Explanation(Finding finding, String label, List<String> text, Hint advice, String value,
-                          List<String> log, List<SourceExcerpt> source) {
+public record Explanation(Finding finding, String label, List<String> text, List<String> hint, String value,
+                          List<String> log, List<SourceExcerpt> source, Trace trace) {
 
-    static final int MAX_LINES = 8;
-
-    public Explanation(Finding finding, String label, List<String> text, Hint advice) {
-        this(finding, label, text, advice, "", List.of(), List.of());
-    }
-
-    /** The lines of the advice. */
-    public List<String> hint() {
-        return advice.lines();
+    public Explanation(Finding finding, String label, List<String> text, List<String> hint) {
+        this(finding, label, text, hint, "", List.of(), List.of(), Trace.NONE);
     }
 
     public String title() {
@@ -52,19 +48,19 @@ public record Explanation(Finding finding, String label, List<String> text, Hint
     }
 
     public Explanation withText(List<String> better) {
-        return new Explanation(finding, label, better, advice, value, log, source);
+        return new Explanation(finding, label, better, hint, value, log, source, trace);
     }
 
-    public Explanation withHint(Hint better) {
-        return new Explanation(finding, label, text, better, value, log, source);
+    public Explanation withHint(List<String> better) {
+        return new Explanation(finding, label, text, better, value, log, source, trace);
     }
 
     public Explanation withValue(String other) {
-        return new Explanation(finding, label, text, advice, other, log, source);
+        return new Explanation(finding, label, text, hint, other, log, source, trace);
     }
 
     public Explanation with(Finding other) {
-        return new Explanation(other, label, text, advice, value, log, source);
+        return new Explanation(other, label, text, hint, value, log, source, trace);
     }
 
     public Explanation withOperations(List<Op> proof) {
@@ -77,10 +73,15 @@ public record Explanation(Finding finding, String label, List<String> text, Hint
 
     public Explanation withSource(List<SourceExcerpt> excerpts) {
         return new Explanation(finding.withStack(excerpts.stream().map(SourceExcerpt::frame).toList()), label, text,
-                advice, value, log, excerpts);
+                hint, value, log, excerpts, trace);
     }
 
-    Explanation shortened(int maxLines) {
-        return withText(text.stream().limit(maxLines).toList());
+    public Explanation with(Trace other) {
+        return new Explanation(finding, label, text, hint, value, log, source, other);
+    }
+
+    /** The excerpts that no step of the trace has. */
+    public List<SourceExcerpt> sourceBesideTrace() {
+        return source.stream().filter(line -> trace.steps().isEmpty() || line.messages().isEmpty()).toList();
     }
 }

@@ -4,7 +4,11 @@ import module java.base;
 import bench.finding.Finding;
 import bench.history.format.Edn;
 import bench.history.format.EdnMap;
+import bench.history.format.Json;
 import bench.history.format.Keyword;
+import bench.report.explain.trace.Trace;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The format of explanations in {@code stories.edn}, in the report and in JSON. It reads that of every release. */
 public final class ExplanationFile {
@@ -14,6 +18,12 @@ public final class ExplanationFile {
 
     /** Releases that stored no kinds gave this title to each broken run, and its reason in the next line. */
     private static final String OLD_BREAKDOWN = "The test broke";
+
+    /** Loaded only for a run with a trace. */
+    private static final class Traces {
+        private static final JsonMapper JSON = JsonMapper.builder()
+                .propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE).build();
+    }
 
     private ExplanationFile() {
     }
@@ -50,6 +60,9 @@ public final class ExplanationFile {
                 "operations", finding.operations());
         map.putAll(optional);
         finding.nanos().ifPresent(nanos -> map.put(Keyword.of("nanos"), nanos));
+        if (!each.trace().steps().isEmpty()) {
+            map.put(Keyword.of("trace"), Json.read(Traces.JSON.valueToTree(each.trace())));
+        }
         return map;
     }
 
@@ -65,8 +78,9 @@ public final class ExplanationFile {
                 map.list("operations", Long.class).stream().map(Long::intValue).toList(),
                 map.list("messages", Long.class), List.of(), Map.of());
         return new Explanation(finding, map.get("label", String.class).orElse(text.get(isOldBreakdown ? 1 : 0)), text,
-                Hint.of(map.list("hint", String.class)), map.get("value", String.class).orElse(""),
-                map.list("log", String.class), List.of())
+                map.list("hint", String.class), map.get("value", String.class).orElse(""),
+                map.list("log", String.class), List.of(),
+                map.get("trace") == null ? Trace.NONE : Traces.JSON.convertValue(map.get("trace"), Trace.class))
                 .withSource(map.list("source", Object.class).stream().map(EdnMap::of).map(SourceExcerpt::of).toList());
     }
 

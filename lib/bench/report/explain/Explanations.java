@@ -3,6 +3,7 @@ package bench.report.explain;
 import module java.base;
 import bench.finding.Finding;
 import bench.finding.Finding.Severity;
+import bench.report.explain.trace.Trace;
 
 /** The rendered findings of a test, in the order of {@link Finding#BY_RANK}. Those of equal rank keep their order. */
 public record Explanations(List<Explanation> ranked) {
@@ -38,6 +39,12 @@ public record Explanations(List<Explanation> ranked) {
     /** Errors and warnings. */
     public List<Explanation> problems() {
         return ranked.stream().filter(each -> each.finding().severity() != Severity.NOTE).toList();
+    }
+
+    /** The steps that led to the first problem that has any. */
+    public Trace trace() {
+        return ranked.stream().map(Explanation::trace).filter(trace -> !trace.steps().isEmpty()).findFirst()
+                .orElse(Trace.NONE);
     }
 
     /** The problems, for a test that counts as valid all the same. */

@@ -9,7 +9,6 @@ import bench.history.FaultTarget;
 import bench.history.Partition;
 import bench.history.Skew;
 import bench.history.format.Keyword;
-import bench.report.explain.trace.Delivery;
 
 /** The faults of a run with their times: partitions, outages of nodes, and everything else that the nemesis did. */
 public final class FaultHistory {
@@ -29,12 +28,6 @@ public final class FaultHistory {
     /** A node was killed or paused, until it worked again; {@link Long#MAX_VALUE} if it never did. */
     public record Outage(String node, boolean isKill, long fromNanos, long toNanos) {
 
-        /** Such as {@code n0 was killed at 3.2 s and started again at 3.7 s}. */
-        public String describe() {
-            return "%s was %s at %s%s".formatted(node, what(), Times.seconds(fromNanos), toNanos == Long.MAX_VALUE ? ""
-                    : " and %s at %s".formatted(isKill ? "started again" : "resumed", Times.seconds(toNanos)));
-        }
-
         private String what() {
             return isKill ? "killed" : "paused";
         }
@@ -48,14 +41,6 @@ public final class FaultHistory {
     /** A partition of the network, with its times. */
     public record PastCut(long fromNanos, long toNanos, Partition cut) {
 
-        public boolean overlaps(long from, long to) {
-            return fromNanos <= to && from <= toNanos;
-        }
-
-        public boolean isBetween(String a, String b) {
-            return cut.drops(a, b) || cut.drops(b, a);
-        }
-
         public String span() {
             return Times.span(fromNanos, toNanos);
         }
@@ -63,11 +48,6 @@ public final class FaultHistory {
 
     /** A node's wall clock was behind between these times. */
     record PastClockStep(long fromNanos, long toNanos, ClockStep step) {
-
-        /** Such as {@code the wall clock of n1 was set back by 800 ms at 3.2 s}. */
-        String describe() {
-            return step.describe() + " at " + Times.seconds(fromNanos);
-        }
 
         private String line() {
             return "%s: %s, %s".formatted(ClockStep.FAULT, words(step), Times.span(fromNanos, toNanos));
@@ -125,54 +105,30 @@ public final class FaultHistory {
     }
 
     private static Map<Keyword, Object> shown(Event.Fault fault, List<String> nodes) {
+        List<String> hit = nodes.stream().filter(fault.target().nodes()::contains).toList();
         if (fault.target() instanceof Partition cut) {
             List<List<String>> sides = cut.sides(nodes);
-            String words = sides.isEmpty() ? Phrases.plain(cut.shape()) + " (each node hears only some others)"
-                    : cut.describe(nodes);
-            return Keyword.map("words", "partition: " + words, "nodes",
-                    sides.stream().limit(Math.max(0, sides.size() - 1)).flatMap(List::stream).toList());
+            hit = sides.stream().limit(Math.max(0, sides.size() - 1)).flatMap(List::stream).toList();
         }
-        Collection<String> hit = fault.target().nodes();
-        String words = switch (fault.target()) {
+        return Keyword.map("words", describe(fault, nodes), "nodes", hit);
+    }
+
+    /** A fault that begins, such as {@code partition: n2 | n0 n1} or {@code kill n0}. */
+    public static String describe(Event.Fault fault, List<String> nodes) {
+        return fault.fault() + switch (fault.target()) {
+            case Partition cut when cut.sides(nodes).isEmpty() ->
+                    ": " + Phrases.plain(cut.shape()) + " (each node hears only some others)";
+            case Partition cut -> ": " + cut.describe(nodes);
             case Skew skew -> " of " + skew.describe();
             case ClockStep step -> " " + words(step);
-            default -> hit.stream().map(node -> " " + node).collect(Collectors.joining());
+            case FaultTarget.Nodes hit -> hit.nodes().stream().map(node -> " " + node).collect(Collectors.joining());
         };
-        return Keyword.map("words", fault.fault() + words, "nodes", nodes.stream().filter(hit::contains).toList());
     }
 
     /** Ends all open faults, at the end of the run. A node that is down by then never worked again. */
     public void close(long nanos) {
         List.copyOf(begun.keySet()).forEach(fault -> end(fault, fault.contains(" ") ? Long.MAX_VALUE : nanos));
         outages.sort(Comparator.comparingLong(Outage::fromNanos));
-    }
-
-    /** The outages of a node between two moments. */
-    Stream<Outage> outages(String node, long fromNanos, long toNanos) {
-        return outages.stream().filter(outage -> outage.node().equals(node)
-                && outage.fromNanos() <= toNanos && fromNanos <= outage.toNanos());
-    }
-
-    /** When a node was killed between two moments, the first time. */
-    public Optional<Outage> kill(String node, long fromNanos, long toNanos) {
-        return outages(node, fromNanos, toNanos).filter(Outage::isKill).findFirst();
-    }
-
-    /** The last time that the wall clock of one of these nodes was behind between two moments. */
-    Optional<PastClockStep> clockStep(Collection<String> nodes, long fromNanos, long toNanos) {
-        return clockSteps.reversed().stream().filter(past -> nodes.contains(past.step().node())
-                && past.fromNanos() <= toNanos && fromNanos <= past.toNanos()).findFirst();
-    }
-
-    /** The partition that dropped a message; empty if it was lost in another way, or not at all. */
-    public Optional<PastCut> partitionThatDropped(Delivery message) {
-        Delivery.Loss loss = message.loss();
-        return loss == null || loss.cause() != Event.Cause.CUT ? Optional.empty() : cuts.stream().filter(past ->
-                past.overlaps(loss.nanos(), loss.nanos()) && past.isBetween(message.src(), message.dest())).findFirst();
-    }
-
-    boolean hasKills() {
-        return outages.stream().anyMatch(Outage::isKill);
     }
 
     /** All faults, one line each, without partitions that separated nothing. */

@@ -50,7 +50,7 @@ public final class FindingText {
                 .map(line -> line.substring(ADVICE.length())));
         List<String> shown = text.isEmpty() ? List.of(finding.code()) : text;
         return new Explanation(finding, fill(template.label.stream()).stream().findFirst().orElse(shown.getFirst()),
-                shown, Hint.of(advice));
+                shown, advice);
     }
 
     private List<String> fill(Stream<String> lines) {

@@ -1,7 +1,6 @@
 package bench.report.explain;
 
 import module java.base;
-import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.DurabilityChecker;
 import bench.check.Violation;
@@ -12,43 +11,22 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.net.Message;
-import bench.net.Service;
-import bench.report.explain.trace.Carriers;
-import bench.report.explain.trace.LastSends;
-import bench.report.explain.trace.VersionTrace;
 import bench.run.log.LoggedMistakes;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** What explanations need to know about a run, such as which client belongs to which node, and the faults. */
 public final class Run {
-
-    private static final String ERROR = "\"type\":\"error\"";
-    private static final int MOST_NODES = 6;
-    static final String REPLY = "\"in_reply_to\"";
 
     public final History history;
     private final Consumer<Journal> events;
     private final Set<String> nodes = new LinkedHashSet<>();
     private final Map<Integer, Event.Operation> lastOfProcess = new HashMap<>();
     public final FaultHistory faults = new FaultHistory();
-    private final Set<String> services = new TreeSet<>();
-    private final Map<String, Map<String, Integer>> refusals = new TreeMap<>();
     final Map<String, Deafness> deafness = new LinkedHashMap<>();
-    public final VersionTrace copies = new VersionTrace(this);
     public final LoggedMistakes log = new LoggedMistakes();
-    public final LastSends lastSends = new LastSends();
-    /** The body of the topology request; empty if there was none. */
-    private String topologyRequest = "";
-    /** By node: the first answer to its own request, if it did no more work. Usually its loop waits for it. */
-    final Map<String, Answer> lastAnswers = new HashMap<>();
-    /** The nodes that went on after such an answer, so their loops wait for none. */
-    private final Set<String> listening = new HashSet<>();
     private final Map<String, Long> lastReplies = new HashMap<>();
     /** When each value of a set was first given to a node. */
     private final Map<Object, Long> additions = new HashMap<>();
     private Carriers.ValueFields valueFields;
-    private final Map<Long, String> answering = new HashMap<>();
     private Optional<Violation> leftOver;
     /** Whether there is a journal; otherwise all that is known of the run is its history. */
     boolean isKnown;
@@ -59,10 +37,6 @@ public final class Run {
 
     /** A node's output is not read from this time on. */
     record Deafness(long nanos, String why) {
-    }
-
-    /** A node or a service answered what a node had asked. */
-    record Answer(long nanos, String sender) {
     }
 
     /** @param events replays all events of the run to a journal, any number of times */
@@ -78,12 +52,6 @@ public final class Run {
         endNanos = Math.max(endNanos, nanos);
         switch (event) {
             case Event.Send send -> noteSend(nanos, send);
-            case Event.Recv(long id, String _, String dest) when answering.containsKey(id) -> {
-                Answer answer = new Answer(nanos, answering.remove(id));
-                if (!listening.contains(dest)) {
-                    lastAnswers.putIfAbsent(dest, answer);
-                }
-            }
             case Event.Operation operation -> {
                 Op op = operation.op();
                 lastOfProcess.put(op.process(), operation);
@@ -105,40 +73,12 @@ public final class Run {
     }
 
     private void noteSend(long nanos, Event.Send send) {
-        String src = send.src();
-        String dest = send.dest();
-        String body = send.body();
-        if (Message.isClient(src)) {
-            if (additions.isEmpty() && body.contains("\"topology\":")) {
-                topologyRequest = body;
-            }
-            return; // it is a request to a node
+        if (Message.isBetweenServers(send.src(), send.dest())) {
+            nodesTalked |= !send.src().equals(send.dest());
+            bytesBetweenServers += send.body().getBytes(StandardCharsets.UTF_8).length;
         }
-        boolean toNode = nodes.contains(dest);
-        nodesTalked |= toNode && nodes.contains(src);
-        if (Message.isBetweenServers(src, dest)) {
-            bytesBetweenServers += body.getBytes(StandardCharsets.UTF_8).length;
-        }
-        if (toNode && Service.NAMES.contains(src) && body.contains(ERROR)) {
-            refusals.computeIfAbsent(src, _ -> new TreeMap<>()).merge(dest, 1, Integer::sum);
-        }
-        if (Service.NAMES.contains(dest)) {
-            services.add(dest);
-        }
-        int replyField = body.indexOf(REPLY);
-        boolean isReply = replyField >= 0 && !body.startsWith(":null", replyField + REPLY.length());
-        if (!isReply && toNode && !src.equals(dest)) {
-            lastSends.note(src, dest, send.id(), nanos);
-        }
-        if ((isReply || Service.NAMES.contains(dest)) // what it tells other nodes may come from a timer
-                && lastAnswers.remove(src) != null) {
-            listening.add(src);
-        }
-        if (isReply) {
-            lastReplies.put(src, nanos);
-        }
-        if (isReply && isToNode(src, dest)) {
-            answering.put(send.id(), src);
+        if (Message.isClient(send.dest())) {
+            lastReplies.put(send.src(), nanos);
         }
     }
 
@@ -159,11 +99,6 @@ public final class Run {
 
     public List<String> nodes() {
         return List.copyOf(nodes);
-    }
-
-    /** The neighbours that clients suggested to each node; a missing node if they suggested none. */
-    public JsonNode topology() {
-        return JsonMapper.shared().readTree(topologyRequest).path("topology");
     }
 
     /** In which fields messages carry the values of a set. */
@@ -214,12 +149,7 @@ public final class Run {
     /** Whether an operation got no answer because its node had stopped working, for no reason that the run shows. */
     boolean wasStuck(Op end) {
         return hungSince(end).isPresent() && deafness(end).isEmpty() && droppedReply(end).isEmpty()
-                && !lastAnswers.containsKey(nodeOf(end)) && exchange(end).size() == 1;
-    }
-
-    /** Whether an operation failed because its handler did not catch this error of a request of its own. */
-    boolean hasUncaught(Op end, int error) {
-        return end.error() instanceof OpError.Reply(_, String text) && log.isUncaught(text, error);
+                && exchange(end).size() == 1;
     }
 
     static boolean timedOut(Op op) {
@@ -232,8 +162,13 @@ public final class Run {
                 .flatMap(last -> log.droppedReply(last.client(), history.invocationOf(end).time(), end.time()));
     }
 
-    public Clients clients() {
+    Clients clients(boolean areTraced) {
         return new Clients() {
+            @Override
+            public boolean areTraced() {
+                return areTraced;
+            }
+
             @Override
             public String of(Op op) {
                 return nodeOf(op) == null ? Clients.BY_PROCESS.of(op) : nodeOf(op) + "'s client";
@@ -247,40 +182,10 @@ public final class Run {
         };
     }
 
-    /** A sentence if no node ever sent another one a message; it names the services that they share. */
-    public Optional<String> silence() {
-        return nodesTalked || nodes.size() == 1 ? Optional.empty() : Optional.of(services.isEmpty()
-                ? "The nodes never sent each other a message."
-                : "The nodes never sent each other a message; they share " + Nouns.list(List.copyOf(services)) + ".");
-    }
-
-    /** Whether several nodes had no way to learn from each other: they neither talked nor used a service. */
-    public boolean sharesNothing() {
-        return silence().isPresent() && usesNoService();
-    }
-
-    public boolean usesNoService() {
-        return services.isEmpty();
-    }
-
-    /** Whether all that nodes can know of each other comes from this service. */
-    public boolean sharesOnly(String service) {
-        return silence().isPresent() && services.equals(Set.of(service));
-    }
-
-    /** The services that answered nodes with errors, and how often; one line each. Of many nodes, all together. */
-    public List<String> refusals() {
-        return refusals.entrySet().stream().map(each -> each.getValue().size() > MOST_NODES
-                ? "%s answered %d nodes with an error, %s in all.".formatted(each.getKey(), each.getValue().size(),
-                        Nouns.times(each.getValue().values().stream().mapToInt(count -> count).sum()))
-                : "%s answered with an error: %s.".formatted(each.getKey(), each.getValue().entrySet().stream()
-                        .map(node -> "%s %s".formatted(node.getKey(), Nouns.times(node.getValue())))
-                        .collect(Collectors.joining(", ")))).toList();
-    }
-
-    /** Why a node became deaf; empty if it never did. */
-    public Optional<String> deafness(String node) {
-        return Optional.ofNullable(deafness.get(node)).map(Deafness::why);
+    /** A sentence if several nodes had no way to learn from each other. */
+    Optional<String> silence() {
+        return nodesTalked || nodes.size() == 1 ? Optional.empty()
+                : Optional.of("The nodes never sent each other a message.");
     }
 
     /** Why the node of an operation was deaf before the operation ended; empty if it was not. */

@@ -33,6 +33,7 @@ final class UnsupportedOpNote {
         boolean isLeftOut = violation.operations().getFirst().error() instanceof OpError.Reply(int code, _)
                 && code == NOT_SUPPORTED;
         return told.withText(text).withHint(isLeftOut
-                ? Hint.named("left-out-on-purpose", violation.values().getFirst()) : told.advice());
+                ? List.of("If the node needs no handler for it, leave such requests out: --without "
+                        + violation.values().getFirst()) : told.hint());
     }
 }

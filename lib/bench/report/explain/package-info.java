@@ -1,5 +1,5 @@
 /**
- * Explains violations from the journal. {@link Stories} hands each one to the explainer in the package of its workload,
- * and {@code hints.txt} has the advice.
+ * Turns findings into text. {@link RunExplainer} adds to a checker's proof a trace, and facts from the journal. The
+ * package {@code source} adds lines of the user's program, and {@code log} explains runs that broke.
  */
 package bench.report.explain;

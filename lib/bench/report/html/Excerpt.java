@@ -70,6 +70,7 @@ public final class Excerpt {
         findings.problems().forEach(story -> {
             marks.addAll(story.finding().operations());
             kept.addAll(story.finding().messages());
+            kept.addAll(story.trace().messages());
         });
         events.accept(this::measure);
         long forMessages = maxBytes - operationBytes - Math.min(allLogBytes, mostLogBytes);

@@ -16,6 +16,10 @@ public final class LoggedExceptions {
     /** A place below the exception, as Java, JavaScript, C# and Tcl print it. */
     private static final Pattern PLACE = Pattern.compile("\\s+at \\S.*| {4}while executing");
 
+    /** How the text of an exception begins in those languages. */
+    private static final Pattern CLASS =
+            Pattern.compile("(?:Exception in thread \".*\" )?[\\w.$]*(?:Exception|Error)(?:: |$)");
+
     /** What Racket prints above its places. Details may stand before it, and are indented, too. */
     private static final String RACKET = "context...:";
 
@@ -72,6 +76,8 @@ public final class LoggedExceptions {
     private String last = "";
     /** The last line that was not indented. */
     private String heading = "";
+    /** Where the text of an exception began that may have several lines; empty after its first frame. */
+    private String firstLine = "";
     private boolean inTraceback;
     /** What a tool has begun to report; null if none has. */
     private String report;
@@ -85,6 +91,7 @@ public final class LoggedExceptions {
         previous = last;
         last = line;
         heading = line.startsWith(" ") ? heading : line;
+        firstLine = PLACE.matcher(line).matches() ? "" : CLASS.matcher(line).lookingAt() ? line : firstLine;
         return exception;
     }
 
@@ -106,7 +113,7 @@ public final class LoggedExceptions {
             return Optional.empty();
         }
         if (PLACE.matcher(line).matches()) {
-            return Optional.of(last).filter(this::isNew);
+            return Optional.of(last).filter(this::isNew).map(end -> firstLine.isEmpty() ? end : firstLine);
         } else if (line.strip().equals(RACKET)) {
             return Optional.of(heading);
         }

@@ -62,8 +62,6 @@ public final class LoggedMistakes implements Journal {
     private final Map<String, String> misuses = new HashMap<>();
     private final List<DroppedReply> droppedReplies = new ArrayList<>();
     private long lineCount;
-    /** The lines that are none of these mistakes. */
-    public final LogExcerpt rest = new LogExcerpt();
 
     @Override
     public void record(long nanos, Event event) {
@@ -75,7 +73,7 @@ public final class LoggedMistakes implements Journal {
         }
     }
 
-    /** Reads the logs that upstream Maelstrom has stored. They have no times, so no other line of them is quoted. */
+    /** Reads the logs that upstream Maelstrom has stored. They have no times. */
     public void readFiles(Path run, List<String> nodes) throws IOException {
         for (String node : nodes) {
             if (Files.exists(Store.nodeLog(run, node))) {
@@ -87,7 +85,6 @@ public final class LoggedMistakes implements Journal {
                 }
             }
         }
-        rest.clear();
     }
 
     private void read(long nanos, String node, String line) {
@@ -104,7 +101,6 @@ public final class LoggedMistakes implements Journal {
                     note(Phrases.withoutValues(text), thrown(text).at(node, nanos).with("logged", text))::add);
         } else {
             trace.next(line);
-            rest.note(nanos, node, line, false);
         }
     }
 
@@ -112,11 +108,10 @@ public final class LoggedMistakes implements Journal {
         if (line.code().equals("reply-dropped")) {
             droppedReplies.add(new DroppedReply(line.arguments().getFirst(), nanos,
                     Duration.ofMillis(Long.parseLong(line.arguments().getLast()))));
-            rest.note(nanos, node, line.text(), true);
         } else if (line.code().equals("error-reply")) {
             noteErrorReply(nanos, node, line);
         } else if (line.place() == null) {
-            rest.note(nanos, node, line.text(), false);
+            return; // the script has no part in it
         } else if (line.code().equals("misuse")) {
             misuses.put(line.place(), line.text());
             MatchResult text = parts(MISUSE, line);
@@ -140,8 +135,6 @@ public final class LoggedMistakes implements Journal {
             MatchResult text = parts(REFUSAL, line);
             note(text.group("general"),
                     Finding.of(Code.UNHANDLED_MESSAGE).at(node, nanos).with("refusal", text.group("refusal")));
-        } else {
-            rest.note(nanos, node, line.text(), false);
         }
     }
 
@@ -174,11 +167,6 @@ public final class LoggedMistakes implements Journal {
     private Optional<HelperLine> origin(String text, int error) {
         return uncaught.keySet().stream().filter(text::endsWith).map(uncaught::get)
                 .filter(line -> line.arguments().getFirst().equals(Integer.toString(error))).findFirst();
-    }
-
-    /** Whether the text of a reply comes from this error, which a handler has not caught. */
-    public boolean isUncaught(String text, int error) {
-        return origin(text, error).isPresent();
     }
 
     /** The age at which the helper dropped a request that this client made between these times. */

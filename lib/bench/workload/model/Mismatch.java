@@ -41,20 +41,30 @@ record Mismatch(List<Exchange> changes, Exchange exchange, Due due, long waitedN
     private Violation violation(String anomaly, String verb, List<Exchange> before) {
         int hidden = Math.max(0, before.size() - MAX_SHOWN_CHANGES);
         List<Exchange> shown = before.subList(hidden, before.size());
-        List<Op> proof = Stream.concat(shown.stream(), Stream.of(exchange)).map(Exchange::end).toList();
-        return new Violation(anomaly, List.of(), proof, _ -> {
+        List<Exchange> missed = before.stream().filter(this::isMissed).limit(1).toList();
+        List<Op> proof = Stream.concat(missed.isEmpty() ? shown.stream() : missed.stream(), Stream.of(exchange))
+                .map(Exchange::end).toList();
+        return new Violation(anomaly, List.of(), proof, clients -> {
             List<String> lines = new ArrayList<>(List.of("%s %s %s, with no fault and no other request under way."
                     .formatted(exchange.node(), verb, Json.write(exchange.request().get("type")))));
-            if (hidden > 0) {
-                lines.add("  … " + Nouns.count(hidden, "earlier change"));
+            String repeated = waitedNanos > 0 ? ", repeated for " + Times.seconds(waitedNanos) : "";
+            if (!clients.areTraced()) {
+                if (hidden > 0) {
+                    lines.add("  … " + Nouns.count(hidden, "earlier change"));
+                }
+                shown.forEach(change -> lines.add("  " + change.describeRequest() + " → " + change.describeReply()));
+                lines.add("  " + exchange.describeRequest() + repeated);
             }
-            shown.forEach(change -> lines.add("  " + change.describeRequest() + " → " + change.describeReply()));
-            lines.add("  " + exchange.describeRequest()
-                    + (waitedNanos > 0 ? ", repeated for " + Times.seconds(waitedNanos) : ""));
             lines.add("  due:  " + due.describe(exchange));
-            lines.add("  came: " + exchange.describeReply());
+            lines.add("  came: " + exchange.describeReply() + (clients.areTraced() ? repeated : ""));
             return lines;
         });
+    }
+
+    /** Whether the reply is a list of values, and lacks that of this change. */
+    private boolean isMissed(Exchange change) {
+        return change.request().values().stream().filter(Number.class::isInstance).anyMatch(value -> exchange.reply()
+                .values().stream().anyMatch(field -> field instanceof List<?> values && !values.contains(value)));
     }
 
     Violation warning() {

@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.Verdict;
+import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.report.explain.Explanation;
@@ -29,18 +30,17 @@ class HangingTest {
                     }
                 });
         assertEquals("requests without an answer", run.outcome().warning());
-        Explanation story = new Explainer("broadcast", run.outcome().history(), journal -> replay(events, journal))
+        Explanation story = new Explainer(run.outcome().history(), journal -> replay(events, journal))
                 .tell(run.outcome().advice()).getFirst();
         assertTrue(story.text().toString().contains("which got no answer in time"), story.toString());
-        assertTrue(story.hint().getFirst().startsWith("n0 sent its last reply at ")
-                && story.hint().getFirst().contains("no request of any kind"), story.hint().toString());
+        assertTrue(story.lines().getLast().startsWith("n0 last replied to a client at "), story.toString());
 
         Map<String, Verdict> all = new LinkedHashMap<>(run.verdicts());
         all.putAll(run.outcome().advice());
-        List<Explanation> ranked = new Explainer("broadcast", run.outcome().history(),
+        List<Explanation> ranked = new Explainer(run.outcome().history(),
                 journal -> replay(events, journal))
                 .tell(all);
-        assertTrue(ranked.getFirst().advice().is("locked") && ranked.stream().anyMatch(each ->
+        assertTrue(ranked.getFirst().finding().kind() == Finding.Kind.HANG && ranked.stream().anyMatch(each ->
                 each.title().endsWith(" is lost.")), ranked.toString());
     }
 

@@ -1,12 +1,10 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.SetFull;
 import bench.history.Event;
 import bench.history.History;
 import bench.report.explain.Explanation;
-import bench.report.explain.Hint;
 import bench.run.TestOptions;
 import bench.run.result.Judge;
 import org.junit.jupiter.api.Tag;
@@ -17,16 +15,13 @@ import org.junit.jupiter.api.Test;
 class SlowValueTest {
 
     private static final long MILLI = 1_000_000;
-    private static final String LINE = "{\"n0\":[\"n1\"],\"n1\":[\"n0\",\"n2\"],\"n2\":[\"n1\",\"n3\"]}";
-    private static final String STAR = "{\"n0\":[\"n1\",\"n2\",\"n3\"]}";
 
     /** The value 7 goes from n0 through n1 and n2 to n3, whose first read misses it. */
-    private static List<Explanation> explain(String topology, long holdMillis, long hopMillis) {
+    private static List<Explanation> explain(long holdMillis, long hopMillis) {
         History history = Histories.of("0 ok broadcast 7 | 3 ok read [] | 3 ok read [7]");
         List<Specimen.Timed> events = new ArrayList<>();
         IntStream.range(0, 4).forEach(node ->
                 events.add(new Specimen.Timed(0, new Event.NodeChange("n" + node, Event.State.STARTED, null))));
-        events.add(new Specimen.Timed(0, new Event.Send(0, "c0", "n0", "{\"topology\":" + topology + "}")));
         history.ops().forEach(op -> events.add(new Specimen.Timed(op.time(),
                 new Event.Operation(op, "n" + op.process(), "c" + op.process()))));
         for (int hop = 1; hop <= 3; hop++) {
@@ -36,7 +31,7 @@ class SlowValueTest {
             events.add(new Specimen.Timed(arrival, new Event.Recv(hop, "n" + (hop - 1), "n" + hop)));
         }
         events.sort(Comparator.comparingLong(Specimen.Timed::nanos));
-        return new Explainer("broadcast", history, journal -> events.forEach(each ->
+        return new Explainer(history, journal -> events.forEach(each ->
                 journal.record(each.nanos(), each.event()))).tell(Map.of(
                 "workload", new SetFull("broadcast").check(history),
                 Judge.LIMITS, Judge.limits(new TestOptions.Limits(null, 400.0, 600.0), null, 1000.0, 1000.0)));
@@ -44,23 +39,10 @@ class SlowValueTest {
 
     @Test
     void theRouteIsGivenOnceWithItsMessages() {
-        List<Explanation> stories = explain(LINE, 0, 800);
-        assertEquals(List.of(), stories.getFirst().lines());
-        assertEquals(List.of("The slowest value, 7, took 3 hops along the suggested topology: n0 → n1 → n2 → n3.",
-                "It arrived at 2.40 s, after 2400 ms in the network and 0 ms in nodes."), stories.getLast().lines());
-        assertEquals(List.of(1L, 2L, 3L), stories.getLast().finding().messages());
-        assertEquals(Hint.named("suggested-topology").lines(), stories.getLast().hint());
-    }
-
-    @Test
-    void aNodeThatChoseItsOwnNeighboursIsNotToldToDoSo() {
-        Explanation story = explain(STAR, 0, 800).getLast();
-        assertTrue(story.lines().getFirst().contains("took 3 hops: "), story::toString);
-        assertEquals(Hint.named("long-route").lines(), story.hint());
-    }
-
-    @Test
-    void theRouteIsNotBlamedIfNodesHeldTheValueBack() {
-        assertEquals(Hint.named("held-back").lines(), explain(LINE, 700, 100).getLast().hint());
+        List<Explanation> limits = explain(100, 700);
+        assertEquals(List.of("The slowest value, 7, took 3 hops: 2100 ms in the network, and 300 ms in nodes."),
+                limits.getFirst().lines());
+        assertEquals(List.of(1L, 2L, 3L), limits.getFirst().finding().messages());
+        assertEquals(List.of(), limits.getLast().lines());
     }
 }

@@ -5,7 +5,6 @@ import bench.engine.replay.RecordedStacks;
 import bench.finding.Frame;
 import bench.finding.Mistake.Type;
 import bench.history.Event;
-import bench.history.Op;
 import bench.node.stack.ThreadState;
 import bench.node.stack.ThreadState.Kind;
 import bench.node.stack.ThreadState.LockHolder;
@@ -56,7 +55,7 @@ class SourceAnnotatorTest {
 
     private List<SourceExcerpt> excerpts(Explanation story) {
         return new SourceAnnotator(journal -> events.forEach(event -> journal.record(0, event)), stacks,
-                new SourceFiles(List.of(file), folder)).annotate(List.of(story)).getFirst().source();
+                new SourceFiles(List.of(file), folder)).annotate(story).source();
     }
 
     private List<String> sentences() {
@@ -85,21 +84,6 @@ class SourceAnnotatorTest {
         assertEquals(List.of("n0 sent \"gossip\" to n1 at peers/tell.go:1."), sentences());
     }
 
-    @Test
-    void aPollLeadsToItsOwnHandlerAndNotToThatOfTheCommitAfterIt() throws IOException {
-        source("main.go", "n.Handle(\"commit_offsets\", a)\nn.Handle(\"poll\", b)\n");
-        events.add(poll(0, Op.Type.INVOKE));
-        send("c1", "n0", "poll", List.of());
-        send("c1", "n0", "commit_offsets", List.of());
-        events.add(poll(1, Op.Type.OK));
-        assertEquals(List.of("n0 handled \"poll\" at main.go:2."),
-                excerpts(Explainer.madeUp(List.of("Wrong."), List.of(), List.of(1))).stream().map(SourceExcerpt::text)
-                        .toList());
-    }
-
-    private static Event poll(int index, Op.Type type) {
-        return new Event.Operation(new Op(index, 0, type, 0, "poll", null, null, List.of()), "n0", "c1");
-    }
 
     @Test
     void aListingIsSafeForATerminal() throws IOException {

@@ -1,17 +1,12 @@
 import module java.base;
-import bench.check.Checker;
 import bench.check.SetFull;
-import bench.check.Verdict;
-import bench.check.Violation;
-import bench.check.elle.RwRegister;
-import bench.check.linear.Linearizable;
 import bench.history.Event;
 import bench.history.FaultTarget;
 import bench.history.History;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.format.Edn;
-import bench.workload.Counter;
+import bench.report.explain.trace.TraceTable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -31,15 +26,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <li>{@code @1 n2 RESUMED}: a node's new state, and perhaps why. {@code @1 n2 logs text}: a line in its log.
  * </ul>
  *
- * <p>A question asks for the {@code story}, the {@code hint} or the {@code clues} of a value that is {@code lost}, of a
- * register that is not {@code linear}, of a counter's {@code total}, or of transactions on {@code registers}. Any other
- * name is an anomaly of all operations that ended; behind it may stand a value.
+ * <p>A question asks for the {@code trace} or the {@code clues} of a value that is {@code lost}, or for {@code faults}.
  */
 class TellingTest {
 
     private static final CasesFile FILE = CasesFile.named("stories.txt");
     private static final Pattern QUESTION =
-            Pattern.compile("(faults|story|hint|clues|history)(?: (\\S+))?(?: (\\S+))? ->");
+            Pattern.compile("(faults|trace|clues|history)(?: (lost))? ->");
     private static final Pattern MESSAGE = Pattern.compile("(?:@(\\S+) )?(\\S+) ([>x]) (\\S+) (\\{.*)");
     private static final double SECOND = 1e9; // in nanoseconds
 
@@ -100,30 +93,17 @@ class TellingTest {
     private List<String> answer(Matcher question) {
         History history = Histories.of(operations.toArray(String[]::new));
         boolean isKnown = !question.group(1).equals("history");
-        Explainer stories = new Explainer("any", history, journal -> replay(isKnown ? history : null, journal));
+        Explainer stories = new Explainer(history, journal -> replay(isKnown ? history : null, journal));
         if (question.group(2) == null) {
             return stories.stories().faults();
         }
-        Checker checker = switch (question.group(2)) {
-            case "lost" -> new SetFull("broadcast");
-            case "linear" -> new Linearizable();
-            case "total" -> Counter::check;
-            case "registers" -> new RwRegister(List.of("serializable"));
-            default -> _ -> wrong(question, history);
-        };
-        return stories.tell(Map.of("workload", checker.check(history))).stream()
+        return stories.tell(Map.of("workload", new SetFull("broadcast").check(history))).stream()
                 .flatMap(story -> (switch (question.group(1)) {
-                    case "hint" -> story.hint();
+                    case "trace" -> new TraceTable(stories.stories().trace(story).trace(), 100).all();
                     case "clues" -> List.of("value %s, messages %s".formatted(story.value(),
                             story.finding().messages()));
                     default -> story.text();
                 }).stream()).toList();
-    }
-
-    private static Verdict wrong(Matcher question, History history) {
-        return Verdict.of(Map.of(), List.of(new Violation(question.group(2),
-                question.group(3) == null ? List.of() : List.of(Edn.read(question.group(3))),
-                history.ops().stream().filter(op -> !op.isInvoke()).toList(), _ -> List.of("It is wrong."))));
     }
 
     /** All that happened, in the order of time; nothing if there is no history. */

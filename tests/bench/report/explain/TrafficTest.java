@@ -20,7 +20,7 @@ class TrafficTest {
 
     private static List<String> tell(Verdict limits, List<Event> events) {
         History history = new HistoryBuilder().done(0, "broadcast", 7L).history();
-        return new Explainer("broadcast", history, journal -> events.forEach(event -> journal.record(0, event)))
+        return new Explainer(history, journal -> events.forEach(event -> journal.record(0, event)))
                 .tell(Map.of(Judge.LIMITS, limits)).getFirst().text();
     }
 

@@ -136,15 +136,40 @@ class ReportBrowserTest {
         assertEquals("", text("#now-source"));
     }
 
-    /** An operation from 926 to 943 ms, and a message that arrives at 994 ms. */
     @Test
-    void aNumberStandsInTheDiagramAtTheTimeThatTheStorySays() {
-        assertEquals(List.of(943L, 926L, 994L, 926L), browser.executeScript("""
-                const operation = {begun: 926e6, ended: 943e6};
-                const message = {sent: 926e6, ended: 994e6};
-                return [["wrote it at 0.94 s", operation], ["began at 0.93 s", operation],
-                  ["got it at 0.99 s", message],
-                  ["sent it at 0.93 s", message]].map(([text, of]) => toldTime(text, of) / 1e6);"""));
+    void stepsMoveTheDiagramTheSourceAndTheFieldsTogether(@TempDir Path work) throws IOException {
+        String markup = "</script><img src=x>";
+        Files.writeString(work.resolve("node.java"), """
+                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //SOURCES %s
+                record Generate() {}
+                record GenerateOk(String id) {}
+                List<String> ids = new ArrayList<>();
+                void main() {
+                    Maelstrom.serve(node -> node.on(Generate.class, _ -> {
+                        ids.add("%s");
+                        return new GenerateOk(ids.getLast());
+                    }));
+                }
+                """.formatted(Shell.home().resolve("lib/Maelstrom.java"), markup));
+        MaelstromCommand.run(work, "test", "-w", "unique-ids", "--bin", "node.java", "--node-count", "1", "--seed",
+                "1");
+        MaelstromCommand.run(work, "report"); // makes the page again, from the stored trace
+        browser.get(work.resolve("store/latest/report.html").toUri().toString());
+        browser.executeAsyncScript("const ready = arguments[0]; setInterval(() => page && ready(), 10);");
+        Object firstTime = browser.executeScript("return page.diagram.cursor");
+        assertEquals("ids = [\"%s\"]".formatted(markup), text("#now-fields .changed"));
+
+        element("#trace-on").click();
+        assertTrue(text("#trace [aria-current=step]").startsWith("✗ 2"), text("#trace"));
+        assertEquals("ids = [\"%s\",\"%<s\"]".formatted(markup), text("#now-fields .changed"));
+        assertTrue(text("#now-source mark").contains("Generate.class"), text("#now"));
+        assertEquals(true, browser.executeScript("return page.diagram.cursor > arguments[0]", firstTime));
+
+        element("body").sendKeys("p");
+        assertEquals(firstTime, browser.executeScript("return page.diagram.cursor"));
+        assertEquals(0, browser.findElements(By.tagName("img")).size());
+        assertEquals(List.of(), logs(LogType.BROWSER));
     }
 
     /** The bench sees only at 1 s that n1 has ended. */

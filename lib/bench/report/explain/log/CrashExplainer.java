@@ -11,8 +11,8 @@ import bench.history.Journal;
 import bench.net.Exit;
 import bench.node.NodeFailure;
 import bench.report.explain.Explanation;
-import bench.report.explain.Hint;
 import bench.report.explain.Run;
+import bench.report.explain.trace.Trace;
 import bench.run.log.LoggedMistakes;
 import bench.run.log.SourceLocation;
 
@@ -120,8 +120,9 @@ public final class CrashExplainer implements Journal {
         String whole = String.join("\n", log);
         List<String> hint = new ArrayList<>(LoggedMistakes.cause(whole).stream().toList());
         SourceLocation.in(whole).or(() -> SourceLocation.in(broken.reason()))
-                .ifPresent(place -> hint.addAll(Hint.named("place", place.line(), place.file()).lines()));
-        return new Explanation(broken.toFinding(), lines.getFirst(), lines, Hint.of(hint), "", log, List.of())
+                .ifPresent(place -> hint.add("Begin with line %d of %s: that is where it failed."
+                        .formatted(place.line(), place.file())));
+        return new Explanation(broken.toFinding(), lines.getFirst(), lines, hint, "", log, List.of(), Trace.NONE)
                 .withMessages(last == null ? List.of() : List.of(last.id()));
     }
 }

@@ -8,7 +8,6 @@ import bench.history.Journal;
 import bench.net.Message;
 import bench.node.NodeFailure;
 import bench.report.explain.Explanation;
-import bench.report.explain.Hint;
 import bench.report.explain.Run;
 import bench.report.explain.Traffic;
 
@@ -96,7 +95,7 @@ final class RunawayExplainer implements Journal {
                 failure.node(), each.dest, forwards.get(each), Printable.brief(each.body))));
         List<Long> example = type.map(examplesByType::get).map(Event.Send::id).stream().toList();
         return new Explanation(failure.toFinding(), lines.getFirst(), lines,
-                Hint.of(List.of(hint(circulating.isPresent())))).withMessages(example);
+                List.of(hint(circulating.isPresent()))).withMessages(example);
     }
 
     private static <T> Optional<T> mostFrequent(Map<T, Integer> counts) {

@@ -4,14 +4,13 @@ import module java.base;
 import bench.engine.replay.RecordedStacks;
 import bench.history.Event;
 import bench.history.Journal;
-import bench.history.Op;
 import bench.history.format.Json;
 import bench.net.Message;
 import bench.net.Service;
 import bench.report.explain.source.SourceFiles.Line;
 import tools.jackson.databind.JsonNode;
 
-/** The messages of a run with their stacks, linked to their replies and to the operations that they belong to. */
+/** The messages of a run with their stacks, linked to their replies. */
 final class MessageIndex implements Journal {
 
     private final RecordedStacks stacks;
@@ -20,9 +19,6 @@ final class MessageIndex implements Journal {
     private final Map<RequestKey, Sent> requestsByKey = new HashMap<>();
     private final Map<Long, Sent> replies = new HashMap<>();
     private final Set<Long> received = new HashSet<>();
-    private final Map<String, List<Sent>> pendingRequests = new HashMap<>();
-    private final Map<String, Integer> lastInvocations = new HashMap<>();
-    private final Map<Integer, Sent> requestsByOperation = new HashMap<>();
     private final Map<Line, Set<String>> typesByLine = new HashMap<>();
     private final Map<String, Long> killedNanos = new HashMap<>();
     /** By deaf node, the stack of the line that made it so. */
@@ -65,25 +61,12 @@ final class MessageIndex implements Journal {
         switch (event) {
             case Event.Send send -> add(nanos, send);
             case Event.Recv recv -> received.add(recv.id());
-            case Event.Operation(var op, _, String client) when op.isInvoke() ->
-                    lastInvocations.put(client, op.index());
-            case Event.Operation(var op, _, String client) -> complete(op, client);
             case Event.NodeChange(String node, Event.State state, _) when state == Event.State.KILLED ->
                     killedNanos.put(node, nanos);
             case Event.NodeChange(String node, Event.State state, String why) when state == Event.State.DEAF ->
                     refused.putIfAbsent(node, files.own(stacks.ofRefusedLine(node, why)));
             default -> { }
         }
-    }
-
-    /** An operation can take several requests: a Kafka client commits its offsets as part of each poll. */
-    private void complete(Op op, String client) {
-        List<Sent> requests = Objects.requireNonNullElse(pendingRequests.remove(client), List.<Sent>of()).reversed();
-        requests.stream().filter(request -> request.type.equals(op.f())).findFirst()
-                .or(() -> requests.stream().findFirst()).ifPresent(request -> {
-                    requestsByOperation.put(op.index(), request);
-                    requestsByOperation.put(lastInvocations.get(client), request);
-                });
     }
 
     private void add(long nanos, Event.Send send) {
@@ -96,9 +79,6 @@ final class MessageIndex implements Journal {
         if (body.hasNonNull("msg_id")) {
             requestsByKey.put(new RequestKey(send.src(), send.dest(), body.path("msg_id").toString()), sent);
         }
-        if (Message.isClient(send.src())) {
-            pendingRequests.computeIfAbsent(send.src(), _ -> new ArrayList<>()).add(sent);
-        }
         if (!sent.type.equals("error")) { // any handler may answer with one
             sent.stack.forEach(line -> typesByLine.computeIfAbsent(line, _ -> new HashSet<>()).add(sent.type));
         }
@@ -110,11 +90,6 @@ final class MessageIndex implements Journal {
 
     Optional<Sent> message(long id) {
         return Optional.ofNullable(messages.get(id));
-    }
-
-    /** The request that is named after the operation with this index, or else the operation's last request. */
-    Optional<Sent> requestOf(int operation) {
-        return Optional.ofNullable(requestsByOperation.get(operation));
     }
 
     Optional<Sent> replyTo(Sent request) {
@@ -145,10 +120,12 @@ final class MessageIndex implements Journal {
 
     /**
      * The frames of a message that no other type of message passes, innermost first. This leaves out a shared
-     * {@code send} or {@code reply} function, and the main loop.
+     * {@code send} or {@code reply} function, and the main loop. A request without such a frame gets those that the
+     * fewest types pass, whereas a reply is better shown by its handler.
      */
     List<Line> specificFrames(Sent message) {
-        return message.stack.stream().filter(line -> typesByLine.getOrDefault(line, Set.of()).size() <= 1).distinct()
-                .toList();
+        ToIntFunction<Line> types = line -> typesByLine.getOrDefault(line, Set.of()).size();
+        int fewest = message.request.isPresent() ? 1 : message.stack.stream().mapToInt(types).min().orElse(1);
+        return message.stack.stream().filter(line -> types.applyAsInt(line) <= fewest).distinct().toList();
     }
 }

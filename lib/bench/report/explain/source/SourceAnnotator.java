@@ -5,24 +5,21 @@ import bench.base.text.Printable;
 import bench.engine.replay.RecordedStacks;
 import bench.finding.Frame;
 import bench.history.Journal;
-import bench.net.Service;
+import bench.node.stack.ThreadState;
 import bench.report.explain.Explanation;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.source.HandlerFinder.Block;
 import bench.report.explain.source.MessageIndex.Sent;
 import bench.report.explain.source.SourceFiles.Line;
+import bench.report.explain.trace.Trace;
 
 /**
- * Adds lines of the user's program to the explanations of a run: where a node is stuck, and where the decisive
- * messages were sent and handled. If that gives fewer than two lines, the handlers of its operations follow.
+ * Adds lines of the user's program to the explanations of a run: where a node is stuck, and where the
+ * messages of its trace were sent and handled.
  */
 public final class SourceAnnotator {
 
-    /** An explanation with its advice and excerpts should fit on a small screen. */
-    private static final int MAX_LINES = 20;
-    /** The sender and the receiver of a message are shown even if they do not fit. */
-    private static final int MIN_EXCERPTS = 2;
-    private static final int MAX_STUCK_EXCERPTS = 2;
+    private static final int MAX_EXCERPTS = 2;
     private static final int MAX_HANDLER_LINES = 6;
     /** The start of a string literal that has several words, up to its first placeholder. */
     private static final Pattern WORDING = Pattern.compile("[\"'`](?=\\w+:? \\w)([\\w :,.-]{10,})");
@@ -30,20 +27,20 @@ public final class SourceAnnotator {
     private final SourceFiles files;
     private final MessageIndex messages;
     private final HandlerFinder handlers;
+    private final RecordedStacks stacks;
+    private final StuckThreads stuck;
     /** Where nodes printed what made them deaf, and where they are stuck. That comes before all else. */
     private final List<SourceExcerpt> causes;
-
-    /** What an excerpt belongs to in the report. */
-    private record Subject(List<Long> messages, List<Integer> operations) {
-    }
 
     /** @param events replays the journal of the run in which the stacks were recorded */
     public SourceAnnotator(Consumer<Journal> events, RecordedStacks stacks, SourceFiles files) {
         this.files = files;
         this.messages = new MessageIndex(events, stacks, files);
         this.handlers = new HandlerFinder(files);
+        this.stacks = stacks;
+        this.stuck = new StuckThreads(messages, files, handlers);
         this.causes = Stream.concat(refusedOutput().limit(1),
-                new StuckThreads(messages, files, handlers).find(stacks.threads()).stream().limit(MAX_STUCK_EXCERPTS))
+                stuck.find(stacks.threads(), _ -> true).stream().limit(MAX_EXCERPTS))
                 .toList();
     }
 
@@ -60,28 +57,38 @@ public final class SourceAnnotator {
                 .toList();
     }
 
-    /** Returns the explanations with their excerpts. None points to a line that is already shown. */
-    public List<Explanation> annotate(List<Explanation> stories) {
-        List<SourceExcerpt> quoted = new ArrayList<>();
-        List<Explanation> annotated = new ArrayList<>();
-        for (Explanation story : stories) {
-            List<SourceExcerpt> excerpts = new ArrayList<>();
-            for (SourceExcerpt excerpt : Stream.of(causes, loggedErrors(story), candidates(story))
-                    .flatMap(List::stream).toList()) {
-                if (fits(story, excerpts, excerpt) && quoted.stream().noneMatch(other -> other.showsLineOf(excerpt))) {
-                    quoted.add(excerpt);
-                    excerpts.add(excerpt);
-                }
-            }
-            annotated.add(story.withSource(excerpts));
-        }
-        return annotated;
+    /** Adds lines and fields to the steps of an explanation. Its own excerpts are the causes, and its main steps. */
+    public Explanation annotate(Explanation explanation) {
+        Trace trace = new Trace(explanation.trace().steps().stream().map(step -> step.with(lineOf(step),
+                step.messages().stream().flatMap(id -> stacks.takeTurns(id).stream()).toList())).toList(),
+                explanation.trace().messageCount());
+        Stream<SourceExcerpt> ofSteps = Stream.concat(
+                explanation.finding().messages().stream().flatMap(id -> messages.message(id).stream())
+                        .flatMap(message -> Stream.concat(sender(message).stream(), handler(message).stream())),
+                trace.byRank().stream().flatMap(step -> step.source().stream()))
+                .filter(line -> !line.messages().isEmpty());
+        List<SourceExcerpt> excerpts = new ArrayList<>(explanation.source());
+        excerpts.addAll(causes);
+        ofSteps.filter(line -> excerpts.size() < MAX_EXCERPTS && excerpts.stream().noneMatch(line::showsLineOf))
+                .forEach(excerpts::add);
+        return explanation.with(trace).withSource(excerpts);
     }
 
-    /** Each excerpt takes an empty line and its sentence besides its code. */
-    private static boolean fits(Explanation story, List<SourceExcerpt> shown, SourceExcerpt next) {
-        int lines = Stream.concat(shown.stream(), Stream.of(next)).mapToInt(each -> 2 + each.code().size()).sum();
-        return shown.size() < MIN_EXCERPTS || story.text().size() + story.hint().size() + lines <= MAX_LINES;
+    /** A wait for a lock that nobody can release any more. */
+    public Optional<SourceExcerpt> deadlock() {
+        return stuck.find(stacks.threads(), thread -> thread.holder()
+                .filter(holder -> holder.status() != ThreadState.LockHolder.Status.ALIVE).isPresent())
+                .stream().findFirst();
+    }
+
+    /** Where a node sent the message of a step. For that of a client, where the node handles it. */
+    private Optional<SourceExcerpt> lineOf(Trace.Step step) {
+        if (step.messages().isEmpty()) {
+            return lineWithWording(step.text());
+        }
+        return messages.message(step.messages().getFirst())
+                .flatMap(message -> message.isFromNode() ? sender(message)
+                        : message.request().map(this::sender).orElseGet(() -> handler(message)));
     }
 
     /** Why no explanation got a line, as the end of a sentence. */
@@ -103,63 +110,26 @@ public final class SourceAnnotator {
                 busiest.getKey(), 2, 1, List.of(), List.of())).stream().toList();
     }
 
-    private List<SourceExcerpt> candidates(Explanation story) {
-        List<SourceExcerpt> ofMessages = story.finding().messages().stream()
-                .flatMap(id -> messages.message(id).stream())
-                .flatMap(this::senderAndReceiver).toList();
-        // A message to or from a service has a line on one side only, which may be in a general client function.
-        return ofMessages.stream().map(SourceExcerpt::text).distinct().count() > 1 ? ofMessages
-                : Stream.concat(ofMessages.stream(), story.finding().operations().stream().flatMap(this::ofOperation))
-                        .toList();
-    }
-
-    /** The line with the wording of each error that the explanation quotes from a log, if only one line has it. */
-    private List<SourceExcerpt> loggedErrors(Explanation story) {
-        return story.finding().fact("logged-errors", String.class).orElse("").lines()
-                .map(error -> files.lines().filter(line -> WORDING.matcher(files.text(line)).results()
-                        .anyMatch(literal -> error.contains(literal.group(1)))).toList())
-                .filter(lines -> lines.size() == 1).map(List::getFirst)
-                .map(line -> files.quote("The text of the logged error is at %s.".formatted(files.name(line)), line,
-                        2, 1, List.of(), List.of())).toList();
-    }
-
-    private Stream<SourceExcerpt> senderAndReceiver(Sent message) {
-        Subject subject = new Subject(List.of(message.id()), List.of());
-        Optional<SourceExcerpt> receiver = !message.isToNode() ? Optional.empty()
-                : message.request().map(request -> sender(request, subject)).orElseGet(() -> handler(message, subject));
-        return Stream.concat(sender(message, subject).stream(), receiver.stream());
-    }
-
-    /** The line that did the operation's work at a service, if there is one, and the operation's handler. */
-    private Stream<SourceExcerpt> ofOperation(int index) {
-        return messages.requestOf(index).stream().flatMap(request -> {
-            Subject subject = new Subject(List.of(request.id()), List.of(index));
-            return Stream.concat(lastServiceCall(request).flatMap(call -> sender(call, subject)).stream(),
-                    handler(request, subject).stream());
-        });
-    }
-
-    /** The last message that the handler of a request sent to a service before its reply. */
-    private Optional<Sent> lastServiceCall(Sent request) {
-        long replyId = messages.replyTo(request).map(Sent::id).orElse(Long.MAX_VALUE);
-        return handlers.handlerOf(request.type()).flatMap(handler -> messages.all().stream()
-                .filter(sent -> sent.id() > request.id() && sent.id() < replyId)
-                .filter(sent -> sent.src().equals(request.dest()) && Service.NAMES.contains(sent.dest()))
-                .filter(sent -> sent.stack().stream().anyMatch(handler::contains)).reduce((_, last) -> last));
+    /** The line with the wording of a logged text, if only one line has it. */
+    private Optional<SourceExcerpt> lineWithWording(String text) {
+        List<Line> lines = files.lines().filter(line -> WORDING.matcher(files.text(line)).results()
+                .anyMatch(literal -> text.contains(literal.group(1)))).toList();
+        return lines.stream().filter(_ -> lines.size() == 1).findFirst().map(line -> files.quote(
+                "The logged text is at %s.".formatted(files.name(line)), line, 2, 1, List.of(), List.of()));
     }
 
     /** The line that sent a message. A reply without a frame of its own was returned by the request's handler. */
-    private Optional<SourceExcerpt> sender(Sent message, Subject subject) {
+    private Optional<SourceExcerpt> sender(Sent message) {
         List<Line> frames = messages.specificFrames(message);
         if (frames.isEmpty()) {
-            return message.isFromNode() ? message.request().flatMap(request -> handler(request, subject))
+            return message.isFromNode() ? message.request().flatMap(this::handler)
                     : Optional.empty();
         }
         Line line = frames.getFirst();
         String caller = frames.stream().filter(frame -> !isNear(frame, line)).findFirst()
                 .map(frame -> ", reached from " + files.name(frame)).orElse("");
         return Optional.of(files.quote("%s sent %s to %s at %s%s.".formatted(message.src(), type(message),
-                message.dest(), files.name(line), caller), line, 2, 1, subject.messages, subject.operations));
+                message.dest(), files.name(line), caller), line, 2, 1, List.of(message.id()), List.of()));
     }
 
     private static boolean isNear(Line one, Line other) {
@@ -167,11 +137,11 @@ public final class SourceAnnotator {
     }
 
     /** Where the handler of a request begins its work. If the source does not show it, the line that sent the reply. */
-    private Optional<SourceExcerpt> handler(Sent request, Subject subject) {
+    private Optional<SourceExcerpt> handler(Sent request) {
         Optional<Sent> reply = messages.replyTo(request).filter(sent -> !messages.specificFrames(sent).isEmpty());
-        Optional<Block> handler = handlers.handlerOf(request.type());
+        Optional<Block> handler = handlers.handlerOf(request.type()).filter(_ -> request.isToNode());
         if (handler.isEmpty()) {
-            return reply.flatMap(sent -> sender(sent, subject));
+            return reply.flatMap(this::sender);
         }
         Line start = handler.get().start();
         Line work = handlers.firstWork(handler.get());
@@ -182,8 +152,8 @@ public final class SourceAnnotator {
                 messages.wasReceived(request) ? "handled" : "would have handled", type(request), files.name(shown),
                 answered);
         return Optional.of(files.quote(sentence, shown, 0,
-                Math.min(handler.get().lastLine() - shown.number(), MAX_HANDLER_LINES - 1), subject.messages,
-                subject.operations));
+                Math.min(handler.get().lastLine() - shown.number(), MAX_HANDLER_LINES - 1), List.of(request.id()),
+                List.of()));
     }
 
     private static String type(Sent message) {

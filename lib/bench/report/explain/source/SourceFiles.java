@@ -23,6 +23,10 @@ public final class SourceFiles {
 
     /** Longer lines are cut. It is about twice the width of a terminal. */
     private static final int MAX_COLUMNS = 160;
+    /** Enough to get from {@code build/libs/node.jar} to its project. */
+    private static final int MAX_PROJECT_DEPTH = 4;
+    private static final int MAX_PROJECT_FILES = 10_000;
+
     private static final String TAB = "    ";
 
     private final List<Path> named;
@@ -60,13 +64,27 @@ public final class SourceFiles {
             try {
                 Path path = Path.of(name).normalize();
                 Optional<Path> own = (path.isAbsolute() ? Optional.of(path) : named.stream()
-                        .filter(file -> file.endsWith(path)).findFirst()).filter(file -> !isLibrary(file));
+                        .filter(file -> file.endsWith(path)).findFirst().or(() -> inProject(path)))
+                        .filter(file -> !isLibrary(file));
                 own.filter(file -> name.endsWith(".rs")).ifPresent(this::loadLibraryCrate);
                 return own.flatMap(this::load);
             } catch (InvalidPathException e) {
                 return Optional.empty(); // a runtime may call generated code anything
             }
         });
+    }
+
+    /** A JVM names only the file. It counts if the nearest {@code src} folder above the program has exactly one. */
+    private Optional<Path> inProject(Path name) {
+        Optional<Path> sources = Stream.concat(named.stream().limit(1), Stream.of(workingFolder))
+                .flatMap(file -> Stream.iterate(file, Objects::nonNull, Path::getParent).limit(MAX_PROJECT_DEPTH))
+                .map(folder -> folder.resolve("src")).filter(Files::isDirectory).findFirst();
+        try (Stream<Path> files = sources.isEmpty() ? Stream.empty() : Files.walk(sources.get())) {
+            List<Path> found = files.limit(MAX_PROJECT_FILES).filter(file -> file.endsWith(name)).toList();
+            return found.stream().filter(_ -> found.size() == 1).findFirst();
+        } catch (IOException | UncheckedIOException e) {
+            return Optional.empty(); // the explanation still quotes the exception
+        }
     }
 
     /** In Rust, handlers often return their messages to a main loop, so that no stack leads to their files. */

@@ -22,8 +22,10 @@ import bench.node.external.ExternalSimNode;
 import bench.node.preload.hook.StackHook;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
+import bench.report.explain.FindingText;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.log.CrashExplainer;
+import bench.report.explain.trace.Trace;
 import bench.run.result.RunResult;
 
 /** Finds the source lines behind the explanations of a simulated run, by a {@link StackReplay} of that run. */
@@ -31,24 +33,36 @@ public record SourceLocator(SimEngine engine, Request request) {
 
     /** The original run has shown that a node loops, so the replay stops it after this much processor time. */
     private static final Duration LOOP_PATIENCE = Duration.ofMillis(200);
+    private static final String PARTIAL = "only a part of a large run is replayed. Add --shrink to get a small one";
     private static final String DIFFERED = "the replay that records stacks differed from this run";
 
-    /** Adds source lines to those explanations of a run that need a replay for them. */
+    /** Adds source lines and fields to the leading explanation of a run. A deadlock then takes the lead. */
     public Explanations locate(Explanations all, RunResult run) {
-        Set<Kind> kinds = run.failure().isPresent() ? Set.of(Kind.BREAKDOWN)
-                : Set.of(Kind.DEAF_NODE, Kind.HANG, Kind.VIOLATION);
-        List<Explanation> wanted = all.problems().stream().filter(each -> kinds.contains(each.finding().kind()))
-                .toList();
-        if (wanted.isEmpty()) {
+        if (all.problems().isEmpty()) {
             return all;
         }
+        Explanation leading = all.problems().getFirst();
         Consumer<Journal> events = run.store().orElseThrow().recording()::replay;
-        Located located = run.failure().isPresent() ? locateBroken(wanted.getFirst(), run.failure().get(), events)
-                : locate(wanted, events);
-        Explanations result = new Explanations(all.ranked().stream()
-                .map(each -> wanted.contains(each) ? located.stories.get(wanted.indexOf(each)) : each).toList());
-        boolean needsNote = run.failure().isEmpty() && all.problems().getFirst().source().isEmpty();
+        Located located;
+        if (leading.finding().kind() == Kind.BREAKDOWN && run.failure().isPresent()) {
+            located = locateBroken(leading, run.failure().get(), events);
+        } else if (!leading.trace().steps().isEmpty() || leading.finding().kind() == Kind.DEAF_NODE) {
+            located = locate(List.of(leading), events, Optional.empty(), annotator -> withDeadlock(annotator, leading));
+        } else {
+            return all;
+        }
+        Explanations result = new Explanations(
+                Stream.concat(located.stories.stream(), all.ranked().stream().skip(1)).toList());
+        boolean needsNote = run.failure().isEmpty() && leading.source().isEmpty();
         return needsNote ? result.and(Explanations.of(located.note.stream().toList())) : result;
+    }
+
+    private static List<Explanation> withDeadlock(SourceAnnotator annotator, Explanation leading) {
+        Explanation annotated = annotator.annotate(leading);
+        return annotator.deadlock().filter(_ -> leading.finding().has("violation")).map(line -> List.of(
+                FindingText.of(Finding.of(Code.DEADLOCK).with(leading.finding().severity()).with("wait", line.text()))
+                        .withSource(List.of(line)).with(annotated.trace()),
+                leading.with(Trace.NONE))).orElse(List.of(annotated));
     }
 
     /** @param note why the explanations have no source lines */
@@ -57,16 +71,6 @@ public record SourceLocator(SimEngine engine, Request request) {
         static Located unchanged(List<Explanation> stories) {
             return new Located(stories, Optional.empty());
         }
-    }
-
-    /** For the explanations of a run that came to its end. */
-    private Located locate(List<Explanation> stories, Consumer<Journal> events) {
-        boolean pointsIntoRun = stories.stream()
-                .anyMatch(story -> !story.finding().operations().isEmpty() || !story.finding().messages().isEmpty());
-        if (!pointsIntoRun && deafNodes(events).isEmpty()) {
-            return Located.unchanged(stories);
-        }
-        return locate(stories, events, Optional.empty(), annotator -> annotator.annotate(stories));
     }
 
     /**
@@ -80,7 +84,7 @@ public record SourceLocator(SimEngine engine, Request request) {
         if (!crash.isEmpty()) {
             return Located.unchanged(List.of(story.withSource(crash)));
         } else if (CrashExplainer.hasExited(broken)) { // without a stack trace, as after Go's log.Fatal
-            return locate(stories, events);
+            return locate(stories, events, Optional.empty(), annotator -> List.of(annotator.annotate(story)));
         } else if (broken.kind().isRunaway() || broken.kind() == NodeFailure.Kind.OVERLOAD) {
             return locate(stories, events, Optional.of(broken),
                     annotator -> List.of(story.withSource(sourceOfTraffic(story, broken, annotator))));
@@ -88,7 +92,7 @@ public record SourceLocator(SimEngine engine, Request request) {
         NodeRuntime runtime = engine.runtime(request);
         if (broken.loopingTurn().isPresent() ? runtime instanceof Preloaded
                 : !(runtime instanceof NodeRuntime.SharedJvm) && deafNodes(events).contains(broken.node())) {
-            return locate(stories, events, Optional.of(broken), annotator -> annotator.annotate(stories));
+            return locate(stories, events, Optional.of(broken), annotator -> List.of(annotator.annotate(story)));
         }
         return Located.unchanged(stories);
     }
@@ -107,7 +111,7 @@ public record SourceLocator(SimEngine engine, Request request) {
     private static List<SourceExcerpt> sourceOfTraffic(Explanation story, NodeFailure broken,
                                                        SourceAnnotator annotator) {
         List<SourceExcerpt> busiest = annotator.busiestSender();
-        List<SourceExcerpt> ofExample = annotator.annotate(List.of(story)).getFirst().source().stream()
+        List<SourceExcerpt> ofExample = annotator.annotate(story).source().stream()
                 .filter(excerpt -> broken.kind().isRunaway() && !excerpt.messages().isEmpty()).toList();
         return (broken.kind() == NodeFailure.Kind.TIMER_LEAK ? Stream.of(ofExample, busiest)
                 : Stream.of(busiest, ofExample)).flatMap(List::stream).limit(1).toList();
@@ -119,10 +123,9 @@ public record SourceLocator(SimEngine engine, Request request) {
         if (context().isDebugged()) {
             return Located.unchanged(stories);
         } else if (runtime instanceof Preloaded process && !StackHook.existsFor(process.launch())) {
-            return without(stories, request.usesHelper() ? "the nodes of this JBang script run as Java processes"
-                    : "stacks cannot be recorded for this kind of program (C, C++ and Rust need debug information)");
+            return fromTextAlone(stories, events, annotation);
         }
-        ReplayPlan plan = new ReplayPlan(events, stories.stream().map(Explanation::finding).toList(),
+        ReplayPlan plan = new ReplayPlan(events, stories.getFirst().trace().messages(),
                 broken.map(NodeFailure::node), CostModel.of(engine, request));
         Optional<String> loopingTurn = broken.flatMap(NodeFailure::loopingTurn);
         RecordedStacks stacks = new RecordedStacks();
@@ -140,12 +143,25 @@ public record SourceLocator(SimEngine engine, Request request) {
                 SourceFiles.of(request.program(), context()));
         List<Explanation> annotated = annotation.apply(annotator);
         if (!annotated.equals(stories)) {
-            return new Located(annotated, isSame ? Optional.empty()
-                    : Optional.of(Finding.of(Code.SOURCE_LINES_MISSING).with("reason", DIFFERED)));
+            return new Located(annotated, isSame && plan.coversTrace() ? Optional.empty()
+                    : Optional.of(Finding.of(Code.SOURCE_LINES_MISSING).with("reason", isSame ? PARTIAL : DIFFERED)));
         }
         return without(stories, !isSame ? DIFFERED
-                : plan.isPartial() ? "only the start of a long run is replayed. Add --shrink to get a short run"
+                : !plan.coversTrace() ? PARTIAL
                 : annotator.whyNoLines());
+    }
+
+    /** Without stacks, the source text still shows where requests are handled. */
+    private Located fromTextAlone(List<Explanation> stories, Consumer<Journal> events,
+                                  Function<SourceAnnotator, List<Explanation>> annotation) {
+        ReplayPlan plan = new ReplayPlan(events, stories.getFirst().trace().messages(), Optional.empty(),
+                CostModel.MANAGED);
+        List<Explanation> annotated = annotation.apply(
+                new SourceAnnotator(plan::events, new RecordedStacks(), SourceFiles.of(request.program(), context())));
+        String reason = CostModel.of(engine, request) == CostModel.MANAGED ? "the nodes run as Java or .NET processes"
+                : "stacks cannot be recorded for this kind of program (C, C++ and Rust need debug information)";
+        return annotated.equals(stories) ? without(stories, reason)
+                : new Located(annotated, Optional.of(Finding.of(Code.SOURCE_LINES_MISSING).with("reason", reason)));
     }
 
     private boolean playWithHook(Preloaded process, Predicate<NodeFactory> play) throws IOException {

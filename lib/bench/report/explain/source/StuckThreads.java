@@ -3,9 +3,9 @@ package bench.report.explain.source;
 import module java.base;
 import bench.base.text.Nouns;
 import bench.net.Message;
+import bench.node.stack.ThreadState;
 import bench.node.stack.ThreadState.Kind;
 import bench.node.stack.ThreadState.LockHolder;
-import bench.node.stack.ThreadState;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.source.HandlerFinder.Block;
 import bench.report.explain.source.MessageIndex.Sent;
@@ -35,9 +35,9 @@ final class StuckThreads {
     }
 
     /** One excerpt for each place where threads are stuck. The likeliest causes come first. */
-    List<SourceExcerpt> find(Map<String, List<ThreadState>> threadsByNode) {
+    List<SourceExcerpt> find(Map<String, List<ThreadState>> threadsByNode, Predicate<ThreadState> wanted) {
         Map<Group, List<String>> nodesByGroup = new LinkedHashMap<>();
-        threadsByNode.forEach((node, threads) -> threads.stream().filter(isStuckOn(node)).forEach(thread ->
+        threadsByNode.forEach((node, threads) -> threads.stream().filter(wanted.and(isStuckOn(node))).forEach(thread ->
                 files.own(thread.stack()).stream().findFirst().ifPresent(line -> nodesByGroup.computeIfAbsent(
                         new Group(thread.kind(), line, lockHolder(thread, line), abandonedLock(thread).orElse(line)),
                         _ -> new ArrayList<>()).add(node))));

@@ -1,2 +1,6 @@
-/** Follows a value through the messages of a run, for the explainers of all workloads. */
+/**
+ * From a finding to its trace, in the same way for every workload and language. {@code Timeline} links the events of
+ * the journal, {@code Slice} chooses those that bear on the proof, {@code Tracer} folds and ranks them, and
+ * {@code TraceTable} fits them into a screen.
+ */
 package bench.report.explain.trace;

@@ -61,10 +61,10 @@ class Overlay {
     pen.setLineDash([]);
   }
 
-  /** Each marked operation or message has a flag with its number, at the time that the story says. */
+  /** Each marked operation or message has a flag with its number. */
   drawMarks(pen) {
     const flags = [];
-    this.marks.forEach((of, i) => {
+    this.marks.forEach(of => {
       if (this.layout.shows(of.begun ?? of.sent, of.ended)) {
         pen.strokeStyle = pen.fillStyle = Style.mark;
         let place;
@@ -78,7 +78,7 @@ class Overlay {
           this.drawMessage(pen, of);
           place = besideEnd(this.layout.arrow(of), of.told === of.sent);
         }
-        flags.push({number: i + 1, x: Math.max(place[0], GUTTER + FLAG_RADIUS), y: place[1]});
+        flags.push({number: of.number, x: Math.max(place[0], GUTTER + FLAG_RADIUS), y: place[1]});
       }
     });
     // A flag covers neither another one, nor the cross of a lost message.

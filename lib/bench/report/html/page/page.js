@@ -20,7 +20,9 @@ class Page {
     this.current = -1;
     head.stories = head.stories.map(story => withClues(story, this.run, this.knowledge));
     this.stories = new Stories(this.run, head, of => this.goToMark(of));
-    this.marks = this.stories.marks;
+    this.stepper = new Stepper(this.run, head.stories[0]?.trace?.steps ?? [],
+        (event, span) => this.goToStep(event, span));
+    this.marks = [...this.stories.marks, ...this.stepper.marks()];
     this.marks.forEach(of => of.marked = true);
     Style.read();
     this.stories.show();
@@ -45,7 +47,10 @@ class Page {
   openAtFailure() {
     const [story] = this.head.stories;
     const marks = story === undefined ? [] : this.stories.places(story).map(({of}) => of);
-    if (marks.length > 0) {
+    if (this.stepper.steps.length > 0) {
+      this.setFilter(new Filter("", "", story.value ?? ""));
+      this.stepper.choose(this.stepper.steps.findIndex(({role}) => role === "PROOF" || role === "FAILURE"));
+    } else if (marks.length > 0) {
       const scene = new Scene(this.run, story, marks);
       const filter = new Filter("", "", scene.value);
       const isFound = this.run.messages.some(message => filter.mentionedIn(message.line, message.body));
@@ -93,6 +98,7 @@ class Page {
     byId("now-json").replaceChildren(...breakable(shorten(json, 5_000)));
     byId("now-source").replaceChildren(...HEAD.stories.flatMap(story => story.source ?? [])
         .filter(excerpt => isSourceOf(excerpt, event.of, this.run)).map(excerpt => sourceFigure(excerpt)));
+    byId("now-fields").replaceChildren();
     this.views.show(event.time, this.filter);
   }
 
@@ -112,7 +118,9 @@ class Page {
   }
 
   stepMark(direction) {
-    if (this.marks.length > 0) {
+    if (this.stepper.steps.length > 0) {
+      this.stepper.move(direction);
+    } else if (this.marks.length > 0) {
       const at = this.marks.indexOf(this.run.events[this.current]?.of);
       const next = at < 0 ? (direction > 0 ? 0 : this.marks.length - 1) : at + direction;
       this.goToMark(this.marks[(next + this.marks.length) % this.marks.length]);
@@ -127,6 +135,13 @@ class Page {
     this.choose(this.decisiveEvent(of));
     byId("diagram-title").scrollIntoView({block: "start"});
     byId("diagram").focus({preventScroll: true});
+  }
+
+  goToStep(event, span) {
+    this.diagram.show(...span);
+    if (event !== undefined) {
+      this.choose(event);
+    }
   }
 
   goTo(time) {
@@ -166,7 +181,8 @@ class Page {
     on("zoom-out", "click", () => this.diagram.zoomBy(0.5));
     on("zoom-all", "click", () => this.showAll());
     on("help-toggle", "click", () => this.toggleHelp());
-    byId("mark-back").hidden = byId("mark-on").hidden = byId("reading-marks").hidden = this.marks.length === 0;
+    byId("mark-back").hidden = byId("mark-on").hidden = this.stories.marks.length === 0;
+    byId("reading-marks").hidden = this.marks.length === 0;
     document.addEventListener("keydown", event => this.press(event));
     addEventListener("beforeprint", () => document.querySelectorAll("details").forEach(each => each.open = true));
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.recolour());

@@ -21,7 +21,7 @@ class CrashExplainerTest {
 
     /** n1 gets a message at 1 ms, and another one before anybody sees that it has ended. */
     private static Explanation story(NodeFailure failure, String... logged) {
-        return new Explainer("broadcast", Histories.of(), journal -> play(journal, logged))
+        return new Explainer(Histories.of(), journal -> play(journal, logged))
                 .tell(failure, LOG);
     }
 
@@ -66,7 +66,7 @@ class CrashExplainerTest {
 
     @Test
     void withoutAnExceptionTheLastLineOfTheLogIsInTheTitle() {
-        Explainer stories = new Explainer("kafka", Histories.of(), CrashExplainerTest::play);
+        Explainer stories = new Explainer(Histories.of(), CrashExplainerTest::play);
         NodeFailure exit = exit(1);
         assertEquals("n1 exited with status 1 after it logged: token too long",
                 stories.tell(exit, List.of("0.002 s  2033/05/18 03:33:50 token too long")).title());
@@ -97,7 +97,7 @@ class CrashExplainerTest {
         "Unhandled exception. System.Exception: no\n   at Node.Handle() in /home/me/node.cs:line 20",
         "no at node.pl line 20."})
     void theNextStepIsTheLineThatTheLogNames(String log) {
-        Explanation story = new Explainer("broadcast", Histories.of(), journal -> play(journal))
+        Explanation story = new Explainer(Histories.of(), journal -> play(journal))
                 .tell(exit(1), log.lines().toList());
         assertTrue(story.hint().getLast().matches("Begin with line 20 of node\\.\\S+: that is where it failed\\."),
                 story.hint().toString());
@@ -106,14 +106,14 @@ class CrashExplainerTest {
     @Test
     void anErrorThatIsNoExceptionIsTheTitleToo() {
         assertEquals("n1 crashed: Error: bad input",
-                new Explainer("broadcast", Histories.of(), journal -> play(journal))
+                new Explainer(Histories.of(), journal -> play(journal))
                 .tell(exit(1),
                         List.of("0.002 s  Error: bad input")).title());
     }
 
     @Test
     void aNodeThatSaysNothingIsToldByItsEnd() {
-        assertEquals("n1 exited with status 3", new Explainer("broadcast", Histories.of(), CrashExplainerTest::play)
+        assertEquals("n1 exited with status 3", new Explainer(Histories.of(), CrashExplainerTest::play)
                 .tell(exit(3), List.of()).brief());
     }
 }

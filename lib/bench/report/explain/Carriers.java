@@ -1,18 +1,17 @@
-package bench.report.explain.trace;
+package bench.report.explain;
 
 import module java.base;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.format.Json;
 import bench.net.Message;
-import bench.report.explain.Run;
 import tools.jackson.databind.JsonNode;
 
 /** Finds the messages by which other nodes or services told nodes a value, and the fate of each. */
 public final class Carriers {
 
     /** The fields of the protocol, which carry no values. */
-    static final Set<String> PROTOCOL = Set.of("type", "msg_id", "in_reply_to");
+    public static final Set<String> PROTOCOL = Set.of("type", "msg_id", "in_reply_to");
 
     public static final Set<String> ADDITIONS = Set.of("broadcast", "add");
 
@@ -32,13 +31,20 @@ public final class Carriers {
     private final String value;
     private final Predicate<String> fields;
     private final Map<Long, Delivery> byId = new LinkedHashMap<>();
-    private final Set<String> mentionedTo = new HashSet<>();
 
-    /** @param fields in which fields the value counts; elsewhere it is only mentioned */
-    public Carriers(Run run, Object value, Predicate<String> fields) {
+    /** @param received when it first arrived, or null */
+    record Delivery(long id, String src, String dest, long sentNanos, Long received) {
+
+        boolean arrived() {
+            return received != null;
+        }
+    }
+
+    /** The value counts only in the {@link ValueFields}. */
+    Carriers(Run run, Object value) {
         this.run = run;
         this.value = Json.write(value);
-        this.fields = fields;
+        this.fields = run.valueFields().ofNodes()::contains;
         run.replay(this::note);
     }
 
@@ -52,20 +58,18 @@ public final class Carriers {
                         names.add(field);
                     }
                 });
-                if (!names.isEmpty()) {
-                    mentionedTo.add(send.dest());
-                }
                 if (names.stream().anyMatch(fields)) {
-                    byId.put(send.id(), Delivery.of(nanos, send));
+                    byId.put(send.id(), new Delivery(send.id(), send.src(), send.dest(), nanos, null));
                 }
             }
-        } else {
-            Delivery.follow(byId, nanos, event);
+        } else if (event instanceof Event.Recv recv) {
+            byId.computeIfPresent(recv.id(), (id, sent) -> sent.arrived() ? sent
+                    : new Delivery(id, sent.src, sent.dest, sent.sentNanos, nanos));
         }
     }
 
     /** Visits what a body says: the name of a field, and a text, number or boolean in it, as JSON. */
-    public static void walk(String field, JsonNode json, BiConsumer<String, String> visitor) {
+    private static void walk(String field, JsonNode json, BiConsumer<String, String> visitor) {
         if (json.isObject()) {
             json.properties().stream().filter(each -> !PROTOCOL.contains(each.getKey()))
                     .forEach(each -> walk(each.getKey(), each.getValue(), visitor));
@@ -78,18 +82,13 @@ public final class Carriers {
     }
 
     /** The messages to a node, in the order in which they were sent. */
-    public List<Delivery> to(String node) {
+    List<Delivery> to(String node) {
         return byId.values().stream().filter(carrier -> carrier.dest().equals(node)).toList();
     }
 
     /** The message that was the first to bring the value to a node. */
-    public Optional<Delivery> firstArrival(String node) {
+    Optional<Delivery> firstArrival(String node) {
         return to(node).stream().filter(Delivery::arrived).min(Comparator.comparing(Delivery::received));
-    }
-
-    /** Whether any message to a node mentions the value, perhaps as something else, such as a count. */
-    public boolean mentionTo(String node) {
-        return mentionedTo.contains(node);
     }
 
     /** What a field has held: different values that clients had sent before, and how many scalars of which kind. */

@@ -1,0 +1,61 @@
+package bench.engine.replay;
+
+import module java.base;
+import bench.base.text.Printable;
+
+/** A copy of a value in a script, as a tree of texts. {@link SnapshotReader} makes it. */
+public sealed interface Snapshot {
+
+    /** The longest text of a value in a change, and in a list of all fields. */
+    int MAX_CHANGE_LENGTH = 48;
+    int MAX_FIELD_LENGTH = 200;
+
+    record Scalar(String text) implements Snapshot { }
+
+    /** The elements of a collection or an array. */
+    record Items(List<String> items) implements Snapshot {
+        @Override
+        public String text() {
+            return "[" + String.join(",", items) + "]";
+        }
+    }
+
+    /** The entries of a map, or the fields of an object. */
+    record Parts(Map<String, Snapshot> parts, boolean isMap) implements Snapshot {
+        @Override
+        public String text() {
+            return parts.entrySet().stream().map(part -> part.getKey() + ":" + part.getValue().text())
+                    .collect(Collectors.joining(",", "{", "}"));
+        }
+    }
+
+    String text();
+
+    /** How this differs from an earlier value at the same path, such as {@code seen: +7} or {@code term: 1 → 2}. */
+    default Stream<String> changesSince(Snapshot before, String path) {
+        if (equals(before)) {
+            return Stream.empty();
+        } else if (this instanceof Parts now && before instanceof Parts old) {
+            Snapshot none = new Scalar("none");
+            return Stream.concat(old.parts.keySet().stream(), now.parts.keySet().stream()).distinct()
+                    .flatMap(name -> now.parts.getOrDefault(name, none).changesSince(old.parts.getOrDefault(name, none),
+                            now.isMap ? path + "[" + brief(name) + "]" : path + "." + name));
+        } else if (this instanceof Items now && before instanceof Items old) {
+            String difference = surplus(" −", old.items, now.items) + surplus(" +", now.items, old.items);
+            return Stream.of(path + ":" + (difference.isEmpty() ? " reordered to " + brief(text()) : difference));
+        }
+        return Stream.of(path + ": " + brief(before.text()) + " → " + brief(text()));
+    }
+
+    /** The items that the first list has more often than the second, behind a sign; empty if there are none. */
+    private static String surplus(String sign, List<String> items, List<String> others) {
+        Map<String, Integer> counts = new HashMap<>();
+        others.forEach(item -> counts.merge(item, 1, Integer::sum));
+        List<String> surplus = items.stream().filter(item -> counts.merge(item, -1, Integer::sum) < 0).toList();
+        return surplus.isEmpty() ? "" : sign + brief(String.join(",", surplus));
+    }
+
+    private static String brief(String text) {
+        return Printable.text(Printable.shortened(text, MAX_CHANGE_LENGTH));
+    }
+}

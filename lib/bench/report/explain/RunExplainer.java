@@ -1,0 +1,167 @@
+package bench.report.explain;
+
+import module java.base;
+import bench.base.text.Times;
+import bench.check.Anomaly;
+import bench.check.Phrases;
+import bench.check.Verdict;
+import bench.check.Violation;
+import bench.finding.Finding;
+import bench.history.Event;
+import bench.history.History;
+import bench.history.Journal;
+import bench.history.Op;
+import bench.history.format.Json;
+import bench.report.explain.trace.Tracer;
+import bench.run.result.Judge;
+
+/** Explains the findings of a run with the checker's proof, a trace, and facts from the journal. It never guesses. */
+public final class RunExplainer {
+
+    /** The fact of a finding whose wrong number would have been right with the newest values of a store. */
+    public static final String STALE_READ = "stale-read";
+
+    private static final Comparator<Violation> CAUSES_FIRST =
+            Comparator.comparingInt(violation -> Anomaly.named(violation.anomaly()).rank());
+
+    private static final int FEW_ATTEMPTS = 5;
+
+    public final Run run;
+
+    /** @param events replays all events of the run to a journal, any number of times */
+    public RunExplainer(History history, Consumer<Journal> events) {
+        this.run = new Run(history, events);
+    }
+
+    /**
+     * A finding for each violation: first those of a node that hangs, then the others in the order of the
+     * verdicts. That there is nothing to judge is told only alone.
+     */
+    public List<Finding> findings(Map<String, Verdict> verdicts) {
+        List<Violation> violations = verdicts.values().stream()
+                .flatMap(verdict -> verdict.violations().stream().sorted(CAUSES_FIRST)).toList();
+        Set<String> found = violations.stream().map(Violation::anomaly).collect(Collectors.toSet());
+        Set<Op> neverSucceeded = violations.stream().filter(violation -> violation.anomaly().equals("never-succeeded"))
+                .flatMap(violation -> violation.operations().stream()).collect(Collectors.toSet());
+        List<Violation> explained = violations.stream().filter(violation -> !isToldBy(neverSucceeded, violation))
+                .filter(violation -> found.size() == 1 || !violation.anomaly().equals(Violation.NOTHING_TO_JUDGE))
+                .filter(violation -> Collections.disjoint(Anomaly.named(violation.anomaly()).causes(), found))
+                .sorted(Comparator.comparingInt(this::rank)).toList();
+        Violation slowest = explained.stream().filter(RunExplainer::isLatencyLimit).findFirst().orElse(null);
+        return explained.stream().map(violation -> finding(violation).with("workload", verdicts.get("workload"))
+                .with("slowest", violation == slowest)).toList();
+    }
+
+    private Finding finding(Violation violation) {
+        List<Op> proof = new ArrayList<>(violation.operations());
+        if (Set.of("unseen", "lost-write").contains(violation.anomaly()) && proof.getFirst().isOk()) {
+            MissedPoll.find(proof.getFirst(), run).ifPresent(proof::add);
+        }
+        Optional<Op> failed = proof.stream().reduce((_, last) -> last).filter(op -> op.error() != null);
+        Finding.Kind kind = failed.filter(run::wasStuck).isPresent() ? Finding.Kind.HANG : Finding.Kind.VIOLATION;
+        return Finding.of(violation.anomaly(), kind, Finding.Severity.ERROR).with("violation", violation)
+                .with("failed", failed.orElse(null))
+                .at(proof.stream().map(run::nodeOf).filter(Objects::nonNull).distinct().toList(),
+                        proof.stream().mapToLong(Op::time).max())
+                .provenBy(proof.stream().map(Op::index).toList(), violation.messages());
+    }
+
+    /**
+     * Renders one of the {@link #findings}.
+     *
+     * @param getsTrace whether a trace will show its operations
+     */
+    public Explanation explain(Finding finding, boolean getsTrace) {
+        Violation violation = finding.fact("violation", Violation.class).orElseThrow();
+        Anomaly anomaly = Anomaly.named(violation.anomaly());
+        Explanation proof = new Explanation(finding, anomaly.noun(),
+                violation.proof().lines(run.clients(getsTrace && run.isKnown)), anomaly.hint());
+        return UnsupportedOpNote.in(run.isKnown ? withFacts(proof, violation) : proof, violation, run.history)
+                .and(violation.others().lines());
+    }
+
+    private Explanation withFacts(Explanation proof, Violation violation) {
+        Finding finding = proof.finding();
+        List<String> facts = new ArrayList<>(Traffic.behind(violation, run));
+        finding.fact("failed", Op.class).flatMap(this::whyNoReply).ifPresent(facts::add);
+        if (!finding.has("failed") && !finding.operations().isEmpty()) {
+            boolean needsOthers = finding.nodes().size() > 1 || violation.operations().getLast().isFinal()
+                    || Anomaly.named(finding.code()).showsAtEnd();
+            run.silence().filter(_ -> needsOthers).ifPresent(facts::add);
+            run.leftOver().filter(_ -> !violation.anomaly().equals("left-over"))
+                    .ifPresent(value -> facts.add(value.proof().lines(run.clients(false)).getFirst()));
+        }
+        Explanation explained = proof.and(facts);
+        if (finding.has("slowest") && finding.has("workload")) {
+            return ValueRoute.ofSlowest(explained, finding.fact("workload", Verdict.class).orElseThrow(), run);
+        }
+        return violation.anomaly().equals("lost") ? ValueRoute.ofLost(explained, violation, run) : explained;
+    }
+
+    /** What the journal shows about a request that has timed out, beyond its steps. */
+    private Optional<String> whyNoReply(Op end) {
+        if (!Run.timedOut(end)) {
+            return Optional.empty();
+        }
+        String node = run.nodeOf(end);
+        return run.deafness(end).map("Maelstrom had stopped reading the node's output by then, because %s."::formatted)
+                .or(() -> run.droppedReply(end).map(age -> "The helper dropped the reply, because the request was "
+                        + Times.seconds(age.toNanos()) + " old."))
+                .or(() -> strayReply(run.exchange(end)))
+                .or(() -> run.hungSince(end).stream().mapToObj(nanos -> node + " last replied to a client at "
+                        + Times.seconds(nanos) + ".").findFirst());
+    }
+
+    private static Optional<String> strayReply(List<Event.Send> exchange) {
+        return exchange.stream().skip(1).findFirst().map(reply -> "%s sent its client %s, but in_reply_to must be %s."
+                .formatted(reply.src(), Phrases.plain(reply.body()),
+                        Json.tree(exchange.getFirst().body()).path("msg_id")));
+    }
+
+    /** Adds the steps that led to a finding of any kind. */
+    public Explanation trace(Explanation explanation) {
+        Finding finding = explanation.finding();
+        Tracer tracer = new Tracer(run, finding);
+        Explanation traced = explanation.with(tracer.trace());
+        List<Object> readAndDue = finding.fact("violation", Violation.class).map(Violation::values).orElse(List.of());
+        boolean isStale = finding.code().equals("wrong-total")
+                && readAndDue.getLast().equals((Long) readAndDue.getFirst() + tracer.staleShortfall());
+        return !isStale ? traced : traced.with(finding.with(STALE_READ, true))
+                .and(List.of("The store answered with stale data, which accounts for the difference."));
+    }
+
+    /** In a shrunk run, a kind of request may never succeed only because it was tried once. */
+    private int rank(Violation violation) {
+        if (violation.operations().stream().limit(1).anyMatch(op -> run.hungSince(op).isPresent())) {
+            return 0;
+        }
+        boolean isWeak = violation.anomaly().equals("never-succeeded")
+                && run.history.invocations().filter(op -> violation.values().contains(op.f())).count() < FEW_ATTEMPTS;
+        return isWeak ? 2 : 1;
+    }
+
+    private static boolean isLatencyLimit(Violation violation) {
+        return violation.anomaly().equals(Judge.LIMITS) && !violation.values().contains(Judge.MSGS_PER_OP);
+    }
+
+    /** An operation that failed every time is told once, also where a checker misses its result. */
+    private static boolean isToldBy(Set<Op> neverSucceeded, Violation violation) {
+        return !violation.anomaly().equals("never-succeeded") && !violation.operations().isEmpty()
+                && neverSucceeded.containsAll(violation.operations());
+    }
+
+    /** All faults of a run with their times, one line each, such as {@code partition: n2 | n0 n1, 0 to 9.94 s}. */
+    public List<String> faults() {
+        return run.faults.lines(run.nodes());
+    }
+
+    /** The bytes that nodes and services sent each other, for each operation of a client. */
+    public double bytesPerOperation() {
+        return (double) run.bytesBetweenServers / Math.max(1, run.history.invocations().count());
+    }
+
+    /** Says what most messages were, if there were far too many for each operation. */
+    public Optional<String> excess(double messagesPerOperation) {
+        return Traffic.excess(messagesPerOperation, run::replay);
+    }
+}

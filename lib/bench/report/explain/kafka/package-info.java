@@ -1,2 +1,0 @@
-/** Explains failures of Kafka-style logs. */
-package bench.report.explain.kafka;

@@ -1,2 +1,0 @@
-/** Explains failures of linearizable registers. */
-package bench.report.explain.register;

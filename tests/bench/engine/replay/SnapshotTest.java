@@ -1,0 +1,71 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import module java.base;
+import bench.engine.replay.Snapshot;
+import bench.engine.replay.SnapshotReader;
+import org.junit.jupiter.api.Test;
+
+/** How the fields of a script are copied and compared. */
+class SnapshotTest {
+
+    private static final class State {
+        private Object value;
+    }
+
+    private static final class Touchy extends AbstractList<Object> {
+        private Object next = this;
+
+        @Override
+        public Object get(int index) {
+            throw new AssertionError("the script's own code ran");
+        }
+
+        @Override
+        public int size() {
+            return (int) get(0);
+        }
+    }
+
+    private record Vote(int term, String node) { }
+
+    private static Snapshot of(Object value) {
+        State state = new State();
+        state.value = value;
+        return SnapshotReader.fieldsOf(state, List.of()).parts().get("value");
+    }
+
+    private static String change(Object before, Object after) {
+        return of(after).changesSince(of(before), "x").collect(Collectors.joining("; "));
+    }
+
+    @Test
+    void aChangeNamesOnlyWhatDiffers() {
+        assertEquals("x.node: \"n1\" → \"n2\"", change(new Vote(1, "n1"), new Vote(1, "n2")));
+        assertEquals("x: −1 +7", change(Set.of(1, 2), Set.of(2, 7)));
+        assertEquals("x[\"a\"]: +5", change(Map.of("a", List.of(5)), Map.of("a", List.of(5, 5))));
+        assertEquals("x[3]: none → null", change(Map.of(), Collections.singletonMap(3, null)));
+        assertEquals("x: reordered to [2,1]", change(new int[] {1, 2}, new int[] {2, 1}));
+        assertEquals("", change(new AtomicLong(4), new AtomicLong(4)));
+    }
+
+    @Test
+    void largeCyclicAndUnprintableValuesAreCutShort() {
+        assertEquals("(1,000,000 items)", of(Collections.nCopies(1_000_000, 1)).text());
+        assertEquals("{next:…}", of(new Touchy()).text());
+        assertEquals("x: null → \"\\u001b[2J\\u000a\"", change(null, "\033[2J\n"));
+        List<Integer> list = new ArrayList<>(List.of(1));
+        List<Integer> outdated = list.subList(0, 1);
+        list.clear();
+        assertEquals("(unreadable)", of(outdated).text());
+    }
+
+    @Test
+    void whatHandlersHaveCapturedCountsOnce() {
+        Set<Integer> seen = new TreeSet<>(Set.of(7));
+        Vote vote = new Vote(2, "n0");
+        Runnable clear = seen::clear;
+        List<Runnable> handlers = List.of(clear::run, () -> seen.add(vote.term()));
+        assertEquals("{value:null,TreeSet:[7],term:2,node:\"n0\"}",
+                SnapshotReader.fieldsOf(new State(), handlers).text());
+    }
+}

@@ -1,0 +1,145 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.base.term.TerminalStream;
+import bench.check.Status;
+import bench.cli.print.FindingPrinter;
+import bench.history.Event;
+import bench.history.History;
+import bench.history.Journal;
+import bench.history.Op;
+import bench.history.format.Edn;
+import bench.net.Message;
+import bench.report.explain.Explanation;
+import bench.report.explain.ExplanationFile;
+import bench.report.explain.Explanations;
+import bench.report.explain.RunExplainer;
+import bench.report.explain.Traffic;
+import bench.report.explain.trace.Trace;
+import bench.report.explain.trace.TraceTable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What holds for the trace of every buggy node in tests/broken. */
+class TraceTest {
+
+    /** A terminal of 100 by 30, without the rows for the keys of a watch session. */
+    private static final int COLUMNS = 100;
+    private static final int ROWS = 25;
+
+    /** A journal can have millions of events. */
+    private static final int MAX_REPLAYS = 4;
+
+    static List<Specimen> broken() {
+        return Specimen.in("broken");
+    }
+
+    private static Explanation explain(Specimen.Conviction run, Consumer<Journal> events) {
+        return new Explainer(run.run().outcome().history(), events).leading(run.run().verdicts());
+    }
+
+    private static Explanation explain(String script) {
+        Specimen.Conviction run = broken().stream().filter(each -> each.name().equals(script)).findFirst()
+                .orElseThrow().conviction();
+        return explain(run, run::replay);
+    }
+
+    @ParameterizedTest
+    @MethodSource("broken")
+    void theStepsAreInTheJournalIncludeTheProofAndFitTheScreen(Specimen broken) {
+        Specimen.Conviction first = broken.conviction();
+        for (Specimen.Conviction run : List.of(first, broken.run(first.options().seed() + 1))) {
+            if (run.run().ending() == Status.INVALID) {
+                AtomicInteger replays = new AtomicInteger();
+                Explanation explanation = explain(run, journal -> {
+                    replays.incrementAndGet();
+                    run.replay(journal);
+                });
+                assertInJournal(explanation.trace(), run.events());
+                explanation.finding().operations().forEach(index -> assertIncluded(index, explanation.trace(), run));
+                assertFits(explanation);
+                assertTrue(replays.get() <= MAX_REPLAYS, replays + " replays");
+                Object stored = Edn.read(Edn.write(ExplanationFile.toMaps(List.of(explanation))));
+                assertEquals(explanation.trace(), ExplanationFile.ofMaps(stored).trace());
+            }
+        }
+    }
+
+    private static void assertInJournal(Trace trace, List<Specimen.Timed> events) {
+        assertFalse(trace.steps().isEmpty());
+        Map<Long, Event.Send> sent = events.stream().map(Specimen.Timed::event).filter(Event.Send.class::isInstance)
+                .map(Event.Send.class::cast).collect(Collectors.toMap(Event.Send::id, send -> send));
+        long previous = -1;
+        for (Trace.Step step : trace.steps()) {
+            assertTrue(step.position() > previous, step::toString);
+            previous = step.position();
+            Specimen.Timed timed = events.get((int) previous);
+            assertEquals(timed.nanos(), step.nanos());
+            Event.Send message = switch (timed.event()) {
+                case Event.Send send -> send;
+                case Event.Recv recv -> sent.get(recv.id());
+                case Event.Lost lost -> sent.get(lost.id());
+                default -> null;
+            };
+            if (message != null) {
+                assertEquals(message.id(), step.messages().getFirst());
+                assertTrue(step.text().contains(Traffic.typeOf(message.body())), step::toString);
+                assertTrue(Message.isClient(message.src()) || step.actors().startsWith(message.src()), step::toString);
+                assertEquals(timed.event() instanceof Event.Recv,
+                        !step.outcome().matches("(dropped|lost|never arrived).*"), step::toString);
+            }
+        }
+    }
+
+    /** Some step has a request that the operation's client sent while the operation was under way. */
+    private static void assertIncluded(int index, Trace trace, Specimen.Conviction run) {
+        History history = run.run().outcome().history();
+        Op begin = history.invocationOf(history.ops().get(index));
+        List<Event> events = run.events().stream().map(Specimen.Timed::event)
+                .dropWhile(event -> !(event instanceof Event.Operation each && each.op().equals(begin))).toList();
+        String client = ((Event.Operation) events.getFirst()).client();
+        assertTrue(events.stream().skip(1)
+                .takeWhile(event -> !(event instanceof Event.Operation end && end.client().equals(client)))
+                .anyMatch(event -> event instanceof Event.Send send && send.src().equals(client)
+                        && trace.messages().contains(send.id())), begin::toString);
+    }
+
+    private static void assertFits(Explanation explanation) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        new FindingPrinter(TerminalStream.of(out, false, Map.of())).print(new Explanations(List.of(explanation)));
+        String screen = out.toString(StandardCharsets.UTF_8).strip();
+        assertTrue(screen.lines().mapToInt(line -> Math.max(1, Math.ceilDiv(line.length(), COLUMNS))).sum() <= ROWS,
+                screen);
+        for (int columns : List.of(80, COLUMNS)) {
+            List<String> table = new TraceTable(explanation.trace(), columns).within(10);
+            assertTrue(table.size() <= 10 && table.stream().allMatch(row -> row.length() <= columns), table::toString);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            broadcast_sent_once             | (dropped by the partition)
+            broadcast_without_memory        | kill n
+            counter_read_stale              | (stale: the newest is
+            counter_that_does_not_try_again | ⇒ error 22
+            ids_after_a_restart             | restarts
+            ids_read_then_written           | (overwrites
+            kafka_refused_and_kept          | error 11
+            kafka_unseen                    | poll offsets=
+            txn_aborted_and_kept            | error 30
+            txn_last_to_arrive              | T1: writes
+            """)
+    void theScreenHasTheDecisiveStep(String script, String step) {
+        String screen = String.join("\n", new TraceTable(explain(script).trace(), 200).within(20));
+        assertTrue(screen.contains(step), screen);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"counter_read_stale,true", "counter_that_does_not_try_again,false"})
+    void aStaleReadIsBlamedOnlyIfItAccountsForTheError(String script, boolean isStale) {
+        assertEquals(isStale, explain(script).finding().has(RunExplainer.STALE_READ));
+    }
+}
