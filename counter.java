@@ -9,87 +9,60 @@
 //     maelstrom test -w g-counter --bin counter.java --node-count 3 --rate 100 --time-limit 20 --nemesis partition
 //
 // What it does. The store has a G-counter: a key for each node, with the sum of what its clients have added. Nodes
-// never compete for a key, and a read adds up all keys. A node has one write under way at a time, and all requests that
-// arrive meanwhile share the next one (group commit).
+// never compete for a key, and a read adds up all keys. A node keeps nothing itself, so a kill loses nothing.
 //
-// Why adds are exact. A node stores its sum, not the add, so a write is idempotent and can be retried. Each write is a
-// compare-and-set that raises a version, so a late duplicate never replaces a newer state. A restarted node is a new
-// incarnation: it begins a new sum, and keeps the old ones beside it.
+// Why reads are fresh. Once a node has changed something, this store shows it nothing older. So a read first writes a
+// random number, as a barrier. On other stores, ask for a linearizable read.
 //
-// Why reads are fresh. Once a node has changed something, this store shows it nothing older. So a read first commits a
-// new version, as a barrier. On other stores, ask for a linearizable read.
+// Why adds are exact. An add is a compare-and-set, which is tried again if the store refuses it. But the refusal may be
+// that of a duplicate. So a node makes one add at a time, and stores its id beside the sum, where a retry finds it.
 //
-// What it costs. 2 server messages for an add, and 2 per node for a read.
+// What it costs. 4 server messages for an add. 2 for a read, and 2 more per node.
 //
-// What is left out. If the store does not answer, the client gets an error, and the add may still count.
+// What is left out. If the store does not answer, the client gets an error, and the add may still count. A node's adds
+// wait for each other; a group commit would let them share a write.
 //
-// Try this. Replace `stored.version() + 1` with `0`. The barrier then changes nothing, and some totals are old.
+// Try this. Replace `"barrier", node.random().nextLong()` with `"barrier", 0`. That is no change, and totals are old.
 
 record Add(long delta) {}
 record AddOk() {}
 record Read() {}
 record ReadOk(long value) {}
 
-/** The value of a node's key: a sum for each of its incarnations. */
-record Share(Map<String, Long> sums, long version) {
-    static final Share NONE = new Share(Map.of(), 0);
+/** The value of a node's key. */
+record Share(long sum, long lastAddId) {
+    static final Share NONE = new Share(0, 0);
 
-    long total() {
-        return sums.values().stream().mapToLong(sum -> sum).sum();
+    Share plus(long delta, long addId) {
+        return addId == lastAddId ? this : new Share(sum + delta, addId);
     }
 }
 
-String incarnation;
-long sum; // of this incarnation's adds
-Share stored = Share.NONE; // what this node last saw in its key
-long requested; // how many requests have asked for a commit
-long committed; // how many of them have got it
-boolean isWriting;
+boolean isAdding;
 
 void main() {
     Maelstrom.serve(node -> {
-        Maelstrom.Kv store = node.seqKv();
-        incarnation = Long.toUnsignedString(node.random().nextLong(), 36);
-        node.on(Add.class, request -> {
-            sum += request.delta();
-            commit(node);
-            return new AddOk();
-        });
-        node.on(Read.class, _ -> {
-            commit(node);
-            long own = stored.total();
-            List<Share> others = node.together(node.peers(), peer -> store.readOr(peer, Share.NONE));
-            return new ReadOk(own + others.stream().mapToLong(Share::total).sum());
-        });
+        node.on(Add.class, request -> add(node, request.delta()));
+        node.on(Read.class, _ -> read(node));
     });
 }
 
-/** Returns once a write that began after this call has succeeded, whichever request made it. */
-void commit(Maelstrom.Node node) {
-    long ticket = ++requested;
-    if (!node.waitUntil(() -> committed >= ticket || !isWriting, Maelstrom.RPC_TIMEOUT_MILLIS)) {
-        throw new Maelstrom.RpcError(Maelstrom.Code.TIMEOUT, "the store is slow");
+AddOk add(Maelstrom.Node node, long delta) {
+    if (!node.waitUntil(() -> !isAdding, Maelstrom.REPLY_LIMIT_MILLIS)) {
+        throw new Maelstrom.RpcError(Maelstrom.Code.TIMEOUT, "earlier adds still wait for the store");
     }
-    while (committed < ticket) {
-        isWriting = true;
-        try {
-            tryWrite(node.seqKv(), node.id());
-        } finally {
-            isWriting = false;
-        }
+    isAdding = true;
+    try {
+        long addId = node.random().nextLong();
+        node.seqKv().update(node.id(), Share.NONE, share -> share.plus(delta, addId));
+        return new AddOk();
+    } finally {
+        isAdding = false;
     }
 }
 
-void tryWrite(Maelstrom.Kv store, String key) {
-    long group = requested;
-    Map<String, Long> sums = new HashMap<>(stored.sums());
-    sums.put(incarnation, sum);
-    Share next = new Share(sums, stored.version() + 1);
-    try {
-        store.casOrCreate(key, stored, next);
-        stored = next;
-        committed = group;
-    } catch (Maelstrom.RpcError _) { // after a restart, or a lost or duplicated message
-        stored = store.readOr(key, Share.NONE);
-    }
+ReadOk read(Maelstrom.Node node) {
+    node.seqKv().write("barrier", node.random().nextLong());
+    List<Share> shares = node.together(node.nodes(), key -> node.seqKv().readOr(key, Share.NONE));
+    return new ReadOk(shares.stream().mapToLong(Share::sum).sum());
 }

@@ -21,12 +21,13 @@
 // Why it is correct. One node decides the order, and each follower has a prefix of its log. So a reader may be late,
 // but skips nothing. A forwarded send has an idempotency key, so a retry gets the first offset again.
 //
-// What it costs. 0.5 server messages per operation. Replies are bounded, however long the log is. Without faults, a
-// follower shows a message up to 100 ms and three hops late, even to the client that sent it. Nothing is deleted.
+// What it costs. About 0.5 server messages per operation for the command above. Replies are bounded, however long the
+// log is. Without faults, a follower shows a message up to 100 ms and three hops late, even to the client that sent it.
+// Nothing is deleted.
 //
 // What is left out. Replication is asynchronous, and there is no failover. While the leader is unreachable, only polls
 // succeed, and a failed send may still count. A killed leader forgets everything and reuses offsets.
-// lib/examples/stored_logs.java survives the kill of any node, with many more messages.
+// lib/examples/stored_logs.java uses lin-kv, as fly.io suggests, and survives any kill, with many more messages.
 //
 // Try this. Replace `fetched.from() == log.size()` with `true`, and add --latency 100. Messages appear twice.
 

@@ -18,11 +18,13 @@ import com.fasterxml.jackson.annotation.JsonFormat; // Jackson 3 has kept the ol
 // Replicas converge by anti-entropy with deltas, as in Scuttlebutt. Every 500 ms, a node sends its peers a digest: a
 // version vector with the newest timestamp that it has from each origin. A peer answers with all newer writes.
 //
-// Why it is correct. Read committed means that no transaction sees what an unfinished or failed one has written. Here,
-// each runs without a break. A delta has all that its receiver lacks, and is applied in one step, so transactions stay
-// atomic. All nodes choose the same winners. A restarted node is a new incarnation, whose empty digest gets everything.
+// Why it is correct. Read committed forbids reading the writes of a failed transaction (G1a) or an unfinished one
+// (G1b). Here none fails, each runs without a break, and a delta, which has all that its receiver lacks, is applied in
+// one step. It also forbids cycles of overwrites (G0) or of overwrites and reads (G1c). Here both follow the order of
+// the timestamps. A restarted node is a new incarnation, whose empty digest gets everything.
 //
-// What it costs. Under 0.01 server messages per operation. A delta has at most one write per origin and changed key.
+// What it costs. On n nodes, 2n(n-1) digests a second, and at most as many deltas, whatever the load. For the command
+// above, that is under 0.01 server messages per operation. A delta has at most one write per origin and changed key.
 //
 // What is left out. If two nodes change a register at the same time, one change is lost. A killed node loses what no
 // other has. Until it has caught up, its clock is behind, so its writes may lose to older ones.

@@ -39,6 +39,7 @@ import tools.jackson.databind.node.TreeBuildingGenerator;
  */
 public final class Maelstrom {
     public static final long RPC_TIMEOUT_MILLIS = 2_000;
+    public static final long REPLY_LIMIT_MILLIS = 3_300; // most clients wait 5 s; the rest is for the network
     private Maelstrom() {}
 
     /** Runs a node until its input ends, then exits. The set-up runs once Maelstrom has told the node who it is. */
@@ -50,39 +51,120 @@ public final class Maelstrom {
 
     public static void serve(Consumer<Node> setup) { serve((Setup) setup::accept); }
 
-    /** One node of the cluster. Only its set-up, handlers and timers may call its methods. */
-    public static final class Node implements MaelstromNames { // only released names: see the end of this file
-        private final Host host;
-        private String id;
-        private List<String> nodes;
-        private boolean isReady; // the set-up has succeeded
-        private final Map<String, HandlerFrom<JsonNode>> handlers = new HashMap<>(); // by type of message
-        private final Map<String, String> places = new HashMap<>(); // of the handlers in the script, by the same type
-        private final Set<String> mistakes = ConcurrentHashMap.newKeySet(); // logged already, by any thread
-        private final Map<Long, CompletableFuture<JsonNode>> answers = new HashMap<>(); // by msg_id of our requests
-        private long lastMsgId;
-        private record Timer(long dueNanos, long number, Action action) {}
-        private final SortedSet<Timer> timers = // the earliest first
-                new TreeSet<>(Comparator.comparingLong(Timer::dueNanos).thenComparingLong(Timer::number));
-        private long lastTimer;
-        private boolean isTimersTurn;
-        private final Map<CompletableFuture<?>, BooleanSupplier> conditions = new LinkedHashMap<>(); // of waitUntil()
-        private volatile Thread awake; // all other threads of this node wait
+    /** An error as an answer. A handler throws it to send one, and {@link Node#rpc} throws it when one comes. */
+    public static class RpcError extends RuntimeException {
+        private final int number;
 
-        private Node(Host host, Setup setup) {
-            this.host = host;
-            host.inspect(handlers.values());
-            // A restarted node must not use an id again: a late answer would match it. This clock goes on meanwhile.
-            this.lastMsgId = host.nanoTime() / 1_000;
-            on(Init.class, init -> {
-                id = init.nodeId();
-                nodes = List.copyOf(init.nodeIds());
-                setup.begin(this);
-                isReady = true;
-                return new InitOk();
-            });
+        public RpcError(Code code, String text) { this(code.number, text); }
+
+        /** Numbers of your own begin at 1000. */
+        public RpcError(int number, String text) {
+            super(text);
+            this.number = number;
         }
 
+        public int number() { return number; }
+        public Code code() {
+            return Stream.of(Code.values()).filter(code -> code.number == number).findFirst().orElse(Code.UNKNOWN);
+        }
+
+        /** Whether this code says that the operation has not happened, and will not. */
+        public boolean definite() { return !Set.of(Code.TIMEOUT, Code.CRASH, Code.UNKNOWN).contains(code()); }
+
+        @Override public String toString() { return "RpcError: " + getMessage(); }
+    }
+
+    public enum Code {
+        TIMEOUT(0), NODE_NOT_FOUND(1), NOT_SUPPORTED(10), TEMPORARILY_UNAVAILABLE(11), MALFORMED_REQUEST(12),
+        CRASH(13), ABORT(14), KEY_DOES_NOT_EXIST(20), KEY_ALREADY_EXISTS(21), PRECONDITION_FAILED(22),
+        TXN_CONFLICT(30), UNKNOWN(-1); // the last one stands for any other number
+
+        @Deprecated public static final Code OTHER = UNKNOWN; // its earlier name
+
+        private final int number;
+        Code(int number) { this.number = number; }
+    }
+
+    /** A store of Maelstrom. Keys and values are any JSON, so records, too. Each call is a {@link Node#rpc}. */
+    public interface Kv {
+        Node node();
+        String service();
+
+        /** Throws {@link Code#KEY_DOES_NOT_EXIST} if nobody has written the key. */
+        default <T> T read(Object key, Class<T> type) {
+            node().checkStatic(type);
+            return decode(ask(new Read(key)).path("value"), type, IllegalStateException::new);
+        }
+
+        /** A new list of the key's elements, as in {@code readList("log", Long.class)}; empty if it has no value. */
+        default <T> List<T> readList(Object key, Class<T> elementType) {
+            return readOr(key, JSON.createArrayNode()).valueStream()
+                    .map(element -> decode(element, elementType, IllegalStateException::new))
+                    .collect(Collectors.toCollection(ArrayList::new));
+        }
+
+        /**
+         * The value of a key, read as the class of {@code otherwise}; or that itself if nobody has written the key. The
+         * class does not tell the types in a list or map, so put these into a record, or use {@link #readList}.
+         */
+        default <T> T readOr(Object key, T otherwise) {
+            JsonNode answer = ask(new Read(key), Code.KEY_DOES_NOT_EXIST);
+            return answer == null ? otherwise : decodeLike(otherwise, answer.path("value"));
+        }
+
+        default void write(Object key, Object value) { ask(new Write(key, value)); }
+
+        /** Compare-and-set: changes a value if it is still {@code from}, else {@link Code#PRECONDITION_FAILED}. */
+        default void cas(Object key, Object from, Object to) { ask(new Cas(key, from, to, false)); }
+
+        /** The same, but also sets a key that nobody has written. (lww-kv refuses that.) */
+        default void casOrCreate(Object key, Object from, Object to) { ask(new Cas(key, from, to, true)); }
+
+        /**
+         * Changes a value by {@link #casOrCreate}, tries again if another change was faster, and returns the new value.
+         * If nobody has written the key, the change starts from {@code initial}, which it should not alter.
+         *
+         * <p>The change can happen twice: if you try again after a {@link Code#TIMEOUT}, or if the network doubles a
+         * request and the store's refusal of the second one arrives first. So twice must be the same as once, as when
+         * you put a value into a set. Keep that set in a record, which tells the type of its elements.
+         */
+        default <T> T update(Object key, T initial, UnaryOperator<T> change) {
+            while (true) {
+                JsonNode answer = ask(new Read(key), Code.KEY_DOES_NOT_EXIST);
+                JsonNode from = answer == null ? tree(initial) : answer.path("value");
+                // A copy: decode() returns a JsonNode as it is, a change may alter it, and cas needs the old value.
+                T to = change.apply(answer == null ? initial : decodeLike(initial, from.deepCopy()));
+                if (ask(new Cas(key, from, to, true), Code.PRECONDITION_FAILED) != null) {
+                    return to;
+                }
+            }
+        }
+
+        /** The answer to a request, or null if the store refuses it with one of these codes. */
+        private JsonNode ask(Object request, Code... refusals) {
+            try {
+                return node().rpc(service(), request, JsonNode.class);
+            } catch (RpcError e) {
+                if (List.of(refusals).contains(e.code())) {
+                    return null;
+                }
+                throw e;
+            }
+        }
+
+        @SuppressWarnings("unchecked")
+        private <T> T decodeLike(T example, JsonNode json) {
+            if (example == null || (example instanceof Collection<?> || example instanceof Map<?, ?>)
+                    && json.valueStream().anyMatch(element -> element.isNumber() || element.isObject())) {
+                node().logMistake(Node.here(), "null, or a bare collection, does not tell the stored types. Use "
+                        + "readList, or a default such as 0L or a record: record Seen(Set<Long> values) {}");
+            }
+            return decode(json, (Class<T>) example.getClass(), IllegalStateException::new);
+        }
+    }
+
+    /** One node of the cluster. Only its set-up, handlers and timers may call its methods. */
+    public static final class Node implements MaelstromNames { // only released names: see the end of this file
         /** This node's name, such as {@code n0}. */
         public String id() { return id; }
 
@@ -95,7 +177,8 @@ public final class Maelstrom {
         /**
          * Answers each message of this type with what the handler returns: a record, or null for no answer. To answer
          * with an error, the handler throws a new {@link RpcError}. Any other exception, checked or not, is logged, and
-         * answered with {@link Code#CRASH}; so is an RpcError from {@link #rpc}.
+         * answered with {@link Code#CRASH}; so is an RpcError from {@link #rpc}. A client's request has 3.3 s. Then the
+         * client gets a {@link Code#TIMEOUT}, and the handler goes on, but its reply is dropped.
          */
         public <M> void on(Class<M> type, Handler<M> handler) { on(type, (message, _) -> handler.handle(message)); }
 
@@ -132,22 +215,12 @@ public final class Maelstrom {
         /** Sends a record. The network may lose, delay, double or reorder it. */
         public void send(String to, Object message) { sendBody(to, checkedBody(message)); }
 
-        /** An error that {@link #rpc} throws. A handler that does not catch it has crashed. */
-        private static final class RemoteRpcError extends RpcError {
-            private final long waitedMillis; // 0 if an answer came
-
-            private RemoteRpcError(int number, String text, long waitedMillis) {
-                super(number, text);
-                this.waitedMillis = waitedMillis;
-            }
-        }
-
         /** {@link #rpc(String, Object, Class, long)} with a time-out of 2 s. */
         public <R> R rpc(String to, Object record, Class<R> type) { return rpc(to, record, type, RPC_TIMEOUT_MILLIS); }
 
         /**
-         * Sends a record, waits for the reply, and reads it as this type: a record, or {@link JsonNode}. Keep the
-         * time-out below that of a waiting client: 5 s in most workloads, but as little as 1 s in lin-kv.
+         * Sends a record, waits for the reply, and reads it as this type: a record, or {@link JsonNode}. All waits
+         * for one client's request have 3.3 s together: see {@link #on}. A client of lin-kv may give up after 1 s.
          *
          * @throws RpcError if the reply is an error, or with {@link Code#TIMEOUT} if none comes in time: then the
          *                  request may have been carried out, or may yet be
@@ -169,6 +242,15 @@ public final class Maelstrom {
                 throw new RemoteRpcError(body.path("code").asInt(-1), body.path("text").asString(""), 0);
             }
             return decode(body, type, IllegalStateException::new); // a field is missing or wrong
+        }
+
+        /** An {@link #rpc} for a client, who gets the reply, the other node's error, or a time-out after 0.8 s. */
+        public <R> R forward(String to, Object request, Class<R> type) {
+            try {
+                return rpc(to, request, type, 800);
+            } catch (RemoteRpcError e) {
+                throw new RpcError(e.number(), e.getMessage());
+            }
         }
 
         /** Lets others run for this time, but at least for a millisecond. */
@@ -193,16 +275,6 @@ public final class Maelstrom {
                 conditions.remove(event);
             }
             return look(condition);
-        }
-
-        /** Asks the condition. Meanwhile no thread is awake, so checkThread() refuses one that sends or waits. */
-        private boolean look(BooleanSupplier condition) {
-            awake = null;
-            try {
-                return condition.getAsBoolean();
-            } finally {
-                awake = Thread.currentThread();
-            }
         }
 
         /**
@@ -264,7 +336,48 @@ public final class Maelstrom {
         /** Maelstrom's timestamp oracle: each number is larger than all before. */
         public long linTso() { return rpc("lin-tso", new Ts(), JsonNode.class).path("ts").asLong(); }
 
-        // ==== How it works: messages ====
+        // ==== How it works: messages. A script needs nothing from here on. ====
+
+        private final Host host;
+        private String id;
+        private List<String> nodes;
+        private boolean isReady; // the set-up has succeeded
+        private final Map<String, HandlerFrom<JsonNode>> handlers = new HashMap<>(); // by type of message
+        private final Map<String, String> places = new HashMap<>(); // of the handlers in the script, by the same type
+        private final Set<String> mistakes = ConcurrentHashMap.newKeySet(); // logged already, by any thread
+        private final Map<Long, CompletableFuture<JsonNode>> answers = new HashMap<>(); // by msg_id of our requests
+        private long lastMsgId;
+        private record Timer(long dueNanos, long number, Action action) {}
+        private final SortedSet<Timer> timers = // the earliest first
+                new TreeSet<>(Comparator.comparingLong(Timer::dueNanos).thenComparingLong(Timer::number));
+        private long lastTimer;
+        private boolean isTimersTurn;
+        private final Map<CompletableFuture<?>, BooleanSupplier> conditions = new LinkedHashMap<>(); // of waitUntil()
+        private volatile Thread awake; // all other threads of this node wait
+
+        private Node(Host host, Setup setup) {
+            this.host = host;
+            host.inspect(handlers.values());
+            // A restarted node must not use an id again: a late answer would match it. This clock goes on meanwhile.
+            lastMsgId = host.nanoTime() / 1_000;
+            on(Init.class, init -> {
+                id = init.nodeId();
+                nodes = List.copyOf(init.nodeIds());
+                setup.begin(this);
+                isReady = true;
+                return new InitOk();
+            });
+        }
+
+        /** An error that {@link #rpc} throws. A handler that does not catch it has crashed. */
+        private static final class RemoteRpcError extends RpcError {
+            private final long waitedMillis; // 0 if an answer came
+
+            private RemoteRpcError(int number, String text, long waitedMillis) {
+                super(number, text);
+                this.waitedMillis = waitedMillis;
+            }
+        }
 
         void receive(String line) {
             Message message;
@@ -294,25 +407,36 @@ public final class Maelstrom {
             answer(message, arrivedNanos);
         }
 
-        /**
-         * Calls the handler of a message, and sends its answer if somebody waits for one. Most clients give up
-         * after 5 s, and a reply to one that is gone makes Maelstrom stop listening to the node for good. So a reply
-         * leaves within 3.3 s; the rest is for the network.
-         */
+        /** A reply to a client that is gone makes Maelstrom stop listening to the node, so none may be late. */
         private void answer(Message request, long arrivedNanos) {
             if (isTooOld(request, arrivedNanos)) {
                 return;
             }
+            long limitNanos = arrivedNanos + TimeUnit.MILLISECONDS.toNanos(REPLY_LIMIT_MILLIS + 1);
+            Timer limit = new Timer(limitNanos, ++lastTimer, () -> {
+                boolean isOnTime = host.nanoTime() - limitNanos < 500_000_000; // unless the node was paused or busy
+                if (isOnTime && isClient(request.src) && !request.isInit() && !request.isOfLinKv()) {
+                    reply(request, body(new Error(Code.TIMEOUT.number, "the handler still waits after 3.3 s")));
+                }
+            });
+            timers.add(limit);
             ObjectNode reply = handle(request);
-            if (reply != null && request.body.hasNonNull("msg_id") && !isTooOld(request, arrivedNanos)) {
-                sendBody(request.src, reply.set("in_reply_to", request.body.get("msg_id")));
+            timers.remove(limit);
+            if (reply != null && !isTooOld(request, arrivedNanos)) {
+                reply(request, reply);
+            }
+        }
+
+        private void reply(Message request, ObjectNode body) {
+            if (request.body.hasNonNull("msg_id")) {
+                sendBody(request.src, body.set("in_reply_to", request.body.get("msg_id")));
             }
         }
 
         /** Whether a client has probably given up. If so, logs it. */
         private boolean isTooOld(Message request, long arrivedNanos) {
             long ageMillis = TimeUnit.NANOSECONDS.toMillis(host.nanoTime() - arrivedNanos);
-            boolean isTooOld = ageMillis > 3_300 && !request.isInit() && isClient(request.src);
+            boolean isTooOld = ageMillis > REPLY_LIMIT_MILLIS && !request.isInit() && isClient(request.src);
             if (isTooOld) {
                 log("[reply-dropped %s %d] No reply: %1$s has probably given up, it asked %2$d ms ago: %.200s"
                         .formatted(request.src, ageMillis, request.body));
@@ -339,10 +463,9 @@ public final class Maelstrom {
                     logFailure(request.body.toString(), e);
                 }
                 RpcError error = isAnswer ? (RpcError) e : new RpcError(Code.CRASH, e.toString());
-                String text = error.getMessage();
                 log("[error-reply %.20s %d] A message of %1$s ends with error %2$d: %.1000s".formatted(
-                        request.src, error.number, text));
-                return JSON.createObjectNode().put("type", "error").put("code", error.number).put("text", text);
+                        request.src, error.number, error.getMessage()));
+                return body(new Error(error.number, error.getMessage()));
             }
         }
 
@@ -407,6 +530,16 @@ public final class Maelstrom {
             Thread.startVirtualThread(this::loop); // thread 2
             woken.join();
             timers.remove(timeout);
+        }
+
+        /** Asks the condition. Meanwhile no thread is awake, so checkThread() refuses one that sends or waits. */
+        private boolean look(BooleanSupplier condition) {
+            awake = null;
+            try {
+                return condition.getAsBoolean();
+            } finally {
+                awake = Thread.currentThread();
+            }
         }
 
         private Timer plan(long millis, Action action) {
@@ -528,122 +661,9 @@ public final class Maelstrom {
         }
     }
 
-    private record Read(Object key) {}
-    private record Write(Object key, Object value) {}
-    private record Cas(Object key, Object from, Object to, boolean createIfNotExists) {}
-    private record Ts() {}
-
-    /** A store of Maelstrom. Keys and values are any JSON, so records, too. Each call is a {@link Node#rpc}. */
-    public interface Kv {
-        Node node();
-        String service();
-
-        /** The answer to a request, or null if the store refuses it with one of these codes. */
-        private JsonNode ask(Object request, Code... refusals) {
-            try {
-                return node().rpc(service(), request, JsonNode.class);
-            } catch (RpcError e) {
-                if (List.of(refusals).contains(e.code())) {
-                    return null;
-                }
-                throw e;
-            }
-        }
-
-        /** Throws {@link Code#KEY_DOES_NOT_EXIST} if nobody has written the key. */
-        default <T> T read(Object key, Class<T> type) {
-            node().checkStatic(type);
-            return decode(ask(new Read(key)).path("value"), type, IllegalStateException::new);
-        }
-
-        /** A new list of the key's elements, as in {@code readList("log", Long.class)}; empty if it has no value. */
-        default <T> List<T> readList(Object key, Class<T> elementType) {
-            return readOr(key, JSON.createArrayNode()).valueStream()
-                    .map(element -> decode(element, elementType, IllegalStateException::new))
-                    .collect(Collectors.toCollection(ArrayList::new));
-        }
-
-        /** Reads JSON as the class of the example. */
-        @SuppressWarnings("unchecked")
-        private <T> T decodeLike(T example, JsonNode json) {
-            return decode(json, (Class<T>) example.getClass(), IllegalStateException::new);
-        }
-
-        /**
-         * The value of a key, read as the class of {@code otherwise}; or that itself if nobody has written the key. The
-         * class does not tell the types in a list or map, so put these into a record, or use {@link #readList}.
-         */
-        default <T> T readOr(Object key, T otherwise) {
-            JsonNode answer = ask(new Read(key), Code.KEY_DOES_NOT_EXIST);
-            return answer == null ? otherwise : decodeLike(otherwise, answer.path("value"));
-        }
-
-        default void write(Object key, Object value) { ask(new Write(key, value)); }
-
-        /** Compare-and-set: changes a value if it is still {@code from}, else {@link Code#PRECONDITION_FAILED}. */
-        default void cas(Object key, Object from, Object to) { ask(new Cas(key, from, to, false)); }
-
-        /** The same, but also sets a key that nobody has written. (lww-kv refuses that.) */
-        default void casOrCreate(Object key, Object from, Object to) { ask(new Cas(key, from, to, true)); }
-
-        /**
-         * Changes a value by {@link #casOrCreate}, tries again if another change was faster, and returns the new value.
-         * If nobody has written the key, the change starts from {@code initial}, which it should not alter.
-         *
-         * <p>The change can happen twice: if you try again after a {@link Code#TIMEOUT}, or if the network doubles a
-         * request and the store's refusal of the second one arrives first. So twice must be the same as once, as when
-         * you put a value into a set.
-         */
-        default <T> T update(Object key, T initial, UnaryOperator<T> change) {
-            while (true) {
-                JsonNode answer = ask(new Read(key), Code.KEY_DOES_NOT_EXIST);
-                JsonNode from = answer == null ? tree(initial) : answer.path("value");
-                // A copy: decode() returns a JsonNode as it is, a change may alter it, and cas needs the old value.
-                T to = change.apply(answer == null ? initial : decodeLike(initial, from.deepCopy()));
-                if (ask(new Cas(key, from, to, true), Code.PRECONDITION_FAILED) != null) {
-                    return to;
-                }
-            }
-        }
-    }
-
     /** A node's {@link Kv} for one service. Its superclass is only a released name: see the end of this file. */
     public static final class KvClient extends MaelstromKv {
         public KvClient(Node node, String service) { super(node, service); }
-    }
-
-    /** An error as an answer. A handler throws it to send one, and {@link Node#rpc} throws it when one comes. */
-    public static class RpcError extends RuntimeException {
-        private final int number;
-
-        public RpcError(Code code, String text) { this(code.number, text); }
-
-        /** Numbers of your own begin at 1000. */
-        public RpcError(int number, String text) {
-            super(text);
-            this.number = number;
-        }
-
-        public int number() { return number; }
-        public Code code() {
-            return Stream.of(Code.values()).filter(code -> code.number == number).findFirst().orElse(Code.UNKNOWN);
-        }
-
-        /** Whether this code says that the operation has not happened, and will not. */
-        public boolean definite() { return !Set.of(Code.TIMEOUT, Code.CRASH, Code.UNKNOWN).contains(code()); }
-
-        @Override public String toString() { return "RpcError: " + getMessage(); }
-    }
-
-    public enum Code {
-        TIMEOUT(0), NODE_NOT_FOUND(1), NOT_SUPPORTED(10), TEMPORARILY_UNAVAILABLE(11), MALFORMED_REQUEST(12),
-        CRASH(13), ABORT(14), KEY_DOES_NOT_EXIST(20), KEY_ALREADY_EXISTS(21), PRECONDITION_FAILED(22),
-        TXN_CONFLICT(30), UNKNOWN(-1); // the last one stands for any other number
-
-        @Deprecated public static final Code OTHER = UNKNOWN; // its earlier name
-
-        private final int number;
-        Code(int number) { this.number = number; }
     }
 
     // ==== Messages as JSON ====
@@ -654,9 +674,15 @@ public final class Maelstrom {
     private record Message(String src, String dest, JsonNode body) {
         private String type() { return body.path("type").asString(""); }
         private boolean isInit() { return type().equals("init"); }
+        private boolean isOfLinKv() { return body.has("key") && type().matches("read|write|cas"); } // waits only 1 s
     }
     private record Init(String nodeId, List<String> nodeIds) {}
     private record InitOk() {}
+    private record Error(int code, String text) {}
+    private record Read(Object key) {}
+    private record Write(Object key, Object value) {}
+    private record Cas(Object key, Object from, Object to, boolean createIfNotExists) {}
+    private record Ts() {}
 
     /** Not final: a simulator gives each script a new one, so that no script inherits the caches of another. */
     static volatile JsonMapper JSON = JsonMapper.builder() // ignores fields that the record lacks

@@ -5,6 +5,7 @@
 //DEPS info.picocli:picocli:4.7.7
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //DEPS org.fressian:fressian:0.6.6
+//DEPS io.github.java-diff-utils:java-diff-utils:4.18
 //SOURCES support/KeptScenario.java
 //SOURCES support/Scripts.java
 //SOURCES support/Explainer.java

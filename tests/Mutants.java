@@ -4,6 +4,7 @@
 //DEPS tools.jackson.core:jackson-databind:3.2.4
 //DEPS info.picocli:picocli:4.7.7
 //DEPS org.fressian:fressian:0.6.6
+//DEPS io.github.java-diff-utils:java-diff-utils:4.18
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //DEPS org.pitest:pitest-command-line:1.30.2
 //DEPS org.pitest:pitest-junit5-plugin:1.2.3

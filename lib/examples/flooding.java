@@ -27,8 +27,9 @@ record ReadOk(Set<Long> messages) {}
 /** From node to node: a value that a client has told the sender. */
 record News(long message) {}
 
+final Set<Long> messages = new TreeSet<>();
+
 void main() {
-    Set<Long> messages = new TreeSet<>();
     Maelstrom.serve(node -> {
         node.on(Topology.class, _ -> new TopologyOk()); // the neighbours do not matter: a node can talk to any other
         node.on(Broadcast.class, request -> {

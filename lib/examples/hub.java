@@ -1,5 +1,5 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//DESCRIPTION Broadcast (challenge 3d) with few messages: a star topology, and batches
+//DESCRIPTION Broadcast (level 3e) with few messages: a star topology, and batches
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.2.4
 //SOURCES ../Maelstrom.java
@@ -19,7 +19,7 @@
 // This is anti-entropy by full state transfer. The values are a grow-only set, so it does no harm to get one twice.
 //
 // What it costs. 1.7 server messages per operation; 12 if each value travelled alone. Without faults, a value is
-// everywhere after 240 ms and two hops. For 3e, end the command with `-- 1600`: 0.76 messages, but 1600 ms.
+// everywhere after 240 ms and two hops. If the command ends with `-- 1600`: 0.76 messages, but 1600 ms.
 //
 // What is still wrong. The official tests notice neither of these flaws. The next step, broadcast.java, fixes both:
 //

@@ -18,7 +18,7 @@
 // What it costs: 2 messages for each request that another node gets. That is 1.3 for each operation on three nodes.
 //
 // What is wrong: while the leader is isolated, the others can do nothing, though they are a majority. If it is killed,
-// everything is lost. The next step, majority.java, needs no leader.
+// everything is lost.
 
 record Read(Object key) {}
 record ReadOk(Object value) {}
@@ -27,11 +27,9 @@ record WriteOk() {}
 record Cas(Object key, Object from, Object to) {}
 record CasOk() {}
 
-final long PATIENCE_MILLIS = 800; // clients of lin-kv wait for 1 s
-
 final Map<Object, Object> registers = new HashMap<>(); // only the leader's has something in it
 
-void lead(Maelstrom.Node node) {
+void serve(Maelstrom.Node node) {
     node.on(Read.class, request -> new ReadOk(find(request.key())));
     node.on(Write.class, request -> {
         registers.put(request.key(), request.value());
@@ -53,24 +51,16 @@ Object find(Object key) {
 }
 
 void follow(Maelstrom.Node node, String leader) {
-    node.on(Read.class, request -> ask(node, leader, request, ReadOk.class));
-    node.on(Write.class, request -> ask(node, leader, request, WriteOk.class));
-    node.on(Cas.class, request -> ask(node, leader, request, CasOk.class));
-}
-
-<R> R ask(Maelstrom.Node node, String leader, Object request, Class<R> type) {
-    try {
-        return node.rpc(leader, request, type, PATIENCE_MILLIS);
-    } catch (Maelstrom.RpcError e) {
-        throw new Maelstrom.RpcError(e.code(), e.getMessage()); // the client gets the leader's error, or the TIMEOUT
-    }
+    node.on(Read.class, request -> node.forward(leader, request, ReadOk.class));
+    node.on(Write.class, request -> node.forward(leader, request, WriteOk.class));
+    node.on(Cas.class, request -> node.forward(leader, request, CasOk.class));
 }
 
 void main() {
     Maelstrom.serve(node -> {
         String leader = node.nodes().getFirst();
         if (node.id().equals(leader)) {
-            lead(node);
+            serve(node);
         } else {
             follow(node, leader);
         }

@@ -16,8 +16,7 @@
 // What it costs: on 2 nodes half of all requests are passed on, at two messages each: 1.14 for each operation (in the
 // simulator).
 //
-// What is wrong: while a key's owner is out of reach, nobody can send to that key, or read it. In kafka.java every node
-// has a copy to read from. In lib/records/kafka.java every node also takes messages for any key.
+// What is wrong: while a key's owner is out of reach, nobody can send to that key, or read it.
 
 record Send(String key, long msg) {}
 record SendOk(long offset) {}
@@ -43,7 +42,7 @@ boolean isMine(String key) {
 
 SendOk send(Send request) {
     if (!isMine(request.key())) {
-        return node.rpc(owner(request.key()), request, SendOk.class);
+        return node.forward(owner(request.key()), request, SendOk.class);
     }
     List<Long> log = logs.computeIfAbsent(request.key(), _ -> new ArrayList<>());
     log.add(request.msg());
@@ -56,12 +55,12 @@ PollOk poll(Poll request) {
     request.offsets().forEach((key, offset) ->
             byOwner.computeIfAbsent(owner(key), _ -> new TreeMap<>()).put(key, offset));
     Map<String, List<List<Long>>> messages = new TreeMap<>();
-    node.together(List.copyOf(byOwner.keySet()), owner -> owner.equals(node.id()) ? own(byOwner.get(owner))
-            : node.rpc(owner, new Poll(byOwner.get(owner)), PollOk.class).msgs()).forEach(messages::putAll);
+    node.together(List.copyOf(byOwner.keySet()), owner -> owner.equals(node.id()) ? read(byOwner.get(owner))
+            : node.forward(owner, new Poll(byOwner.get(owner)), PollOk.class).msgs()).forEach(messages::putAll);
     return new PollOk(messages);
 }
 
-Map<String, List<List<Long>>> own(Map<String, Long> offsets) {
+Map<String, List<List<Long>>> read(Map<String, Long> offsets) {
     Map<String, List<List<Long>>> messages = new TreeMap<>();
     offsets.forEach((key, from) -> {
         List<Long> log = logs.getOrDefault(key, List.of());

@@ -17,7 +17,7 @@
 // seeds).
 //
 // What is wrong: each value takes a message of its own to each peer. On 25 nodes that is 48 messages for a value,
-// answers included. The next step, hub.java, sends many values in one message, through a hub.
+// answers included, or 24 for each operation: few enough for level 3d, but not for 3e.
 
 record Topology() {}
 record TopologyOk() {}
@@ -43,8 +43,9 @@ void tell(Maelstrom.Node node, String peer, News news) {
     }
 }
 
+final Set<Long> messages = new TreeSet<>();
+
 void main() {
-    Set<Long> messages = new TreeSet<>();
     Maelstrom.serve(node -> {
         node.on(Topology.class, _ -> new TopologyOk());
         node.on(Broadcast.class, request -> {

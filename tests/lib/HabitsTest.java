@@ -65,4 +65,37 @@ class HabitsTest {
         node.receive("lin-kv", "{'type': 'error', 'in_reply_to': 2, 'code': 20}");
         assertEquals(List.of(List.of(7L), List.of()), read);
     }
+
+    @Test
+    void aDefaultThatTellsNoTypesIsAMistakeOnceTheKeyExists() {
+        List<Consumer<Maelstrom.Kv>> calls = List.of(store -> store.readOr("k", null),
+                store -> store.update("k", new HashSet<Long>(), set -> set));
+        for (Consumer<Maelstrom.Kv> call : calls) {
+            HandHeldNode node = HandHeldNode.started(n -> n.hear(Ping.class, (_, _) -> call.accept(n.linKv())));
+            node.receive("n1", PING);
+            node.receive("lin-kv", "{'type': 'read_ok', 'in_reply_to': 1, 'value': [1, 2]}");
+            assertLinesMatch(Stream.of(".misuse. HabitsTest.java:\\d+: mistake: .* Use readList.*"),
+                    node.logged().lines().filter(line -> line.contains("mistake: ")));
+        }
+    }
+
+    @Test
+    void aForwardedRequestKeepsItsError() {
+        HandHeldNode node = HandHeldNode.started(n -> n.on(Ping.class, ping -> n.forward("n1", ping, PingOk.class)));
+        node.receive("c1", PING);
+        node.receive("c2", PING);
+        node.sent();
+        node.receive("n1", "{'type': 'error', 'in_reply_to': 1, 'code': 20, 'text': 'no key'}");
+        node.pass(900);
+        assertLinesMatch(List.of("c1 .*'code': 20, 'text': 'no key'.", "c2 .*'code': 0,.*"), node.sent());
+    }
+
+    @Test
+    void aClientOfLinKvGetsNoLateError() {
+        record Read(Object key) { }
+        HandHeldNode node = HandHeldNode.started(n -> n.on(Read.class, _ -> n.waitUntil(() -> false, 9_000)));
+        node.receive("c1", "{'type': 'read', 'msg_id': 1, 'key': 0}");
+        node.pass(5_000);
+        assertEquals(List.of(), node.sent());
+    }
 }

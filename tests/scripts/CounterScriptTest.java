@@ -18,7 +18,7 @@ class CounterScriptTest extends CounterPromise {
 
     @Test
     void takesFewMessages() throws IOException {
-        assertFewMessages("4", "6");
+        assertFewMessages("4", "8");
     }
 
     @Test
@@ -35,27 +35,21 @@ class CounterScriptTest extends CounterPromise {
     }
 
     @Test
-    void requestsThatArriveDuringAWriteShareTheNextOne() {
-        HandHeldNode node = HandHeldNode.running(scripts.script("counter")::run).initialized();
-        IntStream.rangeClosed(1, 3).forEach(i -> node.receive("c" + i, "{'type': 'add', 'msg_id': 1, 'delta': 1}"));
-        for (int sent : List.of(1, 2)) { // the first write; then its reply, and the second write
-            List<String> messages = node.sent();
-            assertEquals(sent, messages.size(), messages::toString);
-            String id = messages.getLast().replaceFirst(".*'msg_id': (\\d+).*", "$1");
-            node.receive("seq-kv", "{'type': 'cas_ok', 'in_reply_to': " + id + "}");
-        }
-        assertEquals(List.of("c2 {'type': 'add_ok', 'in_reply_to': 1}", "c3 {'type': 'add_ok', 'in_reply_to': 1}"),
-                node.sent());
+    void anAddTakesFourMessagesAndAReadTwoMoreThanTwoPerNode() {
+        assertEquals(4, serverMessages("counter", "-w g-counter --node-count 5", "1 s n0 add 1").size());
+        assertEquals(12, serverMessages("counter", "-w g-counter --node-count 5", "1 s n0 read nil").size());
     }
 
     @Test
-    void aRequestGivesUpBehindAWriteThatGetsNoAnswer() {
+    void everyClientGetsAnErrorInTimeIfTheStoreDoesNotAnswer() {
         HandHeldNode node = HandHeldNode.running(scripts.script("counter")::run).initialized();
-        node.receive("c1", "{'type': 'add', 'msg_id': 1, 'delta': 1}");
-        node.receive("c2", "{'type': 'add', 'msg_id': 1, 'delta': 1}");
-        node.pass(2_500);
-        List<String> sent = node.sent();
-        assertTrue(sent.stream().anyMatch(each -> each.matches("c2 .*'code': 0.*")), sent::toString);
+        IntStream.rangeClosed(1, 3).forEach(i -> node.receive("c" + i, "{'type': 'add', 'msg_id': 1, 'delta': 1}"));
+        node.receive("c4", "{'type': 'read', 'msg_id': 1}");
+        node.pass(3_400);
+        assertEquals(List.of("c1", "c2", "c3", "c4"), node.sent().stream()
+                .filter(each -> each.matches(".*'code': (0|13),.*")).map(each -> each.split(" ")[0]).sorted().toList());
+        node.pass(10_000);
+        assertEquals(List.of(), node.sent());
     }
 
     /** An add that was acknowledged before a read begins is in it, also if its node was killed in the meantime. */

@@ -8,6 +8,7 @@ import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
 import bench.net.Message;
+import bench.report.explain.Traffic;
 import bench.testkit.Cluster;
 import bench.testkit.ClusterBuilder;
 import org.junit.jupiter.api.BeforeAll;
@@ -82,5 +83,16 @@ abstract class ScriptPromise {
     History play(String script, String options, String steps, Journal journal) {
         String text = "test " + options + "\n----\n" + steps.replace(";", "\n") + "\n";
         return scripts.run(script, Scripts.parse(Scripts.scenario(text)), journal).outcome().history();
+    }
+
+    /** The types of the messages between servers in a scenario. */
+    List<String> serverMessages(String script, String options, String steps) {
+        List<String> types = new ArrayList<>();
+        play(script, options, steps, (_, event) -> {
+            if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
+                types.add(Traffic.typeOf(send.body()));
+            }
+        });
+        return types;
     }
 }

@@ -14,9 +14,13 @@ final class Terminal implements AutoCloseable {
 
     /** Opens a terminal with a shell that works in this folder. */
     static Terminal open(Path folder) {
+        return open(folder, 150, 200);
+    }
+
+    static Terminal open(Path folder, int columns, int rows) {
         Shell.assumeThereIs("tmux");
         Terminal terminal = new Terminal(folder);
-        terminal.tmux("-f", "/dev/null", "new-session", "-d", "-x", "150", "-y", "200", "sh");
+        terminal.tmux("-f", "/dev/null", "new-session", "-d", "-x", columns, "-y", rows, "sh");
         return terminal;
     }
 

@@ -3,9 +3,16 @@ package bench.course;
 import module java.base;
 import bench.base.io.Paragraph;
 import bench.base.io.Resource;
+import bench.base.term.LineWrapper;
+import bench.check.Requirement;
+import bench.run.TestOption;
+import bench.run.TestOptions;
 
 /** What a learner is told about a level, from {@code levels.txt} and {@code statements.txt}. No hint is a solution. */
 public record Lesson(String level, String title, String asks, List<String> hints) {
+
+    private static final int COLUMNS = 100;
+    private static final int INDENT = 12;
 
     public static Lesson of(String level) {
         return Paragraph.read("bench/course/levels.txt").stream().map(Lesson::parse)
@@ -24,11 +31,30 @@ public record Lesson(String level, String title, String asks, List<String> hints
                 .map(section -> section.split("\\R", 2)).filter(section -> section[0].equals(level))
                 .findFirst().orElseThrow()[1].strip();
         String examples = WorkloadPage.of(challenge.workload()).orElseThrow().text().split("\n\n", 2)[1];
-        String requirements = challenge.requirements().stream().sorted()
-                .map(each -> "  %-13s%s".formatted(each, each.rule())).collect(Collectors.joining("\n"));
         return template.replace("{messages}", "Requests (>) and their replies (<):\n" + examples)
-                .replace("{requirements}", requirements)
+                .replace("{checked}", checked(challenge.test()))
                 + (challenge.isFlyIos() ? "\nAt fly.io:  https://fly.io/dist-sys/" + level + "/" : "");
+    }
+
+    /** The rules of a test, each on its own lines. */
+    private static String checked(TestOptions test) {
+        Set<String> names = Stream.of(List.of(""), test.get(TestOption.CONSISTENCY_MODELS), test.required())
+                .flatMap(Collection::stream).map(name -> (test.workload() + " " + name).strip())
+                .collect(Collectors.toSet());
+        Stream<String> ofWorkload = Paragraph.read("bench/course/checks.txt").stream()
+                .filter(entry -> names.contains(entry.headings().getFirst())).map(entry -> entry.body().getFirst());
+        return Stream.of(ofWorkload,
+                        rule("%s %% of the requests succeed.", test.get(TestOption.AVAILABILITY), 100),
+                        rule("Nodes exchange fewer than %s messages per operation.", test.limits().maxMsgsPerOp(), 1),
+                        rule("The median latency is below %s ms.", test.limits().maxMedianMillis(), 1),
+                        rule("The largest latency is below %s ms.", test.limits().maxLatencyMillis(), 1),
+                        test.required().stream().sorted().map(Requirement::rule))
+                .flatMap(rules -> rules).map(rule -> LineWrapper.wrap(" ".repeat(INDENT) + rule, INDENT, COLUMNS))
+                .collect(Collectors.joining("\n")).replaceFirst(" {8}", "Checked:");
+    }
+
+    private static Stream<String> rule(String text, Double limit, int factor) {
+        return Stream.ofNullable(limit).map(value -> text.formatted(Math.round(value * factor)));
     }
 
     /** A heading, an indented line, and each hint after a hyphen. */

@@ -15,10 +15,10 @@ public final class ReferenceRun {
     private ReferenceRun() {
     }
 
-    public static TestResult of(Context context, Catalogue.Challenge level, long seed)
+    public static TestResult of(Context context, Solution ours, long seed)
             throws IOException, InterruptedException {
-        String solution = context.home().resolve(level.script()).toAbsolutePath().toString();
-        TestSpec spec = level.benchSpec(context, solution, seed).with(Policy.ONCE);
+        String solution = context.home().resolve(ours.script()).toAbsolutePath().toString();
+        TestSpec spec = Catalogue.require(ours.level()).benchSpec(context, solution, seed).with(Policy.ONCE);
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
             return new TestService(context.in(scratch.path()))
                     .run(spec, TestListener.NONE);

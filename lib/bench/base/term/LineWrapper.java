@@ -5,12 +5,36 @@ import module java.base;
 /** Breaks long lines between words. */
 public final class LineWrapper {
 
+    /** A margin or a label, and then the text of a line. */
+    private static final Pattern MARGIN = Pattern.compile("(// |[A-Z][\\w .]{3,9}: +| *)(.*)");
+    /** Text without code and columns. */
+    private static final Pattern PROSE = Pattern.compile("(?!.*(?: {2}|[{}=]|;$))[\\w\"(`].*");
+
     private LineWrapper() {
     }
 
     /** Breaks each line that is longer than {@code columns}, and indents the rest of it. */
     public static String wrap(String text, int indent, int columns) {
         return text.lines().map(line -> broken(line, indent, columns)).collect(Collectors.joining("\n"));
+    }
+
+    /** Fits a text that was written for a wider window. In prose, the overflow of a line joins the next one. */
+    public static String reflow(String text, int columns) {
+        List<String> rows = new ArrayList<>();
+        String openMargin = null;
+        for (String line : text.lines().toList()) {
+            MatchResult parts = MARGIN.matcher(line).results().findFirst().orElseThrow();
+            String margin = parts.group(1).replaceAll("[^/]", " ");
+            boolean isProse = PROSE.matcher(parts.group(2)).matches();
+            String whole = isProse && parts.group(1).equals(openMargin) ? rows.removeLast() + " " + parts.group(2)
+                    : line;
+            int indent = Math.min(margin.length() + (isProse ? 0 : 4), columns / 2);
+            rows.addAll(List.of(broken(whole, indent, columns)
+                    .replace("\n" + " ".repeat(margin.length()), "\n" + margin)
+                    .split("\n")));
+            openMargin = isProse && whole.length() > columns ? margin : null;
+        }
+        return String.join("\n", rows);
     }
 
     private static String broken(String line, int indent, int columns) {

@@ -16,7 +16,7 @@ public final class WaitNotice implements AutoCloseable {
 
     private final TerminalStream out;
     private final StatusLine line;
-    private final String activity;
+    private String activity;
     private final Thread ticker = Thread.ofPlatform().daemon().name("wait-notice").unstarted(this::tick);
     private boolean isShown;
     private boolean isPostponed;
@@ -36,7 +36,8 @@ public final class WaitNotice implements AutoCloseable {
     }
 
     /** Leaves the terminal's status line to somebody else for the moment, such as a progress bar. */
-    public synchronized void postpone() {
+    public synchronized void postpone(String newActivity) {
+        activity = newActivity;
         isPostponed = true;
     }
 

@@ -3,6 +3,7 @@ package bench.cli.course;
 import module java.base;
 import bench.base.Context;
 import bench.base.shell.Arguments;
+import bench.base.term.Pager;
 import bench.base.term.TerminalStream;
 import bench.base.text.Printable;
 import bench.course.Catalogue;
@@ -19,11 +20,13 @@ public final class Levels {
     private static final int INDENT = 6;
 
     private final TerminalStream out;
+    private final InputStream in;
     private final Path here;
     private final Progress progress;
 
     public Levels(Context context) {
         this.out = context.out();
+        this.in = context.in();
         this.here = context.absoluteFolder();
         this.progress = progress(context).read();
     }
@@ -66,23 +69,24 @@ public final class Levels {
     /** One of them: what it asks, the official test, and how to go about it. */
     public void print(Catalogue.Challenge challenge) {
         Lesson lesson = Lesson.of(challenge.level());
-        out.println(lesson.heading());
+        List<String> lines = new ArrayList<>(List.of(lesson.heading()));
         Progress.Pass pass = progress.passed().get(challenge.level());
         if (pass != null) {
-            out.println(styled(pass, sign(pass) + " " + describe(pass)));
+            lines.add(sign(pass) + " " + describe(pass));
         }
-        out.println("\n" + lesson.statement());
+        lines.add("\n" + lesson.statement());
         String script = challenge.isFlyIos() ? challenge.script() : challenge.workload().replace('-', '_') + ".java";
-        out.println("\nThe official test: maelstrom test " + String.join(" ",
+        lines.add("\nThe official test: maelstrom test " + String.join(" ",
                 new Arguments(challenge.options()).options()));
         if (WorkshopFolder.isMarked(here)) {
-            out.println("Work on it:        maelstrom watch " + challenge.level());
+            lines.add("Work on it:        maelstrom watch " + challenge.level());
         } else {
-            out.println("Start a script:    maelstrom new my_" + script + " -w " + challenge.workload());
-            out.println("Run the test:      maelstrom challenge " + challenge.level() + " my_" + script);
+            lines.add("Start a script:    maelstrom new my_" + script + " -w " + challenge.workload());
+            lines.add("Run the test:      maelstrom challenge " + challenge.level() + " my_" + script);
         }
-        out.println("Its messages:      maelstrom help " + challenge.workload());
-        out.println("A hint:            maelstrom hint " + challenge.level());
+        lines.add("Its messages:      maelstrom help " + challenge.workload());
+        lines.add("A hint:            maelstrom hint " + challenge.level());
+        Pager.read(String.join("\n", lines), out, in);
     }
 
     /** Saves how a script did at a level, and after a pass says what to do next. */

@@ -36,7 +36,7 @@ public final class ProgressPrinter implements TestListener {
         switch (event) {
             case TestEvent.Running running -> running(running);
             case TestEvent.Searching(long runs, int maxRuns, int failures) -> search.ifPresentOrElse(begun -> {
-                begun.notice.postpone();
+                begun.notice.postpone("searching with %d of %d randomized runs done".formatted(runs, maxRuns));
                 begun.bar.update(runs, failures);
             }, () -> search = Optional.of(new Search(new ProgressBar(out, maxRuns, "runs"),
                     WaitNotice.of(context.err(), "searching with randomized runs"))));

@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.check.Status;
 import bench.course.Catalogue;
 import bench.course.ReferenceRun;
+import bench.course.Solution;
 import bench.engine.jepsen.RealMaelstrom;
 import bench.node.go.GoPatchException;
 import bench.node.go.PatchedGoBuild;
@@ -63,7 +64,7 @@ public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
         Context context = builder.context();
         Catalogue.Challenge first = Catalogue.levels().getFirst();
         context.out().println("testing " + first.script());
-        TestResult result = ReferenceRun.of(context, first, 1);
+        TestResult result = ReferenceRun.of(context, Solution.of(first.level()), 1);
         context.out().println(result.isValid() ? "This machine is ready, and needs no network from now on."
                 : "This machine is not ready: " + String.join("\n", result.story()));
         return result.ending();

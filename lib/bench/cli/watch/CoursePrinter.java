@@ -1,25 +1,31 @@
 package bench.cli.watch;
 
 import module java.base;
+import bench.base.term.Pager;
 import bench.base.term.TerminalStream;
 import bench.base.text.Printable;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.Lesson;
 import bench.course.Progress;
+import bench.course.Solution;
 import bench.finding.Finding;
 import bench.run.result.Figures;
 import bench.verify.TestResult;
 
 /** Prints what {@code maelstrom watch} says between tests. */
-record CoursePrinter(TerminalStream out) {
+record CoursePrinter(TerminalStream out, Pager pager) {
 
     private static final String ROW = "%-32s %8s %8s%n";
 
+    /** For what follows the first page of a statement or a solution: the result of a test, and the keys. */
+    private static final int RESERVED_ROWS = 10;
+
     void statement(Exercise exercise) {
         Lesson lesson = Lesson.of(exercise.level());
-        out.println("\n" + lesson.heading() + "\n\n" + lesson.statement());
-        out.println("\nEdit " + exercise.fileName() + ". Each save tests it.");
+        out.println();
+        pager.show(lesson.heading() + "\n\n" + lesson.statement(), RESERVED_ROWS);
+        out.println("Edit " + exercise.fileName() + ". Each save tests it.");
     }
 
     void testing(String what) {
@@ -30,7 +36,8 @@ record CoursePrinter(TerminalStream out) {
     void summary(TestResult result) {
         result.findings().with(Finding.Kind.FALLBACK).forEach(note -> out.println(note.asNote()));
         if (!result.isValid()) {
-            out.println(out.fitted(Printable.text(result.story().getFirst()) + " (Press r for the details.)", 2));
+            out.println(out.fitted(Printable.truncated(Printable.text(result.story().getFirst()), out.columns())
+                    + " (Press r for the details.)", 2));
         } else if (result.figures().msgsPerOp() != null) {
             out.printf("%s server messages per operation. (Press r for the details.)%n",
                     Figures.digits(result.figures().msgsPerOp()));
@@ -72,7 +79,7 @@ record CoursePrinter(TerminalStream out) {
 
     void keys(Exercise exercise, boolean isPassed) {
         out.printf("Level %s, watching %s.%s%n", exercise.level(), exercise.fileName(),
-                isPassed ? " You have passed it: n next level, s our solution" : "");
+                isPassed ? " Passed: n next level, s our solution" : "");
         out.println("Keys: h hint, w all steps, t task, l levels, p logs, o report, r rerun, q quit");
     }
 
@@ -91,9 +98,18 @@ record CoursePrinter(TerminalStream out) {
         out.println("Now its letter: " + levels.stream().map(Challenge::level).collect(Collectors.joining(", ")));
     }
 
-    void solution(Exercise exercise, String source) {
-        out.println("\n" + source.stripTrailing() + "\n\nThat is our solution, " + exercise.solution());
+    void solution(Solution solution, String source) {
+        out.println("\nOur solution for level " + solution.level() + ", " + solution.script() + ":");
+        pager.show(source, RESERVED_ROWS + 1);
+        solution.buildsOn().ifPresent(level -> out.println("Press d for what has changed since level " + level
+                + (solution.full().isPresent() ? ", or f for the full solution." : ".")));
         testing("it");
+    }
+
+    void changes(String earlierLevel, List<String> diff) {
+        out.println();
+        pager.show(diff.isEmpty() ? "The solution of level " + earlierLevel + " passes this level, too."
+                : String.join("\n", diff), 2);
     }
 
     void comparison(Progress.Pass own, TestResult ours) {
@@ -101,7 +117,7 @@ record CoursePrinter(TerminalStream out) {
             out.println(out.bad("Our solution did not pass here: " + Printable.text(ours.story().getFirst())));
             return;
         }
-        out.printf("%n" + ROW, "Official run of level " + ours.test(), "yours", "ours");
+        out.printf(ROW, "Official run of level " + ours.test(), "yours", "ours");
         out.printf(ROW, "engine", own.engine(), ours.engine());
         row("server messages per operation", own.msgsPerOp(), ours.figures().msgsPerOp());
         row("median latency (ms)", own.medianMillis(), ours.figures().medianMillis());

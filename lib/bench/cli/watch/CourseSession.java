@@ -3,7 +3,7 @@ package bench.cli.watch;
 import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
-import bench.base.io.LenientText;
+import bench.base.term.Pager;
 import bench.check.Status;
 import bench.cli.course.HintPrinter;
 import bench.cli.course.NewCommand;
@@ -13,6 +13,7 @@ import bench.course.Progress;
 import bench.course.ProgressFiles;
 import bench.course.ReferenceRun;
 import bench.course.RunRetention;
+import bench.course.Solution;
 import bench.engine.RunFlag;
 import bench.run.storage.Store;
 import bench.verify.TestResult;
@@ -42,7 +43,7 @@ final class CourseSession implements WatchLoop.Session {
         this.flags = flags;
         this.runner = runner;
         this.loop = new WatchLoop(context, this);
-        this.printer = new CoursePrinter(context.out());
+        this.printer = new CoursePrinter(context.out(), new Pager(context.out()));
         this.retention = new RunRetention(context.absoluteFolder().resolve("store"));
         this.seed = first.test().seed();
         this.exercise = Exercise.of(context, first);
@@ -120,7 +121,13 @@ final class CourseSession implements WatchLoop.Session {
                 loop.openReport(last);
             }
             case 'n' -> ifPassed(_ -> exercise.next().ifPresentOrElse(this::enter, printer::noNextLevel));
-            case 's' -> ifPassed(this::showSolution);
+            case 's' -> ifPassed(own -> showSolution(exercise.solution(), own));
+            case 'f' -> ifPassed(own -> exercise.solution().full().ifPresent(full -> showSolution(full, own)));
+            case 'd' -> ifPassed(_ -> showChanges(exercise.solution()));
+            case ' ' -> {
+                printer.pager().next();
+                printKeys();
+            }
             case '?' -> printKeys();
             default -> { }
         }
@@ -190,10 +197,14 @@ final class CourseSession implements WatchLoop.Session {
         pass().ifPresentOrElse(action, () -> printer.passFirst(exercise));
     }
 
-    private void showSolution(Progress.Pass own) {
-        Exercise solved = exercise;
-        loop.submit(() -> LenientText.read(solved.solution()), source -> printer.solution(solved, source));
-        loop.submit(() -> ReferenceRun.of(context, solved.challenge(), seed), ours -> printer.comparison(own, ours));
+    private void showSolution(Solution solution, Progress.Pass own) {
+        loop.submit(() -> solution.source(context), source -> printer.solution(solution, source));
+        loop.submit(() -> ReferenceRun.of(context, solution, seed), ours -> printer.comparison(own, ours));
+    }
+
+    private void showChanges(Solution solution) {
+        solution.buildsOn().ifPresent(level -> loop.submit(() -> solution.changesSince(Solution.of(level), context),
+                diff -> printer.changes(level, diff)));
     }
 
     @Override

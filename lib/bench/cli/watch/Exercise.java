@@ -7,6 +7,7 @@ import bench.base.shell.Arguments;
 import bench.cli.course.WorkshopFolder;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
+import bench.course.Solution;
 import bench.engine.RunFlag;
 import bench.program.BuildException;
 import bench.program.Program;
@@ -51,8 +52,8 @@ record Exercise(Context context, Challenge challenge, String fileName) {
         return context.absoluteFolder().resolve(fileName);
     }
 
-    Path solution() {
-        return context.home().resolve(challenge.script()).toAbsolutePath();
+    Solution solution() {
+        return Solution.of(level());
     }
 
     Optional<Challenge> next() {

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.os.Browser;
 import bench.base.os.ShutdownHook;
+import bench.base.term.Keys;
 import bench.base.term.TerminalStream;
 import bench.check.Status;
 import bench.cli.print.FindingPrinter;
@@ -66,7 +67,8 @@ final class WatchLoop {
 
     /** Returns when the key q has been pressed, and no task runs any more. */
     void run() throws InterruptedException {
-        try (Keys _ = new Keys(context.in(), this::press)) {
+        try (Keys keys = new Keys(context.in())) {
+            keys.listen(this::press);
             session.onStart();
             while (!quits) {
                 events.take().run();

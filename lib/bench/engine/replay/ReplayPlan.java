@@ -95,7 +95,8 @@ public final class ReplayPlan {
 
     private void readOperation(Op op, String node) {
         NodeTrace trace = traces.get(node);
-        trace.hasTimeout |= op.error() instanceof OpError.Timeout;
+        trace.hasTimeout |= op.error() instanceof OpError.Timeout
+                || op.error() instanceof OpError.Reply(int code, _) && code == 0;
         trace.lastRequestNanos = op.isFinal() ? trace.lastRequestNanos : op.time();
     }
 

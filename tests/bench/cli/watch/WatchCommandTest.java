@@ -7,6 +7,8 @@ import bench.report.StoredRun;
 import bench.run.storage.Store;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code maelstrom watch} as a participant sees it in a real terminal. */
 class WatchCommandTest {
@@ -76,5 +78,40 @@ class WatchCommandTest {
             assertEquals(254, result.status());
             assertTrue(result.err().contains("maelstrom init my-glomers"), result.err());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100,30", "80,24"})
+    void theTaskTheCauseAndTheSolutionAreOnTheScreen(int columns, int rows) throws IOException {
+        MaelstromCommand.install(folder.resolve("maelstrom"));
+        MaelstromCommand.run(folder, "new", "broadcast.java");
+        try (Terminal terminal = Terminal.open(folder, columns, rows)) {
+            terminal.type("./maelstrom watch 3c");
+            assertShows(terminal, "q quit", "Level 3c, Broadcast", "The network between the five nodes", "press Space");
+            terminal.press("Space");
+            terminal.press("Space");
+            terminal.await("Afterwards:");
+
+            saveExample("flooding");
+            terminal.await("from a run of");
+            assertShows(terminal, "q quit", "is lost", "dropped", ".messages: +");
+
+            saveExample("retry");
+            terminal.await("Press n for level 3d");
+            terminal.press("s");
+            assertShows(terminal, "largest latency (ms)", "Our solution for level 3c", "press Space");
+            terminal.press("d");
+            terminal.await("+record NewsOk");
+        }
+    }
+
+    private void saveExample(String name) throws IOException {
+        Files.writeString(folder.resolve("broadcast.java"), Files.readString(
+                Shell.home().resolve("lib/examples/" + name + ".java")).replace("../Maelstrom", "lib/Maelstrom"));
+    }
+
+    private static void assertShows(Terminal terminal, String last, String... texts) {
+        String screen = terminal.await(last);
+        assertTrue(Stream.of(texts).allMatch(screen::contains), screen);
     }
 }

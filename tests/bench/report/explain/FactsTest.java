@@ -29,7 +29,8 @@ class FactsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             return null;                                                     | gives up: no reply from n0
-            node.sleep(4900); return new EchoOk(request.echo());             | the request was 4.90 s old
+            node.sleep(4900); return new EchoOk(request.echo());             | error 0 the handler still waits
+            Thread.sleep(4900); return new EchoOk(request.echo());           | the request was 4.90 s old
             throw new IllegalStateException();                               | error 13 java.lang.IllegalStateException
             return new EchoOk(node.seqKv().read("x", Long.class));           | read key="x" ⇒ error 20
             throw new Maelstrom.RpcError(Maelstrom.Code.ABORT, "\\033[2Jno");  | error 14 \\u001b[2Jno

@@ -31,7 +31,8 @@ final class MessageIndex implements Journal {
      * @param stack   the user's frames that sent it, innermost first
      * @param request the message that it answers, if any
      */
-    record Sent(long id, long nanos, String src, String dest, String type, List<Line> stack, Optional<Sent> request) {
+    record Sent(long id, long nanos, String src, String dest, String type, boolean isTimeout, List<Line> stack,
+                Optional<Sent> request) {
 
         boolean isFromNode() {
             return isNode(src);
@@ -72,7 +73,7 @@ final class MessageIndex implements Journal {
     private void add(long nanos, Event.Send send) {
         JsonNode body = Json.tree(send.body());
         Sent sent = new Sent(send.id(), nanos, send.src(), send.dest(), body.path("type").asString(""),
-                files.own(stacks.take(send)), Optional.ofNullable(requestsByKey.get(
+                body.path("code").asInt(-1) == 0, files.own(stacks.take(send)), Optional.ofNullable(requestsByKey.get(
                         new RequestKey(send.dest(), send.src(), body.path("in_reply_to").toString()))));
         messages.put(sent.id, sent);
         sent.request.ifPresent(request -> replies.putIfAbsent(request.id, sent));

@@ -61,7 +61,8 @@ final class StuckThreads {
     private Predicate<ThreadState> isStuckOn(String node) {
         Set<String> unanswered = messages.all().stream()
                 .filter(sent -> Message.isClient(sent.src()) && sent.dest().equals(node))
-                .filter(sent -> messages.wasReceived(sent) && messages.replyTo(sent).isEmpty())
+                .filter(sent -> messages.wasReceived(sent)
+                        && messages.replyTo(sent).filter(reply -> !reply.isTimeout()).isEmpty())
                 .map(Sent::type).collect(Collectors.toSet());
         List<Block> unfinished = unanswered.stream().flatMap(type -> handlers.handlerOf(type).stream()).toList();
         boolean isSilent = messages.all().stream()
