@@ -10,8 +10,8 @@ final class BenchBuild {
 
     /** The folder with {@code bench.jar}. Empty if the build fails, which is explained on stderr. */
     static Optional<Path> of(Path home) {
-        ProcessBuilder command = new ProcessBuilder(home.resolve("lib/bin/maelstrom").toString());
-        command.environment().put("MAELSTROM_JAVA_OPTIONS", "-Duser.language=en -XshowSettings:properties --dry-run");
+        ProcessBuilder command = new ProcessBuilder(home.resolve("lib/bin/maelstrom").toString(), "--help");
+        command.environment().put("MAELSTROM_JAVA_OPTIONS", "-Duser.language=en -XshowSettings:properties ");
         try (BufferedReader output = command.redirectErrorStream(true).start().inputReader()) {
             output.lines().takeWhile(line -> !line.equals("Property settings:")).forEach(System.err::println);
             return output.readAllLines().stream().map(PROPERTY::matcher).filter(Matcher::matches)

@@ -49,8 +49,13 @@ jobs:
       - run: gh release upload "$GITHUB_REF_NAME" package/* --clobber
         env:
           GH_TOKEN: ${{ github.token }}
+  windows:
+    needs: package
+    uses: ./.github/workflows/windows.yml
+    with:
+      release: ${{ github.ref_name }}
   publish:
-    needs: with-java
+    needs: [with-java, windows]
     runs-on: ubuntu-latest
     timeout-minutes: 5
     steps:

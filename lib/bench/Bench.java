@@ -36,7 +36,9 @@ import bench.base.os.CommandLauncher;
 import bench.base.os.ShutdownHook;
 import bench.cli.main.Cli;
 import bench.cli.main.WorkerServer;
+import bench.launch.Training;
 import bench.node.jvm.NodeConsole;
+import bench.program.java.OwnJvm;
 import bench.run.Simulator;
 import bench.search.pool.Worker;
 import java.util.Locale;
@@ -65,6 +67,7 @@ public final class Bench {
         Locale.setDefault(Locale.ROOT); // numbers and names look the same everywhere
         Context context = Context.ofProcess(); // before nodes get streams of their own
         NodeConsole.install();
+        Training.startAtExit(() -> OwnJvm.of(context));
         ShutdownHook guard = Simulator.guardExit(() -> {
             context.out().println("The test broke: a node has ended the whole bench, which runs all nodes. Let the "
                     + "node go on, or use --engine live");

@@ -17,7 +17,7 @@ record Library(String sha256, Path path) {
     String coordinates() {
         Path version = path.getParent();
         Path artifact = version.getParent();
-        String group = artifact.getParent().toString().replace('/', '.');
+        String group = artifact.getParent().toString().replace(File.separatorChar, '.');
         return group + ":" + artifact.getFileName() + ":" + version.getFileName();
     }
 }
@@ -62,9 +62,11 @@ List<Path> libraries(Path lib, Path repository) throws IOException, InterruptedE
 List<Path> resolveWithJBang(Path lib, List<Library> libraries) throws IOException, InterruptedException {
     System.err.println("maelstrom: downloading the bench's libraries with JBang");
     String coordinates = libraries.stream().map(Library::coordinates).collect(Collectors.joining(","));
-    Process jbang = new ProcessBuilder("sh", lib + "/bin/jbang", "--quiet", "--fresh", "info", "classpath",
-            "--deps-only", "--deps", coordinates, libraries.getFirst().coordinates())
-            .redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    List<String> command = new ArrayList<>(File.separatorChar == '/' ? List.of("sh", lib + "/bin/jbang")
+            : List.of("cmd", "/c", "jbang"));
+    command.addAll(List.of("--quiet", "--fresh", "info", "classpath", "--deps-only", "--deps", coordinates,
+            libraries.getFirst().coordinates()));
+    Process jbang = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     String classpath = jbang.inputReader().readAllAsString().strip();
     if (jbang.waitFor() != 0 || classpath.isEmpty()) {
         fail("cannot download the libraries. For proxies, mirrors and offline use, see lib/docs/install.md");
@@ -185,7 +187,7 @@ void packHelper(Path source, Path classes, Path jar) throws IOException {
 
 void write(Stream<Path> files, Path classes, JarOutputStream out) throws IOException {
     for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-        out.putNextEntry(new JarEntry(classes.relativize(file).toString()));
+        out.putNextEntry(new JarEntry(classes.relativize(file).toString().replace(File.separatorChar, '/')));
         Files.copy(file, out);
     }
 }

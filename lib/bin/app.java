@@ -18,19 +18,7 @@ import module java.base;
 // JBang installs this script as the command `maelstrom`. Its jar holds the clone, or the unpacked package, that the
 // script comes from. The first start unpacks that into the cache folder; each start runs lib/bin/maelstrom there.
 
-/** Comes after the text of common.sh. $0 is the jar. If two first starts unpack it at once, one copy is thrown away. */
-final String start = """
-        find_cache || exit 255
-        home=$cache/installed-$(cksum <"$0" | cut -d ' ' -f 1)
-        if [ ! -d "$home" ]; then
-          has_room 20 || exit 255
-          new=$home.$$
-          mkdir "$new" && (cd "$new" && "$JAVA_HOME/bin/jar" -xf "$0" home && chmod +x home/lib/bin/*) || exit 255
-          [ -d "$home" ] || mv "$new/home" "$home"
-          rm -rf "$new"
-        fi
-        exec "$home/lib/bin/maelstrom" "$@"
-        """;
+final boolean isWindows = File.separatorChar == '\\';
 
 void main(String... words) throws IOException, InterruptedException {
     InputStream common = ClassLoader.getSystemResourceAsStream("home/lib/bin/common.sh");
@@ -40,15 +28,36 @@ void main(String... words) throws IOException, InterruptedException {
                 + "https://github.com/OWNER/gossip-glomers/releases/latest/download/maelstrom.jar");
         System.exit(255);
     }
-    List<String> command = new ArrayList<>(List.of("sh", "-c", new String(common.readAllBytes()) + start));
-    command.add(Path.of(System.getProperty("java.class.path")).toAbsolutePath().toString());
-    command.addAll(List.of(words));
-    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+    String cache = isWindows ? System.getenv("LOCALAPPDATA") + "/gossip-glomers"
+            : new ProcessBuilder("sh", "-c", new String(common.readAllBytes()) + "find_cache && echo \"$cache\"")
+                    .redirectError(ProcessBuilder.Redirect.INHERIT).start().inputReader().readLine();
+    if (cache == null) {
+        System.exit(255); // find_cache has said why
+    }
+    Path lib = unpack(Path.of(System.getProperty("java.class.path")), Path.of(cache)).resolve("lib");
+    ProcessBuilder builder = new ProcessBuilder(lib.resolve(isWindows ? "bin/maelstrom.cmd" : "bin/maelstrom") + "");
+    builder.command().addAll(List.of(words));
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    Process maelstrom = builder.start();
+    Process maelstrom = builder.inheritIO().start();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> { // Ctrl-C reaches both processes, other signals only this
         maelstrom.destroy();
         maelstrom.onExit().join();
     }));
     System.exit(maelstrom.waitFor());
+}
+
+/** If two first starts unpack the jar at once, one copy is left for the bench to remove. */
+Path unpack(Path jar, Path cache) throws IOException {
+    Path home = cache.resolve("installed-" + Integer.toUnsignedString(Arrays.hashCode(Files.readAllBytes(jar))));
+    if (Files.notExists(home)) {
+        Path work = Files.createTempDirectory(Files.createDirectories(cache), "installed-");
+        try (FileSystem zip = FileSystems.newFileSystem(jar); Stream<Path> files = Files.walk(zip.getPath("home"))) {
+            for (Path file : files.skip(1).toList()) {
+                Path copy = Files.copy(file, work.resolve(file.subpath(1, file.getNameCount()).toString()));
+                copy.toFile().setExecutable(Files.isDirectory(copy) || copy.getParent().endsWith("bin"));
+            }
+        }
+        work.toFile().renameTo(home.toFile());
+    }
+    return home;
 }

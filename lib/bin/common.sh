@@ -71,7 +71,6 @@ find_proxy() {
 # For a subshell that runs Maven or JBang. Sets `repository`, the local Maven repository. Each tool gets the properties
 # that the user gives to either, because they may name a proxy or a trust store.
 prepare_downloads() {
-  use_own_memory_options
   options="-XX:TieredStopAtLevel=1 $proxy"
   for option in ${MAVEN_OPTS:-} ${JBANG_JAVA_OPTIONS:-}; do
     case $option in -D*) options="$options $option" ;; esac
@@ -80,35 +79,6 @@ prepare_downloads() {
   [ -w "$HOME" ] || export JBANG_DIR="${JBANG_DIR:-$cache/jbang}" JBANG_REPO="${JBANG_REPO:-$cache/repository}"
   # shellcheck disable=SC2034 # the commands use it
   repository=${JBANG_REPO:-$HOME/.m2/repository}
-}
-
-# Sets `user_options`, the JVM options in the environment, and `collector`, the option for the garbage collector that
-# starts fastest. A JVM refuses two collectors, so it is empty if the user may have chosen one, perhaps in a file of
-# options. $1 has further options of the user. Nodes follow the same rule: see GarbageCollector.java.
-# shellcheck disable=SC2034 # the commands use it
-choose_collector() {
-  user_options="${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-} $1"
-  case $user_options in
-    *GC* | *AggressiveHeap* | *@* | *Flags=* | *VMOptionsFile=*) collector= ;;
-    *) collector=-XX:+UseSerialGC ;;
-  esac
-}
-
-# Removes the JVM options that match the regular expression $1 from the environment. To be called in a subshell.
-drop_java_options() {
-  for variable in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS MAELSTROM_JAVA_OPTIONS; do
-    eval "value=\${$variable:-}"
-    [ -n "$value" ] || continue
-    value=$(printf ' %s\n' "$value" | sed -E "s/[[:space:]]($1)[^[:space:]]*//g")
-    case $value in *[![:space:]]*) export "$variable=${value# }" ;; *) unset "$variable" ;; esac
-  done
-}
-
-# For a subshell that fills the cache. What it makes must suit later commands with other options, and the compiler
-# needs more heap than a user may give to a node.
-use_own_memory_options() {
-  drop_java_options '-Xm[nsx]|-XX:[+-]Use[A-Za-z0-9]*GC|-XX:[A-Za-z]*(HeapSize|NewSize|RAM)'
-  choose_collector ''
 }
 
 # Is there a Java on the PATH? A Mac always has /usr/bin/java, which only starts the JDK that java_home finds.
@@ -140,17 +110,6 @@ is_java() {
   feature=${feature#\"}
   feature=${feature%%[!0-9]*}
   [ "${feature:-0}" -ge 25 ]
-}
-
-# Sets `in_place`, the options with which Java maps an archive of classes at the address that it was made for. Otherwise
-# Java moves it, for security, and adapts each pointer in it: a third of a short run. Another Java may not know them.
-# Nodes get them, too.
-# shellcheck disable=SC2034 # the commands use it
-find_in_place() {
-  in_place=
-  if is_java "$JAVA_HOME" && [ "$feature" -eq 25 ]; then
-    in_place='-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0'
-  fi
 }
 
 # Follows symbolic links to the file behind $1 and sets `file`. (readlink -f is not everywhere.)
@@ -203,15 +162,6 @@ started() {
   else
     LC_ALL=C TZ=UTC0 ps -o lstart= -p "$1" | tr ' ' _
   fi 2>/dev/null
-}
-
-# Prints with which words all processes were started. Alpine's ps cannot, but every Linux says it in files.
-processes() {
-  if [ -r /proc/self/cmdline ]; then
-    cat /proc/[0-9]*/cmdline 2>/dev/null | tr '\0' ' ' # some end meanwhile
-  else
-    ps -Aww -o args=
-  fi
 }
 
 # Does a process hold the lock $1 that still runs?

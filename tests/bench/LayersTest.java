@@ -32,17 +32,18 @@ class LayersTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             base     |
+            launch   | base
             finding  | base
             history  | base
             net      | finding, history
             check    | base, history
             workload | base, finding, history, net, check
-            program  | base
+            program  | base, launch
             node     | base, finding, history, net, program
             run      | base, finding, history, net, check, workload, node
             scenario | base, history, net, check, workload, program, run
             engine   | base, finding, history, net, check, workload, program, node, run, scenario
-            search   | base, finding, history, net, check, workload, program, node, run, scenario, engine
+            search   | base, launch, finding, history, net, check, workload, program, node, run, scenario, engine
             report   | base, finding, history, net, check, workload, program, node, run, scenario, engine
             verify   | base, finding, history, net, check, workload, program, node, run, scenario, engine, search, \
                        report
@@ -97,7 +98,8 @@ class LayersTest {
     /** NodeConsole is the exception, because it gives each script in this JVM a {@code System.out} of its own. */
     @Test
     void onlyTheContextReadsTheStreamsAndTheEnvironmentOfTheProcess() {
-        noClasses().that(resideInAPackage("bench..").and(not(belongToAnyOf(Context.class, NodeConsole.class))))
+        noClasses().that(resideInAPackage("bench..").and(not(resideInAPackage("bench.launch")))
+                        .and(not(belongToAnyOf(Context.class, NodeConsole.class))))
                 .should().accessField(System.class, "out").orShould().accessField(System.class, "err")
                 .orShould().accessField(System.class, "in").orShould().callMethod(System.class, "console")
                 .orShould().callMethod(System.class, "getenv")

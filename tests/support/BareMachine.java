@@ -39,7 +39,11 @@ record BareMachine(Path folder) {
         assertEquals(0, shell().run("", "cp", "-R", BIN, Files.createDirectories(lib)).status());
         Files.createFile(lib.resolve("Maelstrom.java"));
         Path bench = Files.createDirectory(lib.resolve("bench"));
-        Files.copy(BIN.resolveSibling("bench/BenchJar.java"), bench.resolve("BenchJar.java"));
+        for (String part : List.of("BenchJar.java", "launch", "base/os/Platform.java", "base/os/ShutdownHook.java",
+                "base/io/FileTree.java")) {
+            shell().run("", "cp", "-R", BIN.resolveSibling("bench/" + part),
+                    Files.createDirectories(bench.resolve(part).getParent()));
+        }
         Files.write(bench.resolve("libraries.sha256"), Files.readAllLines(BIN.resolveSibling("bench/libraries.sha256"))
                 .stream().filter(line -> line.contains("picocli")).toList());
         Files.writeString(bench.resolve("Bench.java"), """

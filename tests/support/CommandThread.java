@@ -55,7 +55,7 @@ final class CommandThread extends Process {
                 OutputStream out = open(command.redirectOutput(), pipe);
                 OutputStream err = open(command.redirectError(), new UnclosedStderr())) {
             status = Bench.run(Contexts.of(shell, in, out, err, 1, Context.NodeLimits.DEFAULT), CommandThread::start,
-                    command.command().stream().skip(1).toArray(String[]::new));
+                    command.command().stream().dropWhile(word -> !word.equals("-jar")).skip(2).toArray(String[]::new));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {

@@ -60,7 +60,9 @@ final class Contexts {
         Path cache = Optional.ofNullable(shell.environment().get("XDG_CACHE_HOME"))
                 .map(caches -> Path.of(caches, "gossip-glomers")).orElse(CACHE);
         return new Context(shell.folder(), shell.wholeEnvironment(), in, pipe(out), pipe(err),
-                new Context.Installation(Shell.home(), BUILD, cache, List.of(), List.of()), processors, limits);
+                new Context.Installation(Shell.home(), BUILD, cache,
+                        BUILD.map(build -> build.resolve("bench.aot")).filter(Files::exists), List.of(), List.of()),
+                processors, limits);
     }
 
     static Context.Installation installation() {
@@ -68,7 +70,7 @@ final class Contexts {
     }
 
     private static Context.Installation installation(Path home) {
-        return new Context.Installation(home, Optional.empty(), CACHE, List.of(), List.of());
+        return new Context.Installation(home, Optional.empty(), CACHE, Optional.empty(), List.of(), List.of());
     }
 
     static TerminalStream pipe(OutputStream out) {

@@ -1,7 +1,10 @@
 package bench.base;
 
 import module java.base;
+import bench.base.os.Platform;
 import bench.base.term.TerminalStream;
+import bench.base.term.Tty;
+import java.lang.management.ManagementFactory;
 
 /**
  * Everything that a command takes from the process around it. No other class reads the working directory, the
@@ -23,11 +26,12 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
      * @param home      the folder with the scripts, {@code lib} and {@code devbox.json}
      * @param build     the folder of the compiled bench; empty if it was started in another way
      * @param cache     the folder for downloads and builds
+     * @param archive   the start-up archive with which this JVM runs
      * @param hugePages the JVM options for huge pages, if this machine has them
      * @param inPlace   the JVM options that map a start-up archive without relocating it
      */
-    public record Installation(Path home, Optional<Path> build, Path cache, List<String> hugePages,
-                               List<String> inPlace) {
+    public record Installation(Path home, Optional<Path> build, Path cache, Optional<Path> archive,
+                               List<String> hugePages, List<String> inPlace) {
 
         /** A file of the compiled bench, if it has one of this name. */
         public Optional<Path> built(String name) {
@@ -55,13 +59,18 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
 
     /** The context of this process. */
     public static Context ofProcess() {
-        Map<String, String> environment = System.getenv();
-        boolean isTerminal = System.console() != null && System.console().isTerminal();
+        Map<String, String> environment = Platform.copyOf(System.getenv());
+        if (System.getProperty("bench.build") == null) { // an IDE names its debugger on the command line
+            ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(option -> option.contains("jdwp"))
+                    .forEach(option -> environment.put(JAVA_OPTIONS, option));
+        }
+        boolean isTerminal = System.console() != null && System.console().isTerminal()
+                && Tty.OF_PROCESS.prepareOutput();
         TerminalStream out = TerminalStream.of(System.out, isTerminal, environment);
-        String caches = environment.getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache");
         Installation installation = new Installation(Path.of(System.getProperty("bench.home", ".")),
                 Optional.ofNullable(System.getProperty("bench.build")).map(Path::of),
-                Path.of(System.getProperty("bench.cache", caches + "/gossip-glomers")), options("bench.huge-pages"),
+                Path.of(System.getProperty("bench.cache", Platform.cache(environment).toString())),
+                Optional.ofNullable(System.getProperty("bench.archive")).map(Path::of), options("bench.huge-pages"),
                 options("bench.in-place"));
         NodeLimits limits = new NodeLimits(
                 Duration.ofSeconds(Long.getLong("bench.patience", NodeLimits.DEFAULT.patience.toSeconds())),
@@ -81,7 +90,7 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
 
     /** The same context with one more environment variable. */
     public Context with(String variable, String value) {
-        Map<String, String> more = new HashMap<>(environment);
+        Map<String, String> more = Platform.copyOf(environment);
         more.put(variable, value);
         return new Context(folder, more, in, out, err, installation, processors, limits, activities);
     }
@@ -115,21 +124,27 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
 
     /** The same for a message that begins with a path. */
     public String shown(String message) {
-        String prefix = absoluteFolder() + "/";
+        String prefix = absoluteFolder() + File.separator;
         return message.startsWith(prefix) ? message.substring(prefix.length()) : message;
     }
 
     /** The executable that a shell would start for this command. */
     public Optional<Path> onPath(String command) {
         return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(entry -> resolve(entry).resolve(command))
+                .filter(entry -> Platform.isPath(entry + "/" + command))
+                .flatMap(entry -> Platform.fileNames(command).map(resolve(entry)::resolve))
                 .filter(file -> Files.isExecutable(file) && !Files.isDirectory(file)).findFirst();
+    }
+
+    /** The command that starts JBang. On Windows, the user must have installed it. */
+    public Path jbang() {
+        return Platform.IS_WINDOWS ? onPath("jbang").orElse(Path.of("jbang")) : Platform.launcher(home(), "jbang");
     }
 
     /** Prepares a process with this working directory and environment. Streams that it inherits are the JVM's. */
     public ProcessBuilder process(List<String> command) {
         List<String> found = new ArrayList<>(command);
-        if (!found.getFirst().contains("/")) { // Java would search the PATH of this JVM
+        if (new File(found.getFirst()).getParent() == null) { // Java would search the PATH of this JVM
             onPath(found.getFirst()).ifPresent(file -> found.set(0, file.toString()));
         }
         ProcessBuilder builder = new ProcessBuilder(found).directory(absoluteFolder().toFile());

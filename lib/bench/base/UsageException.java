@@ -1,6 +1,7 @@
 package bench.base;
 
 import module java.base;
+import bench.base.os.Platform;
 import bench.base.shell.Arguments;
 import bench.base.text.Misspelling;
 
@@ -43,5 +44,11 @@ public final class UsageException extends RuntimeException {
         } catch (IllegalArgumentException e) {
             throw new UsageException(Arguments.invalid(option, value, e.getMessage()));
         }
+    }
+
+    public static void refuseOnWindows(String what) {
+        Platform.refusalOnWindows(what).ifPresent(line -> {
+            throw new UsageException(line);
+        });
     }
 }

@@ -4,17 +4,18 @@ import module java.base;
 import bench.base.Context;
 import bench.base.os.Children;
 import bench.base.shell.Arguments;
+import bench.launch.BenchJvm;
 import bench.program.ShellWords;
+import bench.program.java.OwnJvm;
 
 /** {@code --debug}: starts the same command in a JVM that waits for a debugger. A breakpoint stops all nodes. */
 public record DebugLauncher(Context context) {
 
     public int run(Arguments words, Path script) throws IOException, InterruptedException {
         int port = freePort();
-        Arguments command = words.startingWith(context.home().resolve("lib/bin/maelstrom").toString());
-        ProcessBuilder builder = context.process(command.all()).inheritIO();
-        builder.environment().put(Context.JAVA_OPTIONS,
-                "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:" + port);
+        ProcessBuilder builder = OwnJvm.process(context.with(Context.JAVA_OPTIONS,
+                "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:" + port),
+                BenchJvm.Lifetime.SHORT, words.all()).inheritIO();
         context.out().println("Debugger: waiting on port " + port + " once Java says so. Attach an IDE (remote JVM, "
                 + "localhost:" + port + "), or: jdb -sourcepath "
                 + ShellWords.join(List.of(script.toAbsolutePath().getParent().toString())) + " -attach " + port);

@@ -2,13 +2,13 @@ package bench.engine;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.shell.ShellQuoting;
 import bench.finding.Finding;
 import bench.history.Journal;
 import bench.node.LaunchSpec;
 import bench.program.Builder;
 import bench.program.ExecDiagnostics;
 import bench.program.Program;
-import bench.program.ShellWords;
 import bench.program.java.Build;
 import bench.run.TestOptions;
 import bench.run.TestRun;
@@ -113,7 +113,8 @@ public interface Engine {
 
         /** How our own engines start a node: like Maelstrom in a temporary folder, but a command where it was typed. */
         public LaunchSpec launch(Builder builder) {
-            return launch(builder.context(), started(builder));
+            return launch(builder.context(), build.map(builder::preparedCommand).map(this::withArguments)
+                    .orElseGet(() -> started(builder)));
         }
 
         /** How the simulator starts a Go program with the patched runtime. See {@link LazyBinaries#withClock}. */
@@ -143,7 +144,8 @@ public interface Engine {
         public void writeTo(Store store, Engine engine) {
             // The words of a command stay together, so that it is one again.
             List<String> separate = startsHere() ? List.of() : args;
-            String bin = !startsHere() ? file().toString() : ShellWords.join(Stream.concat(program.words().stream(),
+            String bin = !startsHere() ? file().toString()
+                    : ShellQuoting.command(Stream.concat(program.words().stream(),
                     args.stream().skip(program.args().size())).toList());
             StoredCommand test = new StoredCommand(engine.name(), !options.hasPlan()
                     ? CommandWriter.write(options, engine.isRepeatable(), List.of("--bin", bin), separate)

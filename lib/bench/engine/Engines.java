@@ -2,6 +2,8 @@ package bench.engine;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.UsageException;
+import bench.base.os.Platform;
 import bench.base.shell.Arguments;
 import bench.engine.Engine.Request;
 import bench.engine.jepsen.JepsenEngine;
@@ -40,8 +42,8 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
     /** The engines of the context's installation. */
     public static Engines of(Context context, BuildMemo builds, Runnable beforeRealTime) {
         Cache cache = Cache.at(context.installation().cache(), context.activities()).with(builds);
-        return new Engines(new Builder(context, cache, context.home().resolve("lib/bin/jbang")),
-                RealMaelstrom.find(context, cache), beforeRealTime);
+        return new Engines(new Builder(context, cache, context.jbang()),
+                RealMaelstrom.find(context, cache).filter(_ -> !Platform.IS_WINDOWS), beforeRealTime);
     }
 
     /** These engines, with invariants that the simulator checks in every run. */
@@ -61,7 +63,10 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
 
     public Engine get(EngineKind kind) {
         return switch (kind) {
-            case JEPSEN -> jepsen;
+            case JEPSEN -> {
+                UsageException.refuseOnWindows("Upstream Maelstrom");
+                yield jepsen;
+            }
             case LIVE -> live;
             case SIM -> sim;
         };
@@ -108,7 +113,9 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
         public Optional<String> refusal(Request request) {
             return request.options().nemesis().stream().filter(Faults.OF_CLOCKS::contains).findFirst()
                     .map(fault -> Arguments.invalid("--nemesis", fault,
-                            "All processes share the clock of this machine; --engine sim gives each node its own"));
+                            "All processes share the clock of this machine; --engine sim gives each node its own"))
+                    .or(() -> Platform.refusalOnWindows("--nemesis pause with processes")
+                            .filter(_ -> request.options().nemesis().contains("pause")));
         }
 
         @Override

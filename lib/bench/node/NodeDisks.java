@@ -3,6 +3,7 @@ package bench.node;
 import module java.base;
 import bench.base.io.FileTree;
 import bench.base.os.Children;
+import bench.base.os.Platform;
 import bench.base.os.ShutdownHook;
 
 /**
@@ -12,9 +13,6 @@ import bench.base.os.ShutdownHook;
  * programs, and addresses follow it.
  */
 public final class NodeDisks implements AutoCloseable {
-
-    private static final FileAttribute<?> ONLY_OURS =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     private final Path root = Path.of(System.getProperty("java.io.tmpdir"), "maelstrom-" + UUID.randomUUID());
     private final Optional<Path> kept;
@@ -57,7 +55,7 @@ public final class NodeDisks implements AutoCloseable {
     }
 
     private void create() throws IOException {
-        if (kept.isPresent()) {
+        if (kept.isPresent() && !Platform.IS_WINDOWS) { // there, a link needs special rights
             try {
                 Files.createSymbolicLink(root, Files.createDirectories(kept.get()));
                 return;
@@ -65,7 +63,7 @@ public final class NodeDisks implements AutoCloseable {
                 // Nothing can be written there, which must not change the verdict.
             }
         }
-        Files.createDirectory(root, ONLY_OURS);
+        Platform.createPrivateFolder(root);
     }
 
     /** Deletes the disks, or of those that are kept the empty ones. */

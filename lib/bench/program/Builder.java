@@ -4,6 +4,8 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.AtomicFile;
 import bench.base.io.FileTree;
+import bench.base.io.LenientText;
+import bench.base.os.Platform;
 import bench.program.go.GoBuild;
 import bench.program.java.Build;
 import bench.program.java.Compiler;
@@ -11,8 +13,10 @@ import bench.program.java.FastStart;
 import bench.program.java.JBang;
 import bench.program.java.MavenOrGradleProject;
 import bench.program.java.Sources;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import java.util.jar.Attributes.Name;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.cfg.PackageVersion;
 
 /**
  * Builds each script once. JBang resolves the script's directives. As long as the directives stay the same, the
@@ -27,6 +31,8 @@ public final class Builder {
     private static final Pattern OLD_JACKSON = Pattern.compile(
             "package com\\.fasterxml\\.jackson\\.(core|databind)\\S* does not exist");
     private static final Pattern MISPLACED_HELPER = Pattern.compile("there is no file \\S*\\bMaelstrom\\.java");
+    private static final Pattern FORMATTED_DIRECTIVE =
+            Pattern.compile("// +(SOURCES(?= .*\\.java)|DEPS(?= +\\S+:\\S+:)).*");
     private static final String NEW_SYNTAX = "import module java.base"; // every file of the helper begins with it
     private static final String JACKSON = "tools.jackson.core:jackson-databind:3.2.4";
 
@@ -117,7 +123,9 @@ public final class Builder {
 
     /** What a script includes as its helper. */
     private String helper(Path script) {
-        String path = script.getParent().relativize(jbang.home().resolve("Maelstrom.java")).toString();
+        Path own = script.resolveSibling("lib/Maelstrom.java");
+        String path = Platform.relative(script.getParent(),
+                Files.exists(own) ? own : context.home().toAbsolutePath().resolve("lib/Maelstrom.java"));
         return path.matches("[\\w./-]+") ? path : "\"" + path + "\"";
     }
 
@@ -126,10 +134,15 @@ public final class Builder {
         return cache.exclusively(() -> new FastStart(context, build, cache).launcher());
     }
 
+    /** What starts a node of this build as fast as its launcher does. */
+    public List<String> preparedCommand(Build build) {
+        return cache.exclusively(() -> new FastStart(context, build, cache).command(true));
+    }
+
     /** What starts a node of this build. It takes no preparation, so the node may start slowly. */
     public List<String> command(Build build) {
         try {
-            return new FastStart(context, build, cache).command();
+            return new FastStart(context, build, cache).command(false);
         } catch (IOException e) {
             throw new BuildException("cannot use the cache folder " + cache.folder() + ": " + e.getMessage());
         }
@@ -164,8 +177,11 @@ public final class Builder {
     private List<Path> ownJackson() throws IOException {
         Optional<Path> databind = context.installation().built(
                 "lib/jackson-databind-" + JACKSON.replaceFirst(".*:", "") + ".jar");
-        if (databind.isEmpty()) {
-            return List.of();
+        if (databind.isEmpty()) { // under an IDE
+            return !JACKSON.endsWith(":" + PackageVersion.VERSION) ? List.of()
+                    : Stream.of(PackageVersion.class, JacksonException.class, JsonSetter.class)
+                            .map(type -> type.getProtectionDomain().getCodeSource().getLocation().toString())
+                            .map(location -> Path.of(URI.create(location))).toList();
         }
         try (DirectoryStream<Path> jars = Files.newDirectoryStream(databind.get().getParent(), "jackson-*.jar")) {
             return StreamSupport.stream(jars.spliterator(), false).sorted(Comparator.reverseOrder()).toList();
@@ -194,8 +210,17 @@ public final class Builder {
     }
 
     /** What the compiler says. If a directive is missing, names it; without Jackson, the rest are 60 lines of noise. */
-    private String explained(String messages, Sources sources, JBang.Info info) {
+    private String explained(String messages, Sources sources, JBang.Info info) throws IOException {
         Path script = sources.script;
+        List<String> lines = LenientText.read(script).lines().toList();
+        for (int i = 0; i < lines.size() && NOT_FOUND.matcher(messages).find(); i++) {
+            Matcher spoiled = FORMATTED_DIRECTIVE.matcher(lines.get(i));
+            if (spoiled.matches() && (spoiled.group(1).equals("SOURCES") || !UNKNOWN_HELPER.matcher(messages).find())) {
+                return ("%s:%d: \"// %s\" has a blank after the slashes, so it is only a comment. Write //%<s, and the "
+                        + "other directives likewise. If your editor did this, turn off its formatting of comments")
+                        .formatted(context.shown(script), i + 1, spoiled.group(1));
+            }
+        }
         boolean hasJackson = info.resolvedDependencies().stream()
                 .anyMatch(jar -> jar.getFileName().toString().startsWith("jackson-databind-3"));
         if (messages.contains("package tools.jackson") && !hasJackson) {
@@ -252,7 +277,7 @@ public final class Builder {
             try {
                 maker.make(work.resolve(jar.getFileName()));
                 FileTree.delete(folder);
-                Files.move(work, folder, StandardCopyOption.ATOMIC_MOVE);
+                Platform.move(work, folder);
             } finally {
                 FileTree.delete(work);
             }

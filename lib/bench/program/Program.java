@@ -2,7 +2,9 @@ package bench.program;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.UsageException;
 import bench.base.io.LenientText;
+import bench.base.os.Platform;
 import bench.base.shell.WslPaths;
 import bench.base.text.Misspelling;
 import bench.program.go.GoSource;
@@ -22,6 +24,8 @@ public sealed interface Program {
 
     Pattern PATH = Pattern.compile("[./]");
 
+    String NO_SCRIPT = "A node that is no .java script";
+
     /** The file itself, absolute. */
     Path file();
 
@@ -35,7 +39,8 @@ public sealed interface Program {
 
     /** The file, and the files among the arguments: {@code python3 node.py} is about both. */
     default List<Path> files() {
-        return Stream.concat(Stream.of(file()), args().stream().map(Path::of)).filter(Files::isRegularFile).toList();
+        return Stream.concat(Stream.of(file()), args().stream().filter(Platform::isPath).map(Path::of))
+                .filter(Files::isRegularFile).toList();
     }
 
     /**
@@ -93,12 +98,13 @@ public sealed interface Program {
      * Understands {@code jbang echo.java}, {@code lib/bin/jbang echo.java}, {@code echo.java}, {@code ./node}, {@code
      * python3 node.py} and {@code DEBUG=1 ./node}, each with arguments. Paths are relative to the working directory.
      */
-    static Program parse(String bin, Context context) {
-        if (isFile(bin.strip(), context) || !bin.isBlank() && Files.isDirectory(context.absoluteFolder()
-                .resolve(bin.strip()))) {
+    static Program parse(String typed, Context context) {
+        String bin = typed.replace(File.separatorChar, '/');
+        if (isFile(bin.strip(), context) || !bin.isBlank() && Platform.isPath(bin.strip())
+                && Files.isDirectory(context.absoluteFolder().resolve(bin.strip()))) {
             return of(context.absoluteFolder().resolve(bin.strip()), List.of(), context); // a path may contain blanks
         }
-        WslPaths.translated(bin).ifPresent(here -> {
+        WslPaths.translated(bin).filter(_ -> !Platform.IS_WINDOWS).ifPresent(here -> {
             throw new BuildException("--bin: paths are those of Linux here, and WSL has the drive C: in /mnt/c. Type: "
                     + "--bin " + ShellWords.join(List.of(here)));
         });
@@ -132,7 +138,7 @@ public sealed interface Program {
 
     private static boolean isFile(String name, Context context) {
         try {
-            return Files.isRegularFile(context.absoluteFolder().resolve(name));
+            return Platform.isPath(name) && Files.isRegularFile(context.absoluteFolder().resolve(name));
         } catch (InvalidPathException e) {
             throw new BuildException("--bin: " + e.getReason() + " in a file name");
         }
@@ -152,8 +158,11 @@ public sealed interface Program {
     private static Program command(List<String> words, Context context) {
         String command = words.getFirst();
         List<String> args = words.subList(1, words.size());
-        if (Path.of(command).endsWith("jbang")) {
+        if (Path.of(command).endsWith("jbang") || Platform.fileNames("jbang").anyMatch(Path.of(command)::endsWith)) {
             return jbang(args, context);
+        }
+        if (!command.endsWith(".java")) {
+            UsageException.refuseOnWindows(NO_SCRIPT);
         }
         if (Path.of(command).endsWith("java")) {
             args.stream().filter(arg -> arg.endsWith(".java") && isFile(arg, context)
@@ -218,9 +227,11 @@ public sealed interface Program {
     }
 
     private static Program of(Path file, List<String> args, Context context) {
-        return file.toString().endsWith(".java") ? script(file, args)
-                : GoSource.of(file, args).<Program>map(source -> source).orElseGet(() -> executable(file, args,
-                context));
+        if (file.toString().endsWith(".java")) {
+            return script(file, args);
+        }
+        UsageException.refuseOnWindows(NO_SCRIPT);
+        return GoSource.of(file, args).<Program>map(source -> source).orElseGet(() -> executable(file, args, context));
     }
 
     private static JavaFile script(Path file, List<String> args) {

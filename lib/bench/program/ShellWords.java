@@ -1,7 +1,7 @@
 package bench.program;
 
 import module java.base;
-import bench.base.shell.ShellQuoting;
+import bench.base.os.UserShell;
 import bench.base.shell.ShellSplitter;
 
 /** Reads a user's command. It refuses what {@link ShellSplitter} does not support: ignoring it would be a surprise. */
@@ -30,8 +30,8 @@ public final class ShellWords {
         });
     }
 
-    /** A command that can be typed, made from its words. */
+    /** A command for the user's shell, made from its words. */
     public static String join(List<String> words) {
-        return ShellQuoting.command(words);
+        return words.stream().map(UserShell.CURRENT::quote).collect(Collectors.joining(" "));
     }
 }

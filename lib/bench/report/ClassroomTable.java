@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Version;
 import bench.base.io.AtomicFile;
 import bench.base.io.LenientText;
+import bench.base.os.Platform;
 import bench.base.text.Csv;
 import bench.base.text.Printable;
 import bench.check.Status;
@@ -112,7 +113,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
         AtomicFile.write(store.resolve(FILE), Json.write(Keyword.map(Version.FIELD, Version.FILES, "levels", levels,
                 "people", people.stream().map(person -> Keyword.map("name", person.name,
                         "endings", person.endings, "failed", person.failed, "story", person.why(),
-                        "run", person.run.map(run -> store.relativize(run).toString()).orElse(null),
+                        "run", person.run.map(run -> Platform.relative(store, run)).orElse(null),
                         "waiting", person.waiting)).toList()))
                 + "\n");
     }

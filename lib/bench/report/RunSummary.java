@@ -1,6 +1,7 @@
 package bench.report;
 
 import module java.base;
+import bench.base.os.Platform;
 import bench.base.shell.Arguments;
 import bench.check.Status;
 import bench.history.format.EdnMap;
@@ -130,7 +131,7 @@ public final class RunSummary {
         Figures figures = read("results.edn", () -> Figures.of(results), Figures.NONE);
         String verdict = verdict();
         return Keyword.map(
-                "folder", store.relativize(run.folder()).toString(),
+                "folder", Platform.relative(store, run.folder()),
                 "began", began(),
                 "workload", run.workload(),
                 "level", subject.flatMap(each -> Level.of(each.options(), levels)).map(Level::name).orElse(null),

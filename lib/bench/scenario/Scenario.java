@@ -1,13 +1,13 @@
 package bench.scenario;
 
 import module java.base;
+import bench.base.shell.ShellQuoting;
 import bench.check.RequestExpectation;
 import bench.history.ClockStep;
 import bench.history.Partition;
 import bench.history.Skew;
 import bench.history.format.Edn;
 import bench.net.nemesis.Fates.Mishap;
-import bench.program.ShellWords;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.workload.Workload.Invocation;
@@ -67,7 +67,7 @@ public record Scenario(String title, List<String> command, Plan plan, String exp
         StringBuilder out = new StringBuilder();
         title.lines().flatMap(line -> wrapped(List.of(line.split(" "))).stream())
                 .forEach(line -> out.append("# ").append(line).append('\n'));
-        wrapped(command.stream().map(word -> ShellWords.join(List.of(word))).toList())
+        wrapped(command.stream().map(word -> ShellQuoting.command(List.of(word))).toList())
                 .forEach(line -> out.append(line).append('\n'));
         out.append(DASHES).append('\n');
         Stream.concat(plan.faults().stream().map(change -> Map.entry(change.nanos(), write(change))),

@@ -10,7 +10,8 @@ import org.opentest4j.TestAbortedException;
 
 /**
  * Writes the report of the cluster that a failed test has used last, and adds its path to the failure. The command
- * {@code maelstrom junit} registers this extension; other launchers need {@code @ExtendWith(ReportOnFailure.class)}.
+ * {@code maelstrom junit} registers this extension, and so do the jars of a workshop folder. Elsewhere, a test needs
+ * {@code @ExtendWith(ReportOnFailure.class)}.
  */
 public final class ReportOnFailure
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {

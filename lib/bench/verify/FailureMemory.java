@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.io.AtomicFile;
 import bench.base.io.LenientText;
+import bench.base.shell.ShellQuoting;
 import bench.engine.Engine.Request;
 import bench.finding.Code;
 import bench.finding.Finding;
@@ -113,7 +114,7 @@ public record FailureMemory(Context context, Path stem, Consumer<Finding> notes)
         try {
             Files.createDirectories(folder());
             AtomicFile.write(commandFile(), "# This run failed. The bench replays it until it passes.\n"
-                    + ShellWords.join(CommandWriter.write(run, true, List.of(), List.of())) + "\n");
+                    + ShellQuoting.command(CommandWriter.write(run, true, List.of(), List.of())) + "\n");
             if (!shrunk.hasPlan()) {
                 Files.deleteIfExists(scenarioFile());
             } else {

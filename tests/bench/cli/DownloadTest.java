@@ -47,8 +47,7 @@ class DownloadTest {
         maelstrom = machine.smallBench();
         repository = Files.createDirectory(home.resolve(".m2")).resolve("repository");
         mirror = new LoopbackMirror(upstream, home);
-        // Before the build, df fails, as in some containers. After it, there is no room for a start-up archive.
-        machine.program("bin/df", "[ -d cache/*/bench-* ] && echo && echo full 9 9 0 100% /");
+        machine.program("bin/df", "exit 1"); // as in some containers
         install("awk", "cat", "cksum", "cp", "cut", "dirname", "env", "find", "grep", "ln", "ls", "mkdir", "mv", "ps",
                 "readlink", "rm", "sed", "sleep", "sort", "tail", "tr", "uname",
                 System.getProperty("os.name").startsWith("Mac") ? "shasum" : "sha256sum");

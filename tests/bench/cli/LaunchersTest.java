@@ -1,5 +1,4 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -41,7 +40,6 @@ class LaunchersTest {
         program("jdk/bin/java", "exec '" + System.getProperty("java.home") + "/bin/java' \"$@\"");
         Path release = Files.move(jdk.resolve("release"), folder.resolve("release"));
         Files.createSymbolicLink(jdk.resolve("release"), release);
-        program("bin/nice", "exit 1"); // no start-up archive
         Path maelstrom = machine.smallBench();
         Shell user = shell.with("XDG_CACHE_HOME", folder.resolve("cache")).with("JAVA_HOME", jdk)
                 .with("_JAVA_OPTIONS", "-XX:+UseG1GC -Xmx8m");
@@ -51,8 +49,6 @@ class LaunchersTest {
             assertEquals("a small bench []\n", result.out(), result.err());
             assertTrue(result.err().contains("building the bench"), result.err());
         }
-        shell.run("", "sh", "-c", "for build in cache/*/bench-*; do "
-                + "until [ -e $build/untrained ] && [ ! -e $build/training.d ]; do sleep 1; done; done");
     }
 
     /** A cache folder with the JBang of the user's own. Its files are new, as on a USB stick or in an image. */
@@ -98,10 +94,35 @@ class LaunchersTest {
         soak.destroy();
         assertTrue(Files.exists(ours.resolve("bench-1")), "a bench in use was removed");
         assertTrue(Files.notExists(ours.resolve("bench-2")), "an old bench was kept");
-        Shell.Result stopped = fresh.run("", "sh", "-c", "cd \"$(dirname '" + ours + "'/bench-*/training)\" && "
-                + "holder=$(readlink training) && kill \"${holder%-*}\" && "
-                + "while [ -L training ]; do sleep 0.1; done; ls");
-        assertEquals(0, stopped.status(), stopped.err());
-        assertFalse(stopped.out().contains("training"), "a stopped training has left something: " + stopped.out());
+    }
+
+    @Test
+    void theArchiveIsMadeAfterACommandAndAStoppedTrainingLeavesNothing() throws Exception {
+        Path maelstrom = machine.smallBench();
+        Files.writeString(maelstrom.resolve("../../bench/Bench.java").normalize(), """
+                import bench.launch.*;
+                Path path(String name) { return Path.of(System.getProperty("bench." + name)); }
+                void main(String... args) throws Exception {
+                    Training.startAtExit(() -> new BenchJvm(path("home"), path("build"), path("cache"),
+                            Optional.empty(), new UserOptions(System.getenv())));
+                    if (args.length > 0 && System.getenv("STOP") != null) {
+                        Files.createFile(path("build").resolve("stopped"));
+                        ProcessHandle.current().parent().orElseThrow().destroy();
+                        Thread.sleep(Long.MAX_VALUE);
+                    }
+                    IO.println(System.getProperty("bench.archive") != null);
+                }
+                """);
+        program("bin/nice", "shift 2; \"$@\"; touch ended");
+        Shell user = shell.with("XDG_CACHE_HOME", folder.resolve("cache"));
+        String awaitEnd = "cd cache/*/bench-* && until rm ended 2>/dev/null; do sleep 0.1; done; ls";
+
+        assertEquals("false\n", user.with("STOP", "yes").run("", maelstrom).out());
+        String left = user.run("", "sh", "-c", awaitEnd).out();
+        assertTrue(left.contains("stopped") && !left.contains("train"), left);
+
+        assertEquals("false\n", user.run("", maelstrom).out());
+        user.run("", "sh", "-c", awaitEnd);
+        assertEquals("true\n", user.run("", maelstrom).out());
     }
 }

@@ -1,5 +1,4 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -11,9 +10,6 @@ class LocksTest {
 
     /** A Mac's, which writes dates as its user does. */
     private static final String MAC_PS = "echo \"$LC_ALL $TZ 1 Jan 2030\"";
-
-    /** Alpine's. */
-    private static final String BUSYBOX_PS = "echo \"ps: unrecognized option: A\" >&2; exit 1";
 
     @TempDir
     private Path folder;
@@ -37,19 +33,5 @@ class LocksTest {
                 .out();
         assertEquals(german, shell.with("LC_ALL", "C.UTF-8").with("TZ", "UTC").run("", "sh", "-c", command).out());
         assertTrue(german.contains("2030"), german);
-    }
-
-    @Test
-    void whatRunsIsSeenWithAnyPs() throws IOException {
-        boolean isLinux = Files.isReadable(Path.of("/proc/self/cmdline"));
-        Shell shell = isLinux ? with(BUSYBOX_PS) : Shell.in(folder);
-        String command = ". " + BareMachine.BIN.resolve("common.sh") + "; processes";
-        assertTrue(shell.run("", "sh", "-c", command, "a_build_in_use").out().contains("a_build_in_use"));
-    }
-
-    @Test
-    void whoeverCannotSeeWhatRunsIsTold() throws IOException {
-        String command = ". " + commonWithoutProc() + "; processes";
-        assertNotEquals(0, with(BUSYBOX_PS).run("", "sh", "-c", command).status());
     }
 }

@@ -74,24 +74,6 @@ class MachinesTest {
                 .with("XDG_CACHE_HOME", folder.resolve("cache")).run("", launcher(), "version").out());
     }
 
-    /** Otherwise each command would write 43 MB, find no room, and delete them. */
-    @ParameterizedTest
-    @CsvSource({"99, false", "101, true"})
-    void theArchiveForAFastStartIsMadeOnlyWhereThereIsRoom(int freeMb, boolean isMade) throws IOException {
-        Path launcher = launcher();
-        Path jdk = machine.jdk("jdk", 26);
-        machine.program("jdk/bin/java", "for word; do case $word in -version) exit 0 ;; -X*) echo \"$word\" >>'"
-                + folder + "/started' ;; esac; done; exit 1");
-        machine.program("bin/df", "echo Filesystem; echo /dev/small 999999 9 " + freeMb * 1024 + " 9% /");
-        Shell here = shell.with("JAVA_HOME", jdk).with("XDG_CACHE_HOME", folder.resolve("cache"));
-        assertEquals(1, here.run("", launcher, "version").status());
-        Shell.Result left = here.run("", "sh", "-c", "cd cache/gossip-glomers/bench-*; "
-                + (isMade ? "until [ -e untrained ]; do sleep 0.1; done; " : "") + "ls");
-        assertEquals(isMade, left.out().contains("untrained"), left.out()); // this Java cannot make it
-        assertEquals(isMade, Files.readString(folder.resolve("started")).contains("-XX:AOTCacheOutput="));
-        assertEquals(isMade, Files.readString(folder.resolve("started")).contains("-XX:-AOTAdapterCaching"));
-    }
-
     @ParameterizedTest
     @CsvSource({"0, []", "1, [unset]"})
     void theJavaOfAMacCountsOnlyIfItFindsAJdk(int statusOfJavaHome, String forBuildTools) throws IOException {
@@ -101,7 +83,6 @@ class MachinesTest {
                 .replace("/usr/bin/java", "'" + machine.program("bin/java", "exit 1") + "'")
                 .replace("/usr/libexec/java_home", "./java_home"));
         machine.program("java_home", "exit " + statusOfJavaHome);
-        machine.program("bin/df", "echo Filesystem; echo /dev/full 9 9 0 100% /"); // no start-up archive
         Path jdk = machine.jdk("jdk", 26);
         machine.program("jdk/bin/java", "echo \"[${MAELSTROM_USER_JAVA_HOME-unset}]\"");
         assertEquals(forBuildTools + "\n", shell.with("JAVA_HOME", "").with("JAVA_HOME_26_X64", jdk)

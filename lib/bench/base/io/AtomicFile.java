@@ -1,6 +1,7 @@
 package bench.base.io;
 
 import module java.base;
+import bench.base.os.Platform;
 
 /** Writes a file wholly or not at all: others may read it at this moment, and a full disk must leave no half of it. */
 public final class AtomicFile {
@@ -21,7 +22,7 @@ public final class AtomicFile {
                 + Thread.currentThread().threadId());
         try {
             Files.write(fresh, content);
-            return Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+            return Platform.move(fresh, file);
         } catch (IOException e) {
             Files.deleteIfExists(fresh);
             throw e;

@@ -2,6 +2,7 @@ package bench.base.io;
 
 import module java.base;
 import bench.base.os.Children;
+import bench.base.os.Platform;
 import bench.base.os.ShutdownHook;
 
 /**
@@ -9,9 +10,6 @@ import bench.base.os.ShutdownHook;
  * before the folder exists, so there is no moment at which a signal leaves it behind.
  */
 public final class TemporaryFolder implements AutoCloseable {
-
-    private static final FileAttribute<?> OWNER_ONLY =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     private final Path path;
     private final Lock creation = new ReentrantLock();
@@ -32,7 +30,7 @@ public final class TemporaryFolder implements AutoCloseable {
         TemporaryFolder folder = new TemporaryFolder(parent.resolve(prefix + UUID.randomUUID()));
         folder.creation.lock();
         try {
-            Files.createDirectory(folder.path, OWNER_ONLY);
+            Platform.createPrivateFolder(folder.path);
             return folder;
         } catch (IOException e) {
             folder.hook.close();

@@ -13,8 +13,9 @@ public final class Browser {
     public static void open(Context context, String address) {
         context.out().println(address);
         boolean opened = Stream.of(context.environment().get("BROWSER"), "wslview", "xdg-open", "open")
-                .anyMatch(opener -> opener != null && starts(context, opener, address))
-                || starts(context, "explorer.exe", addressForWindows(context, address));
+                .anyMatch(opener -> opener != null && opens(context, opener, address))
+                || start(context, "explorer.exe", addressForWindows(context, address))
+                        .isPresent(); // always ends with 1
         if (!opened) {
             context.out().println("No program to open it was found; open it in a browser yourself.");
         }
@@ -24,6 +25,8 @@ public final class Browser {
     private static String addressForWindows(Context context, String address) {
         if (!address.startsWith("file:")) {
             return address;
+        } else if (Platform.IS_WINDOWS) {
+            return Path.of(URI.create(address)).toString();
         }
         try {
             Process wslpath = context.process(List.of("wslpath", "-w", Path.of(URI.create(address)).toString()))
@@ -34,13 +37,18 @@ public final class Browser {
         }
     }
 
-    private static boolean starts(Context context, String opener, String address) {
+    /** An opener that finds no browser fails at once. One that is the browser itself keeps running. */
+    private static boolean opens(Context context, String opener, String address) {
+        return start(context, opener, address).filter(process -> process.onExit().thenApply(Process::exitValue)
+                .completeOnTimeout(0, 2, TimeUnit.SECONDS).join() == 0).isPresent();
+    }
+
+    private static Optional<Process> start(Context context, String opener, String address) {
         try {
-            context.process(List.of(opener, address)).redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
-            return true;
+            return Optional.of(context.process(List.of(opener, address)).redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD).start());
         } catch (IOException e) {
-            return false; // no such program here
+            return Optional.empty(); // no such program here
         }
     }
 }

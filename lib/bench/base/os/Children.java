@@ -92,7 +92,7 @@ public final class Children {
     /** Starts the exception: a process that may outlive the bench. It holds none of our streams open. */
     public static Process startDetached(ProcessBuilder builder) throws IOException {
         builder.environment().remove(MARK); // this bench may be the child of another one
-        return builder.redirectInput(new File("/dev/null")).redirectOutput(ProcessBuilder.Redirect.DISCARD)
+        return builder.redirectInput(Platform.NULL_FILE).redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD).start();
     }
 

@@ -10,15 +10,12 @@ import bench.base.os.ShutdownHook;
  */
 public final class Keys implements AutoCloseable {
 
-    /** Those of the terminal before; empty if the input is no terminal. Ctrl-C stays what it is. */
-    private final String modes = Stty.run("-g");
-    private final ShutdownHook restorer = ShutdownHook.of(this::restore);
+    private final Runnable restore = Tty.OF_PROCESS.takeKeys();
+    private final ShutdownHook restorer = ShutdownHook.of(restore);
     private final InputStream in;
-    private boolean isRestored;
 
     public Keys(InputStream in) {
         this.in = in;
-        takeOver();
     }
 
     /** Tells the listener each key, on a thread of its own. */
@@ -41,20 +38,7 @@ public final class Keys implements AutoCloseable {
 
     @Override
     public void close() {
-        restore();
+        restore.run();
         restorer.close();
-    }
-
-    private synchronized void takeOver() {
-        if (!modes.isEmpty() && !isRestored) {
-            Stty.run("-icanon -echo min 1 time 0");
-        }
-    }
-
-    private synchronized void restore() {
-        isRestored = true;
-        if (!modes.isEmpty()) {
-            Stty.run(modes);
-        }
     }
 }

@@ -15,22 +15,31 @@ public final class TerminalStream extends PrintStream {
 
     private final boolean isTerminal;
     private final boolean hasColours;
+    private final Supplier<Optional<Tty.Size>> window;
 
-    private TerminalStream(OutputStream out, boolean isTerminal, boolean hasColours) {
+    private TerminalStream(OutputStream out, boolean isTerminal, boolean hasColours,
+                           Supplier<Optional<Tty.Size>> window) {
         super(out, true, StandardCharsets.UTF_8);
         this.isTerminal = isTerminal;
         this.hasColours = hasColours;
+        this.window = window;
     }
 
     /** A dumb terminal, such as Emacs's shell, counts as a pipe. {@code NO_COLOR} turns colours off (no-color.org). */
     public static TerminalStream of(OutputStream out, boolean isTerminal, Map<String, String> environment) {
         boolean isSmart = isTerminal && !"dumb".equals(environment.get("TERM"));
-        return new TerminalStream(out, isSmart, isSmart && environment.getOrDefault("NO_COLOR", "").isEmpty());
+        return new TerminalStream(out, isSmart, isSmart && environment.getOrDefault("NO_COLOR", "").isEmpty(),
+                () -> Tty.OF_PROCESS.size());
     }
 
     /** A stream with the same formatting, for output that is filtered, held back or discarded. */
     public TerminalStream redirectedTo(OutputStream other) {
-        return new TerminalStream(other, isTerminal, hasColours);
+        return new TerminalStream(other, isTerminal, hasColours, window);
+    }
+
+    /** A stream whose output ends up in a window of this size, which another process has measured. */
+    public TerminalStream in(Tty.Size size) {
+        return new TerminalStream(this, isTerminal, hasColours, () -> Optional.of(size));
     }
 
     /** Whether it shows colours and can overwrite a line. */
@@ -40,16 +49,16 @@ public final class TerminalStream extends PrintStream {
 
     /** The width of the window; that of a usual one if this is no terminal. */
     public int columns() {
-        return Math.max(NARROWEST, size().map(Stty.Size::columns).orElse(WIDEST));
+        return Math.max(NARROWEST, size().map(Tty.Size::columns).orElse(WIDEST));
     }
 
     /** The height of the window; that of a usual one if this is no terminal. */
     public int rows() {
-        return size().map(Stty.Size::rows).filter(rows -> rows > 0).orElse(USUAL_ROWS);
+        return size().map(Tty.Size::rows).filter(rows -> rows > 0).orElse(USUAL_ROWS);
     }
 
-    private Optional<Stty.Size> size() {
-        return isTerminal ? Stty.size() : Optional.empty();
+    private Optional<Tty.Size> size() {
+        return isTerminal ? window.get() : Optional.empty();
     }
 
     public String good(String text) {

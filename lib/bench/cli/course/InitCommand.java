@@ -3,8 +3,9 @@ package bench.cli.course;
 import static bench.base.UsageException.require;
 
 import module java.base;
+import bench.base.os.Platform;
+import bench.base.os.UserShell;
 import bench.cli.Subcommand;
-import bench.program.ShellWords;
 import bench.run.storage.Store;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -46,15 +47,15 @@ public final class InitCommand extends Subcommand {
         }
         out.println("The workshop folder is ready. Open it in your editor, and begin with:\n");
         if (!Files.isSameFile(folder, context().absoluteFolder())) {
-            out.println("  " + ShellWords.join(List.of("cd", folder.toString())));
+            out.println("  " + UserShell.CURRENT.changeFolder(folder.toString()));
         }
-        out.println("  " + ShellWords.join(List.of(launcher(), "watch")));
+        out.println("  " + UserShell.CURRENT.program(launcher()) + " watch");
         return ExitCode.OK;
     }
 
     /** How to start this bench from another folder. The PATH may lack it, or lead to upstream Maelstrom. */
     private String launcher() throws IOException {
-        Path own = context().home().toRealPath().resolve("lib/bin/maelstrom");
+        Path own = Platform.launcher(context().home().toRealPath(), "maelstrom");
         Optional<Path> onPath = context().onPath("maelstrom");
         return onPath.isPresent() && Files.isSameFile(onPath.get(), own) ? "maelstrom" : own.toString();
     }

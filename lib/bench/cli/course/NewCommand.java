@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.io.AtomicFile;
 import bench.base.io.Resource;
+import bench.base.os.Platform;
 import bench.cli.Subcommand;
 import bench.cli.options.Completions;
 import bench.course.Catalogue;
@@ -120,7 +121,7 @@ public final class NewCommand extends Subcommand {
                         + ".py, .js and .go only. For another language, see: maelstrom help protocol");
             };
             AtomicFile.create(file, header + text);
-            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+            file.toFile().setExecutable(true, false); // some file systems have no such bit, and Java needs none
         }
 
         private String name() {
@@ -135,7 +136,7 @@ public final class NewCommand extends Subcommand {
             String className = name().replaceFirst("\\.java$", "");
             checkClassName(className, script);
             Path folder = file.toAbsolutePath().getParent().toRealPath();
-            return script.replace("{baseName}", className).replace("{helper}", folder.relativize(helper).toString());
+            return script.replace("{baseName}", className).replace("{helper}", Platform.relative(folder, helper));
         }
 
         /** What fills the template for Java. It is JBang's, too, which has these parts in its catalogue. */

@@ -3,10 +3,14 @@ package bench.cli.course;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.AtomicFile;
+import bench.base.io.FileTree;
 import bench.base.io.Resource;
 import bench.course.Catalogue;
 import bench.course.Lesson;
 import bench.course.WorkloadPage;
+import bench.history.format.Json;
+import bench.testkit.ReportOnFailure;
+import org.junit.jupiter.api.extension.Extension;
 
 /** Writes the files that a participant's folder lacks: starters, statements, and what Java and its IDEs need. */
 public final class WorkshopFolder {
@@ -14,9 +18,6 @@ public final class WorkshopFolder {
     private static final String TEMPLATES = "bench/cli/course/starters/";
     private static final String MARKER = ".maelstrom-workshop";
     private static final String HELPER = "lib/Maelstrom.java";
-
-    /** The jars that the helper and a JUnit test compile against, besides the bench's own. */
-    private static final String LIBRARIES = "{jackson,junit,opentest4j,apiguardian,jspecify}-*.jar";
 
     private final Context context;
     private final Path folder;
@@ -77,16 +78,32 @@ public final class WorkshopFolder {
     private void addJavaFiles() throws IOException {
         addCopy(HELPER, context.home().resolve(HELPER));
         addText("tests/BroadcastTest.java", template("BroadcastTest.java.txt"));
-        addText(".vscode/settings.json", template("vscode_settings.json"));
+        addText(".vscode/settings.json", template("vscode_settings.json")
+                .replace("{version}", Integer.toString(Runtime.version().feature()))
+                .replace("{jdk}", Json.write(System.getProperty("java.home"))));
+        addText(".editorconfig", template("editorconfig.txt"));
         addText(".idea/modules.xml", template("idea_modules.xml"));
         addText(".idea/workshop.iml", template("idea_workshop.xml"));
         // The IDEs get copies, because the cache deletes a build of the bench when a newer one replaces it.
         Path build = context.installation().build().orElseThrow();
-        addCopy(".ide/jars/bench.jar", build.resolve("bench.jar"));
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(build.resolve("lib"), LIBRARIES)) {
-            for (Path jar : jars) {
-                addCopy(".ide/jars/" + jar.getFileName(), jar);
+        Path jars = Files.createDirectories(folder.resolve(".ide/jars"));
+        for (Path jar : Stream.concat(Stream.of(build.resolve("bench.jar")), FileTree.children(build.resolve("lib")))
+                .filter(jar -> !jar.endsWith("helper.jar")).toList()) {
+            Path copy = jars.resolve(jar.getFileName());
+            if (Files.notExists(copy) || Files.mismatch(jar, copy) >= 0) { // init renews those of earlier versions
+                AtomicFile.write(copy, Files.readAllBytes(jar));
             }
+        }
+        add(".ide/jars/report-on-failure.jar", WorkshopFolder::writeJUnitSettings);
+    }
+
+    /** Lets any JUnit launcher add the trace and the report to a failure. */
+    private static void writeJUnitSettings(Path jar) throws IOException {
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new ZipEntry("junit-platform.properties"));
+            out.write("junit.jupiter.extensions.autodetection.enabled=true\n".getBytes(StandardCharsets.UTF_8));
+            out.putNextEntry(new ZipEntry("META-INF/services/" + Extension.class.getName()));
+            out.write(ReportOnFailure.class.getName().getBytes(StandardCharsets.UTF_8));
         }
     }
 

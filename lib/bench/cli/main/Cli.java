@@ -63,6 +63,8 @@ public final class Cli extends RootCommand {
             In that folder, work through the levels:     maelstrom watch
             All commands:                                maelstrom help""";
 
+    private static final Set<String> NEED_UNIX = Set.of("build", "compare", "install", "prefetch", "scorecard");
+
     @Spec
     private CommandSpec spec;
 
@@ -77,8 +79,12 @@ public final class Cli extends RootCommand {
 
     /** Runs a command line, and returns its exit status. */
     public static int run(Context context, CommandLauncher launcher, String... words) {
+        String command = words.length > 0 ? words[0] : "";
         try {
-            return new Cli(context, launcher).line(words.length > 0 ? words[0] : "")
+            if (NEED_UNIX.contains(command)) {
+                UsageException.refuseOnWindows("maelstrom " + command);
+            }
+            return new Cli(context, launcher).line(command)
                     .registerConverter(Path.class, context::resolve)
                     .setOut(new PrintWriter(context.out(), true))
                     .setErr(new PrintWriter(context.err(), true))
@@ -123,7 +129,7 @@ public final class Cli extends RootCommand {
         switch (command) {
             case "test" -> line.addSubcommand(new TestCommand());
             case "challenge" -> line.addSubcommand(new ChallengeCommand());
-            case "train" -> line.addSubcommand(new TrainCommand()); // only lib/bin/maelstrom knows it
+            case "train" -> line.addSubcommand(new TrainCommand()); // only Training knows it
             default -> {
                 List.of(new InitCommand(), new WatchCommand(),
                         new TestCommand(), new ChallengeCommand(), new NewCommand(), new HintCommand(),

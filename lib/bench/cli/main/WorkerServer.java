@@ -6,6 +6,7 @@ import bench.base.os.BackgroundTask;
 import bench.base.os.CpuAffinity;
 import bench.base.os.ShutdownHook;
 import bench.base.term.TerminalStream;
+import bench.base.term.Tty;
 import bench.check.Status;
 import bench.cli.print.ActivityPrinter;
 import bench.cli.watch.WatchJob;
@@ -104,8 +105,8 @@ public final class WorkerServer {
 
     private String run(Job job) throws IOException, InterruptedException {
         return switch (job) {
-            case WatchJob test -> test.run(jobContext(test.isTerminal())).toJson();
-            case BatchTest test -> test.run(jobContext(false), BuildMemo.NONE, () -> { }).toJson();
+            case WatchJob test -> test.run(jobContext(test.window())).toJson();
+            case BatchTest test -> test.run(jobContext(Optional.empty()), BuildMemo.NONE, () -> { }).toJson();
             case SeedJob seed -> runSeed(seed);
             default -> throw new IllegalArgumentException("unknown job: " + job);
         };
@@ -125,7 +126,7 @@ public final class WorkerServer {
     }
 
     private LoadedProgram load(SeedJob job, TestOptions test) throws IOException, InterruptedException {
-        Engines engines = new TestService(jobContext(false)).engines();
+        Engines engines = new TestService(jobContext(Optional.empty())).engines();
         Request request = Request.of(job.bin(), engines.builder(), job.args(), test);
         Player player = engines.sim().player(request);
         String number = process.environment().get(SeedPool.WORKER_NUMBER);
@@ -138,8 +139,9 @@ public final class WorkerServer {
     }
 
     /** A context whose output becomes messages. */
-    private Context jobContext(boolean isTerminal) {
-        TerminalStream out = TerminalStream.of(forwarding(false), isTerminal, process.environment());
+    private Context jobContext(Optional<Tty.Size> window) {
+        TerminalStream stream = TerminalStream.of(forwarding(false), window.isPresent(), process.environment());
+        TerminalStream out = window.map(stream::in).orElse(stream);
         TerminalStream err = out.redirectedTo(forwarding(true));
         return new Context(process.folder(), process.environment(), InputStream.nullInputStream(), out, err,
                 process.installation(), process.processors(), process.limits(), new ActivityPrinter(err));

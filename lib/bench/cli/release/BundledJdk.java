@@ -1,6 +1,7 @@
 package bench.cli.release;
 
 import module java.base;
+import bench.base.os.Platform;
 import bench.program.BuildException;
 import java.util.spi.ToolProvider;
 
@@ -39,7 +40,7 @@ public final class BundledJdk {
 
     /** The system and processor that it runs on, such as {@code linux-x64}. */
     public static String platform() {
-        String system = System.getProperty("os.name").startsWith("Mac") ? "macos" : "linux";
+        String system = Platform.IS_WINDOWS ? "windows" : Platform.IS_LINUX ? "linux" : "macos";
         return system + "-" + (System.getProperty("os.arch").equals("aarch64") ? "arm64" : "x64");
     }
 }

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Version;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
+import bench.base.os.Platform;
 import bench.cli.Subcommand;
 import bench.node.preload.ShimBuild;
 import bench.report.html.Report;
@@ -34,7 +35,8 @@ public final class PackageCommand extends Subcommand {
     public Integer call() throws IOException, InterruptedException {
         String name = "gossip-glomers-" + Version.PROJECT;
         Path archive = Files.createDirectories(context().absoluteFolder().resolve(target))
-                .resolve(name + (withJava ? "-" + BundledJdk.platform() : "") + ".tar.gz");
+                .resolve(name + (withJava ? "-" + BundledJdk.platform() : "")
+                        + (Platform.IS_WINDOWS ? ".zip" : ".tar.gz"));
         try (TemporaryFolder temporary = TemporaryFolder.create("package-")) {
             Path work = temporary.path();
             if (withJava) {
@@ -48,17 +50,25 @@ public final class PackageCommand extends Subcommand {
                     .resolve("lib/bench"));
             context().err().println("Virtual time for programs without a C compiler: "
                     + (processors.isEmpty() ? "none, because this machine has none" : String.join(", ", processors)));
-            openToAll(work.resolve(name));
-            Files.createSymbolicLink(work.resolve(name).resolve("bin"), Path.of("lib/bin"));
-            ProcessBuilder tar = context().process(List.of("tar", "-czf", archive.toString(), "-C", work.toString(),
-                    name));
-            if (Children.run(tar, context().out()::writeBytes, context().err()::writeBytes) != 0) {
+            if (!(Platform.IS_WINDOWS ? zip(work, name, archive) : tar(work, name, archive))) {
                 Files.deleteIfExists(archive); // a part of it looks like the whole
-                throw new IOException("tar cannot write " + archive);
+                throw new IOException("cannot write " + archive);
             }
         }
         context().out().println(archive);
         return ExitCode.OK;
+    }
+
+    private boolean zip(Path work, String name, Path archive) {
+        return ToolProvider.findFirst("jar").orElseThrow().run(context().out(), context().err(), "--create",
+                "--no-manifest", "--file", archive.toString(), "-C", work.toString(), name) == 0;
+    }
+
+    private boolean tar(Path work, String name, Path archive) throws IOException, InterruptedException {
+        openToAll(work.resolve(name));
+        Files.createSymbolicLink(work.resolve(name).resolve("bin"), Path.of("lib/bin"));
+        ProcessBuilder tar = context().process(List.of("tar", "-czf", archive.toString(), "-C", work.toString(), name));
+        return Children.run(tar, context().out()::writeBytes, context().err()::writeBytes) == 0;
     }
 
     /** One person unpacks it for many, and the files here may be for their owner only. */
@@ -91,7 +101,7 @@ public final class PackageCommand extends Subcommand {
         Optional<Set<Path>> known = knownToGit(folder);
         List<Path> files;
         try (Stream<Path> all = Files.walk(folder)) {
-            files = all.map(folder::relativize).filter(file -> wanted.matcher(file.toString()).matches()
+            files = all.map(folder::relativize).filter(file -> wanted.matcher(Platform.portable(file)).matches()
                     && Files.isRegularFile(folder.resolve(file)) && known.map(set -> set.contains(file)).orElse(true))
                     .toList();
         }

@@ -3,6 +3,7 @@ package bench.cli.watch;
 import module java.base;
 import bench.base.Context;
 import bench.base.shell.Arguments;
+import bench.base.term.Tty;
 import bench.cli.PrintedTest;
 import bench.search.pool.PortableOptions;
 import bench.search.pool.WorkerMessage;
@@ -17,10 +18,10 @@ import bench.verify.TestSpec;
  * @param spec       the test, without its plan
  * @param why        the command that explains one of its runs; empty if the test prints nothing
  * @param expected   the verdict that its scenario expects
- * @param isTerminal whether its output ends up on a terminal
+ * @param window     the terminal on which its output ends up, if any
  */
 public record WatchJob(TestSpec spec, PortableOptions options, Optional<List<String>> why, Optional<String> expected,
-                       boolean isTerminal) implements WorkerMessage.Job {
+                       Optional<Tty.Size> window) implements WorkerMessage.Job {
 
     /** Runs the test in this JVM. */
     public TestResult run(Context context) throws IOException, InterruptedException {

@@ -4,6 +4,8 @@ import module java.base;
 import bench.base.Context;
 import bench.base.os.CommandLauncher;
 import bench.base.shell.Arguments;
+import bench.base.term.TerminalStream;
+import bench.base.term.Tty;
 import bench.search.pool.PortableOptions;
 import bench.search.pool.Worker;
 import bench.verify.TestResult;
@@ -26,7 +28,8 @@ public final class WatchRunner implements AutoCloseable {
             throws IOException, InterruptedException {
         PortableOptions options = PortableOptions.of(spec.options());
         WatchJob job = new WatchJob(spec.withOptions(options.withoutPlan()), options, why.map(Arguments::all), expected,
-                context.out().isTerminal());
+                Optional.of(context.out()).filter(TerminalStream::isTerminal)
+                        .map(out -> new Tty.Size(out.rows(), out.columns())));
         return context.isDebugged() ? job.run(context) : TestResult.fromJson(worker.run(job, Worker.NO_TIMEOUT));
     }
 

@@ -1,6 +1,7 @@
 package bench.node.jvm;
 
 import module java.base;
+import bench.base.os.Platform;
 import bench.base.text.Printable;
 import bench.finding.Mistake;
 import bench.finding.Mistake.Type;
@@ -312,7 +313,13 @@ final class ScriptNode extends SimulatedNode {
         try (Stream<Path> all = Files.walk(disk)) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {
                 Path copy = Files.copy(file, file.resolveSibling(UUID.randomUUID().toString()));
-                Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
+                try {
+                    Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
+                } catch (FileSystemException e) {
+                    Files.delete(copy);
+                    log(Platform.refusalOnWindows("Closing " + file.getFileName() + " for a killed node")
+                            .orElseThrow(() -> e));
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.base.io.Resource;
 import bench.base.os.Children;
+import bench.base.os.Platform;
 import bench.program.Cache;
 import bench.program.ElfFile;
 import bench.program.ExecDiagnostics;
@@ -61,7 +62,7 @@ public record ShimBuild(Context context, Cache cache) {
     }
 
     private Library firstThatWorks() throws IOException {
-        if (!isLinux() || !CROSS_COMPILERS.containsKey(processor())) {
+        if (!Platform.IS_LINUX || !CROSS_COMPILERS.containsKey(processor())) {
             throw new NotSimulatableException("runs in virtual time only on Linux, on x64 and arm64");
         }
         Path folder = cache.place("libraries", "");
@@ -175,17 +176,13 @@ public record ShimBuild(Context context, Cache cache) {
     public List<String> pack(Path folder) throws IOException {
         List<String> packed = new ArrayList<>();
         for (String processor : new TreeSet<>(CROSS_COMPILERS.keySet())) {
-            List<Path> compilers = isLinux() ? compilers(processor) : List.of();
+            List<Path> compilers = Platform.IS_LINUX ? compilers(processor) : List.of();
             if (!compilers.isEmpty()) {
                 Files.copy(compiled(compilers.getFirst()), folder.resolve(name(processor)));
                 packed.add(processor);
             }
         }
         return packed;
-    }
-
-    private static boolean isLinux() {
-        return System.getProperty("os.name").equals("Linux");
     }
 
     private static String processor() {

@@ -1,6 +1,7 @@
 package bench.program.java;
 
 import module java.base;
+import bench.base.os.Platform;
 
 /**
  * A built script with what it includes, the jars that it depends on, and the options of its {@code //JAVA_OPTIONS}. If
@@ -27,7 +28,7 @@ public record Build(Path script, Path jar, List<Path> libraries, String mainClas
         /** The JDK that the folder leads to: Linux distributions link /usr/bin/java to the real place. */
         static Jdk at(Path folder) {
             try {
-                Path home = folder.resolve("bin/java").toRealPath().getParent().getParent();
+                Path home = Platform.java(folder).toRealPath().getParent().getParent();
                 Properties release = new Properties();
                 if (Files.exists(home.resolve("release"))) {
                     try (Reader reader = Files.newBufferedReader(home.resolve("release"))) {
@@ -42,7 +43,7 @@ public record Build(Path script, Path jar, List<Path> libraries, String mainClas
         }
 
         public Path java() {
-            return home.resolve("bin/java");
+            return Platform.java(home);
         }
     }
 }

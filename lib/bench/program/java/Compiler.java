@@ -4,6 +4,7 @@ import module java.base;
 import module java.compiler;
 import bench.base.Context;
 import bench.base.io.FileTree;
+import bench.base.os.Platform;
 import bench.program.BuildException;
 import java.lang.classfile.Attributes;
 import java.util.jar.Attributes.Name;
@@ -111,7 +112,7 @@ public final class Compiler {
         try (Stream<Path> all = Files.walk(classes);
              JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
             for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
-                out.putNextEntry(new ZipEntry(classes.relativize(file).toString()));
+                out.putNextEntry(new ZipEntry(Platform.relative(classes, file)));
                 Files.copy(file, out);
             }
         }

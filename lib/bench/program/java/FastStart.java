@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.base.os.Children;
+import bench.base.os.Platform;
 import bench.program.Cache;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.channels.FileChannel.MapMode;
@@ -69,7 +70,7 @@ public final class FastStart {
         this.cache = cache;
         List<String> inPlace = build.jdk().equals(Build.Jdk.current()) ? context.installation().inPlace() : List.of();
         Set<String> given = build.options().stream().map(FastStart::subject).collect(Collectors.toSet());
-        if (!System.getProperty("os.name").equals("Linux") || needsLocales(build)) {
+        if (!Platform.IS_LINUX || needsLocales(build)) {
             given.add(FEW_LOCALES);
         }
         this.common = OPTIONS.stream().filter(option -> !given.contains(subject(option))).toList();
@@ -103,9 +104,9 @@ public final class FastStart {
         return launcher;
     }
 
-    /** What starts a node at once. If nothing has been prepared for it, the node starts slowly. */
-    public List<String> command() throws IOException {
-        return GarbageCollector.command(node(archiveOption(false)), context.environment());
+    /** What starts a node without a shell. If nothing has been prepared for it, the node starts slowly. */
+    public List<String> command(boolean mayPrepare) throws IOException {
+        return GarbageCollector.command(node(archiveOption(mayPrepare)), context.environment());
     }
 
     /** The command that starts a node fast. Makes the start-up archive if it is missing. */
@@ -141,7 +142,7 @@ public final class FastStart {
         Path work = Files.writeString(cache.workFolder().resolve("launcher"),
                 "#!/bin/sh\n" + GarbageCollector.script(command));
         Files.setPosixFilePermissions(work, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Files.move(work, launcher, StandardCopyOption.ATOMIC_MOVE);
+        Platform.move(work, launcher);
         Files.delete(work.getParent());
     }
 
@@ -194,8 +195,8 @@ public final class FastStart {
                 return "the JVM cannot write its archive to " + cache.folder();
             }
             Path sum = Files.writeString(work.resolve("checksum"), checksum(made));
-            Files.move(made, archive, StandardCopyOption.ATOMIC_MOVE);
-            Files.move(sum, checksum, StandardCopyOption.ATOMIC_MOVE);
+            Platform.move(made, archive);
+            Platform.move(sum, checksum);
             return null;
         } finally {
             FileTree.delete(work);
@@ -236,9 +237,9 @@ public final class FastStart {
     }
 
     private static String checksum(Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(file)) {
+        try (FileChannel channel = FileChannel.open(file); Arena arena = Arena.ofConfined()) {
             CRC32C checksum = new CRC32C();
-            checksum.update(channel.map(MapMode.READ_ONLY, 0, channel.size()));
+            checksum.update(channel.map(MapMode.READ_ONLY, 0, channel.size(), arena).asByteBuffer());
             return HexFormat.of().toHexDigits(checksum.getValue());
         }
     }

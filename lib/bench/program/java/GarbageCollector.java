@@ -1,32 +1,30 @@
 package bench.program.java;
 
 import module java.base;
+import bench.launch.UserOptions;
 import bench.program.ShellWords;
 
 /**
  * Leaves our garbage collector out of a node's command if the environment may choose another, because a JVM with two
- * collectors does not start. {@code choose_collector} in {@code lib/bin/common.sh} does the same for the bench.
+ * collectors does not start.
  */
 final class GarbageCollector {
 
     static final String SERIAL = "-XX:+UseSerialGC";
-
-    private static final List<String> VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
-
-    /** Parts of the options that choose a collector, or name a file with more options. */
-    private static final List<String> CHOICES = List.of("GC", "AggressiveHeap", "@", "Flags=", "VMOptionsFile=");
 
     private GarbageCollector() {
     }
 
     /** The options that every JVM in this environment gets. */
     static Stream<String> userOptions(Map<String, String> environment) {
-        return VARIABLES.stream().flatMap(name -> Stream.of(environment.getOrDefault(name, "").split("\\s+")));
+        return UserOptions.VARIABLES.stream().flatMap(name -> Stream.of(environment.getOrDefault(name, "")
+                .split("\\s+")));
     }
 
     /** The command for a JVM that starts now, in this environment. */
     static List<String> command(List<String> command, Map<String, String> environment) {
-        boolean isChosen = userOptions(environment).anyMatch(option -> CHOICES.stream().anyMatch(option::contains));
+        boolean isChosen = userOptions(environment)
+                .anyMatch(option -> UserOptions.COLLECTOR_CHOICES.stream().anyMatch(option::contains));
         return isChosen ? withoutOurs(command) : command;
     }
 
@@ -37,7 +35,8 @@ final class GarbageCollector {
                   *%s*) exec %s "$@" ;;
                 esac
                 exec %s "$@"
-                """.formatted(String.join(" $", VARIABLES), String.join("* | *", CHOICES),
+                """.formatted(String.join(" $", UserOptions.VARIABLES),
+                        String.join("* | *", UserOptions.COLLECTOR_CHOICES),
                 ShellWords.join(withoutOurs(command)), ShellWords.join(command));
     }
 

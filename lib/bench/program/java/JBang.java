@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
+import bench.base.os.Platform;
 import bench.program.BuildException;
 import bench.program.ExecDiagnostics;
 import tools.jackson.core.JacksonException;
@@ -37,7 +38,7 @@ public record JBang(Context context, Path command) {
 
         /** Whether JBang found a JDK and all dependencies, and all of them still exist. */
         public boolean complete() {
-            return availableJdkPath != null && Files.exists(availableJdkPath.resolve("bin/java"))
+            return availableJdkPath != null && Files.exists(Platform.java(availableJdkPath))
                     && resolvedDependencies != null && resolvedDependencies.stream().allMatch(Files::exists);
         }
 
@@ -84,7 +85,7 @@ public record JBang(Context context, Path command) {
 
     /** The alias of this name, behind which a catalogue can stand: {@code my-node@catalogue}. */
     public static Optional<Alias> alias(String typed, Context context) {
-        Path jbang = context.home().resolve("lib/bin/jbang");
+        Path jbang = context.jbang();
         if (!Files.exists(jbang)) {
             return Optional.empty();
         }
@@ -97,11 +98,6 @@ public record JBang(Context context, Path command) {
         } catch (BuildException | JacksonException e) {
             return Optional.empty(); // there is no such catalogue
         }
-    }
-
-    /** The folder {@code lib} that contains the command. */
-    public Path home() {
-        return command.toAbsolutePath().getParent().getParent();
     }
 
     /** Resolves the script's directives. The answer is JSON. */

@@ -29,7 +29,7 @@ public final class TestScript {
     }
 
     private static List<Path> resolve(Context context, Path script) {
-        JBang.Info info = JBang.Info.parse(new JBang(context, context.home().resolve("lib/bin/jbang")).info(script));
+        JBang.Info info = JBang.Info.parse(new JBang(context, context.jbang()).info(script));
         if (!info.complete()) {
             throw new BuildException(context.shown(script) + ": JBang cannot fetch all libraries of its //DEPS lines");
         }

@@ -1,6 +1,7 @@
 package bench.report.html;
 
 import module java.base;
+import bench.base.os.Platform;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
 import bench.report.ClassroomTable;
@@ -135,7 +136,7 @@ public final class StoreServer implements AutoCloseable {
 
     private String folderPage(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return Report.assemble("folder.html").replace("{{title}}", escape(store.relativize(folder).toString()))
+            return Report.assemble("folder.html").replace("{{title}}", escape(Platform.relative(store, folder)))
                     .replace("{{files}}", files.sorted().map(file -> "<p>" + link(file) + "</p>")
                             .collect(Collectors.joining("\n")));
         }
@@ -144,7 +145,7 @@ public final class StoreServer implements AutoCloseable {
     private String link(Path file) {
         String name = escape(file.getFileName().toString());
         try {
-            URI address = new URI(null, null, "/" + store.relativize(file), null);
+            URI address = new URI(null, null, "/" + Platform.relative(store, file), null);
             return "<a href=\"" + escape(address.getRawPath()) + "\">" + name + "</a>";
         } catch (URISyntaxException e) {
             return name; // no address has this name

@@ -1,9 +1,11 @@
 package bench.report.html;
 
 import module java.base;
+import bench.base.os.Platform;
 import bench.base.shell.ShellQuoting;
 import bench.check.Status;
 import bench.history.format.Keyword;
+import bench.program.ShellWords;
 import bench.run.result.Judge;
 import bench.run.storage.Store.StoredCommand;
 
@@ -29,7 +31,7 @@ final class SuggestedCommands {
         this.test = test;
         this.isExplained = Files.exists(folder.resolve("why.json"));
         Path store = folder.toAbsolutePath().normalize().resolve("../..").normalize();
-        this.here = Objects.requireNonNullElse(store.getParent(), store) + "/";
+        this.here = Objects.requireNonNullElse(store.getParent(), store) + File.separator;
     }
 
     /** What to do after a run in this folder, each with its command; nothing if it is not known what was run. */
@@ -59,6 +61,9 @@ final class SuggestedCommands {
     /** All that follows {@code test}. Behind the dashes stand the nodes' own words; they start in another folder. */
     private String options() {
         List<String> words = test.command().subList(1, test.command().size());
+        if (Platform.IS_WINDOWS) { // its shells share no way to write ~ and $PWD
+            return ShellWords.join(words.stream().map(word -> word.replace(here, "")).toList());
+        }
         int dashes = words.contains("--") ? words.indexOf("--") : words.size();
         return Stream.concat(words.subList(0, dashes).stream().map(this::typedHere),
                 words.subList(dashes, words.size()).stream().map(word -> word.startsWith(here)

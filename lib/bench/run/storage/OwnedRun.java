@@ -2,6 +2,7 @@ package bench.run.storage;
 
 import module java.base;
 import bench.base.io.FileTree;
+import bench.base.os.Platform;
 import bench.workload.Workloads;
 
 /**
@@ -67,7 +68,7 @@ public final class OwnedRun {
                 }
             }
         }
-        return "%08x %s".formatted(checksum.getValue(), folder.relativize(file));
+        return "%08x %s".formatted(checksum.getValue(), Platform.relative(folder, file));
     }
 
     private static List<Path> filesIn(Path folder) throws IOException {

@@ -8,6 +8,8 @@ import bench.base.os.Children;
 import bench.base.os.CommandLauncher;
 import bench.base.os.ShutdownHook;
 import bench.check.Status;
+import bench.launch.BenchJvm.Lifetime;
+import bench.program.java.OwnJvm;
 import bench.search.pool.WorkerMessage.Cancel;
 import bench.search.pool.WorkerMessage.Done;
 import bench.search.pool.WorkerMessage.Failed;
@@ -36,8 +38,15 @@ public final class Worker implements AutoCloseable {
     private final Consumer<Output> listener;
     private Connection connection; // null while there is no process
 
-    /** {@code lib/bin/maelstrom} chooses the JIT compilers by it. */
-    public enum Purpose { TESTS, WATCH, SEEDS }
+    public enum Purpose {
+        TESTS(Lifetime.SHORT), WATCH(Lifetime.MEDIUM), SEEDS(Lifetime.LONG);
+
+        private final Lifetime lifetime;
+
+        Purpose(Lifetime lifetime) {
+            this.lifetime = lifetime;
+        }
+    }
 
     /** A job has no result, for a reason that the user should read. */
     public static final class JobException extends IOException {
@@ -149,8 +158,7 @@ public final class Worker implements AutoCloseable {
         private volatile String lastLine = "";
 
         Connection() throws IOException {
-            String command = context.home().resolve("lib/bin/maelstrom").toString();
-            process = launcher.start(context.process(List.of(command, ARGUMENT, purpose.name())));
+            process = launcher.start(OwnJvm.process(context, purpose.lifetime, List.of(ARGUMENT, purpose.name())));
             stderr = Thread.ofPlatform().daemon().name("worker-stderr").start(new FutureTask<>(() ->
                     process.errorReader(UTF_8).lines().forEach(line -> forward(line, true)), null));
         }

@@ -49,8 +49,7 @@ class PackageTest {
         for (String command : List.of("mvn", "curl", "wget", "jbang")) {
             Shell.program(none.resolve(command), "echo called >>'" + this.folder + "/calls'; exit 1");
         }
-        noRoom = Shell.program(this.folder.resolve("no room/df"),
-                "echo Filesystem; echo /dev/small 999999 9 90000 9% /").getParent();
+        noRoom = Shell.program(this.folder.resolve("no room/nice"), "exit 1").getParent();
         offline = here.with("HOME", this.folder).with("XDG_CACHE_HOME", this.folder.resolve("cache"))
                 .with("JAVA_HOME", JDK).with("PATH", none + ":" + noRoom + ":" + System.getenv("PATH"));
         borrowStartupArchive();

@@ -114,4 +114,22 @@ class WatchCommandTest {
         String screen = terminal.await(last);
         assertTrue(Stream.of(texts).allMatch(screen::contains), screen);
     }
+
+    @Test
+    void keysNeedNoEnterAfterCtrlZ() throws IOException {
+        Shell.assumeThereIs("bash");
+        MaelstromCommand.install(folder.resolve("maelstrom"));
+        MaelstromCommand.run(folder, "new", "echo.java");
+        try (Terminal terminal = Terminal.open(folder)) {
+            terminal.type("bash --norc");
+            terminal.type("./maelstrom watch");
+            terminal.await("q quit");
+            terminal.press("C-z");
+            terminal.await("Stopped");
+            terminal.type("echo back $((1 + 1)); fg");
+            terminal.await("back 2");
+            terminal.press("h");
+            assertTrue(terminal.await("Hint 1 of").contains("Stopped"));
+        }
+    }
 }

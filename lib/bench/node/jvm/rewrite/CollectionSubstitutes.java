@@ -14,7 +14,7 @@ public final class CollectionSubstitutes {
     @Replaces(Set.class)
     public static Set<Object> of(Object... elements) {
         Set<Object> set = Set.of(elements);
-        return set.size() < 2 ? set : Collections.unmodifiableSet(new OrderedSet<>(set, Arrays.asList(elements)));
+        return set.size() < 2 ? set : Collections.unmodifiableSet(new OrderedSet<>(set, rotated(List.of(elements))));
     }
 
     @Replaces(Set.class)
@@ -49,6 +49,12 @@ public final class CollectionSubstitutes {
         return Collectors.collectingAndThen(Collectors.toMap(key, value, merge), CollectionSubstitutes::copyOf);
     }
 
+    private static <E> List<E> rotated(List<E> elements) {
+        List<E> order = new ArrayList<>(elements);
+        Collections.rotate(order, Machine.current().salt());
+        return order;
+    }
+
     /** Holds {@code Map.of}, which has the same name and parameters as {@code Set.of}. */
     public interface Maps {
 
@@ -61,15 +67,14 @@ public final class CollectionSubstitutes {
     }
 
     /** Leaves lookups to the JDK's set, which rejects null. */
-    private static final class OrderedSet<E> extends AbstractSet<E> {
+    private static final class OrderedSet<E> extends AbstractSet<E> implements Serializable {
 
         private final Set<E> set;
         private final List<E> order;
 
-        private OrderedSet(Set<E> set, List<E> elements) {
+        private OrderedSet(Set<E> set, List<E> order) {
             this.set = set;
-            this.order = new ArrayList<>(elements);
-            Collections.rotate(order, Machine.current().salt());
+            this.order = order;
         }
 
         @Override
@@ -88,20 +93,29 @@ public final class CollectionSubstitutes {
         }
     }
 
-    private static final class OrderedMap extends AbstractMap<Object, Object> {
+    private static final class OrderedMap extends AbstractMap<Object, Object> implements Serializable {
 
         private final Map<Object, Object> map;
-        private final Set<Entry<Object, Object>> entries;
+        private final List<Object> keys;
 
         private OrderedMap(Map<Object, Object> map, Entry<?, ?>[] entries) {
             this.map = map;
-            this.entries = new OrderedSet<>(map.entrySet(),
-                    Stream.of(entries).map(Entry::<Object, Object>copyOf).toList());
+            this.keys = rotated(Stream.of(entries).<Object>map(Entry::getKey).toList());
         }
 
         @Override
         public Set<Entry<Object, Object>> entrySet() {
-            return entries;
+            return new OrderedSet<>(map.entrySet(), keys.stream().map(key -> Map.entry(key, map.get(key))).toList());
+        }
+
+        @Override
+        public int size() {
+            return map.size();
+        }
+
+        @Override
+        public boolean containsValue(Object value) {
+            return map.containsValue(value);
         }
 
         @Override

@@ -24,4 +24,12 @@ public final class NodeLocalRandom extends Random {
     public double nextGaussian() {
         return Machine.current().random().nextGaussian();
     }
+
+    /** The constructor of {@link Random} calls this once, before there is an instance. */
+    @Override
+    public void setSeed(long seed) {
+        if (INSTANCE != null) {
+            throw new UnsupportedOperationException();
+        }
+    }
 }

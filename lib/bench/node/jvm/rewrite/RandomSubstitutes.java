@@ -18,6 +18,15 @@ public final class RandomSubstitutes {
         return new UUID(seed() & ~0xF000L | 0x4000L, seed() >>> 2 | Long.MIN_VALUE); // version 4, IETF variant
     }
 
+    /** JDK 26 has it. */
+    @Replaces(UUID.class)
+    public static UUID ofEpochMillis(long millis) {
+        if (millis >>> 48 != 0) {
+            throw new IllegalArgumentException("the timestamp " + millis + " does not fit into 48 bits");
+        }
+        return new UUID(millis << 16 | 0x7000L | seed() & 0xFFFL, seed() >>> 2 | Long.MIN_VALUE); // version 7
+    }
+
     @Replaces(Collections.class)
     public static void shuffle(List<?> list) {
         Collections.shuffle(list, Machine.current().random());
@@ -61,6 +70,9 @@ public final class RandomSubstitutes {
 
     @Replaces(SecureRandom.class)
     public static byte[] getSeed(int length) {
+        if (length < 0) {
+            throw new IllegalArgumentException("the number of bytes is negative");
+        }
         byte[] bytes = new byte[length];
         Machine.current().random().nextBytes(bytes);
         return bytes;

@@ -8,7 +8,7 @@ import module java.base;
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
-@interface Replaces {
+public @interface Replaces {
 
     /** The classes that have the original method. */
     Class<?>[] value();

@@ -5,8 +5,18 @@ import module java.base;
 /** The JDK's clocks and sleeps, on the current {@link Machine}. */
 public final class TimeSubstitutes {
 
-    private static final InstantSource WALL_CLOCK = () -> Machine.current().wallTime();
+    private static final InstantSource WALL_CLOCK = WallClock.INSTANCE;
     private static final int NANOS_PER_MILLI = 1_000_000;
+
+    /** An enum, so that its clocks can be serialized, and are equal afterwards. */
+    private enum WallClock implements InstantSource {
+        INSTANCE;
+
+        @Override
+        public Instant instant() {
+            return Machine.current().wallTime();
+        }
+    }
 
     private TimeSubstitutes() {
     }
@@ -28,7 +38,7 @@ public final class TimeSubstitutes {
 
     @Replaces(Clock.class)
     public static Clock system(ZoneId zone) {
-        return WALL_CLOCK.withZone(zone);
+        return WALL_CLOCK.withZone(Objects.requireNonNull(zone));
     }
 
     @Replaces(Clock.class)
@@ -96,7 +106,9 @@ public final class TimeSubstitutes {
 
     @Replaces(TimeUnit.class)
     public static void sleep(TimeUnit unit, long timeout) throws InterruptedException {
-        Machine.current().sleep(unit.toNanos(timeout));
+        if (timeout > 0) {
+            Machine.current().sleep(unit.toNanos(timeout));
+        }
     }
 
     private static Calendar setToNow(Calendar calendar) {

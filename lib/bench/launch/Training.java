@@ -1,0 +1,77 @@
+package bench.launch;
+
+import module java.base;
+import bench.base.io.FileTree;
+import bench.base.os.Platform;
+import bench.base.os.ShutdownHook;
+
+/** Makes the start-up archive with short runs, in the background. Until it is there, commands start without it. */
+public final class Training {
+
+    static final String ARCHIVE = "bench.aot";
+
+    /** Names the folder that lacks an archive. */
+    static final String PROPERTY = "bench.untrained";
+
+    private static final int MEGABYTES = 100;
+    private static final long RETRY_MILLIS = TimeUnit.DAYS.toMillis(1);
+
+    /**
+     * Without method profiles: with them, each start would compile all that this run has used. Also without machine
+     * code: Java would load it on a processor that lacks its instructions (JDK-8388703).
+     */
+    private static final String OPTIONS = "-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions "
+            + "-XX:-AOTRecordTraining -XX:-AOTAdapterCaching -XX:AOTCacheOutput=" + ARCHIVE;
+
+    private Training() {
+    }
+
+    /** Starts the training when this JVM ends, if its launcher has found no archive. */
+    public static void startAtExit(Supplier<BenchJvm> jvm) {
+        Optional.ofNullable(System.getProperty(PROPERTY)).map(Path::of).ifPresent(folder ->
+                Runtime.getRuntime().addShutdownHook(new Thread(() -> start(jvm.get(), folder))));
+    }
+
+    private static void start(BenchJvm jvm, Path folder) {
+        long sinceFailure = System.currentTimeMillis() - folder.resolve("untrained").toFile().lastModified();
+        if (sinceFailure < RETRY_MILLIS || !BuildFolder.hasRoom(folder, MEGABYTES)) {
+            return;
+        }
+        ProcessBuilder trainer = jvm.user().forCache().java(Stream.of(List.of("-XX:TieredStopAtLevel=1", "-cp",
+                jvm.build().resolve("bench.jar").toString(), Training.class.getName(), jvm.home().toString(),
+                jvm.build().toString(), folder.toString())));
+        trainer.command().addAll(0, Platform.lowPriority());
+        try {
+            trainer.directory(folder.toFile()).redirectInput(Platform.NULL_FILE).redirectOutput(Platform.NULL_FILE)
+                    .redirectErrorStream(true).start();
+        } catch (IOException e) {
+            // Commands only start more slowly, and the next one tries again.
+        }
+    }
+
+    /** Takes the project's folder, that of the jar, and that of the archive. If it is stopped, it leaves nothing. */
+    public static void main(String... args) throws IOException, InterruptedException {
+        Path folder = Path.of(args[2]);
+        Path work = folder.resolve("training");
+        try (FileChannel lock = BuildFolder.openLock(folder.resolve("lock"))) {
+            if (lock.tryLock() == null || Files.exists(folder.resolve(ARCHIVE))) {
+                return;
+            }
+            FileTree.delete(work);
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                Launcher.stopChildren(ProcessHandle::destroyForcibly);
+                FileTree.delete(work);
+            }));
+            UserOptions user = new UserOptions(System.getenv()).with(UserOptions.OF_BENCH, OPTIONS);
+            int status = new BenchJvm(Path.of(args[0]), Path.of(args[1]), work.resolve("cache"), Optional.empty(), user)
+                    .process(BenchJvm.Lifetime.SHORT, List.of("train"))
+                    .directory(Files.createDirectory(work).toFile()).inheritIO().start().waitFor();
+            if (status == 0 && Files.exists(work.resolve(ARCHIVE))) {
+                Platform.move(work.resolve(ARCHIVE), folder.resolve(ARCHIVE));
+            } else {
+                ShutdownHook.haltIfEnding();
+                Files.writeString(folder.resolve("untrained"), "status " + status);
+            }
+        }
+    }
+}
