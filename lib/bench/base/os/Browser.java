@@ -14,8 +14,7 @@ public final class Browser {
         context.out().println(address);
         boolean opened = Stream.of(context.environment().get("BROWSER"), "wslview", "xdg-open", "open")
                 .anyMatch(opener -> opener != null && opens(context, opener, address))
-                || start(context, "explorer.exe", addressForWindows(context, address))
-                        .isPresent(); // always ends with 1
+                || start(context, "explorer.exe", addressForWindows(context, address)).isPresent();
         if (!opened) {
             context.out().println("No program to open it was found; open it in a browser yourself.");
         }

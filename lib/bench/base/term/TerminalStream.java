@@ -29,7 +29,7 @@ public final class TerminalStream extends PrintStream {
     public static TerminalStream of(OutputStream out, boolean isTerminal, Map<String, String> environment) {
         boolean isSmart = isTerminal && !"dumb".equals(environment.get("TERM"));
         return new TerminalStream(out, isSmart, isSmart && environment.getOrDefault("NO_COLOR", "").isEmpty(),
-                () -> Tty.OF_PROCESS.size());
+                () -> isSmart ? Tty.OF_PROCESS.size() : Optional.empty());
     }
 
     /** A stream with the same formatting, for output that is filtered, held back or discarded. */
@@ -49,16 +49,12 @@ public final class TerminalStream extends PrintStream {
 
     /** The width of the window; that of a usual one if this is no terminal. */
     public int columns() {
-        return Math.max(NARROWEST, size().map(Tty.Size::columns).orElse(WIDEST));
+        return Math.max(NARROWEST, window.get().map(Tty.Size::columns).orElse(WIDEST));
     }
 
     /** The height of the window; that of a usual one if this is no terminal. */
     public int rows() {
-        return size().map(Tty.Size::rows).filter(rows -> rows > 0).orElse(USUAL_ROWS);
-    }
-
-    private Optional<Tty.Size> size() {
-        return isTerminal ? window.get() : Optional.empty();
+        return window.get().map(Tty.Size::rows).filter(rows -> rows > 0).orElse(USUAL_ROWS);
     }
 
     public String good(String text) {

@@ -20,6 +20,9 @@ public final class Printable {
 
     private static final Pattern COLOUR = Pattern.compile("\u001B\\[[0-9;]*m");
 
+    private static final Pattern WIDE =
+            Pattern.compile("[\\u1100-\\u115F\\u2E80-\\uD7A3\\uF900-\\uFF60\\p{IsEmoji_Presentation}]");
+
     private Printable() {
     }
 
@@ -50,14 +53,35 @@ public final class Printable {
         }
         int head = length / 2;
         int tail = text.length() - (length - 1 - head);
-        return text.substring(0, head > 0 && Character.isLowSurrogate(text.charAt(head)) ? head - 1 : head) + "…"
-                + text.substring(Character.isHighSurrogate(text.charAt(tail - 1)) ? Math.min(tail + 1, text.length())
-                        : tail);
+        while (isInsideUnit(text, tail)) {
+            tail++;
+        }
+        return truncated(text, head + 1) + text.substring(tail);
     }
 
     /** The beginning of the text, with at most this length. */
     public static String truncated(String text, int length) {
-        return text.length() <= length ? text
-                : text.substring(0, length - (Character.isLowSurrogate(text.charAt(length - 1)) ? 2 : 1)) + "…";
+        int end = length - 1;
+        while (isInsideUnit(text, end)) {
+            end--;
+        }
+        return text.length() <= length ? text : text.substring(0, end) + "…";
+    }
+
+    /** Half of a number would look like another number. */
+    private static boolean isInsideUnit(String text, int index) {
+        return index > 0 && index < text.length() && (Character.isLowSurrogate(text.charAt(index))
+                || Character.isDigit(text.charAt(index - 1)) && Character.isDigit(text.charAt(index)));
+    }
+
+    /** At most how many columns of a terminal the text takes. East Asian letters take two, and so may symbols. */
+    public static int width(String text) {
+        return text.length() + (int) WIDE.matcher(text).results().count();
+    }
+
+    /** The beginning of the text, in at most this many columns. */
+    public static String fitted(String text, int columns) {
+        return IntStream.iterate(columns, length -> length - 1).mapToObj(length -> truncated(text, length))
+                .filter(part -> width(part) <= columns).findFirst().orElseThrow();
     }
 }

@@ -108,7 +108,7 @@ public record FindingPrinter(TerminalStream out) {
     private List<String> titles(List<Explanation> rest) {
         List<String> lines = new ArrayList<>(rest.stream().limit(MAX_TITLES)
                 .map(each -> "  Also: " + Printable.text(each.title()))
-                .map(line -> Printable.truncated(line, out.columns())).toList());
+                .map(line -> Printable.fitted(line, out.columns())).toList());
         if (rest.size() > MAX_TITLES) {
             lines.set(MAX_TITLES - 1, "  The report has %d more findings.".formatted(rest.size() - MAX_TITLES + 1));
         }
@@ -121,6 +121,7 @@ public record FindingPrinter(TerminalStream out) {
 
     /** A word that is longer than a row is broken by the terminal. */
     private int height(String line) {
-        return fitted(line).lines().mapToInt(row -> Math.max(1, Math.ceilDiv(row.length(), out.columns()))).sum();
+        return fitted(line).lines().mapToInt(row -> Math.max(1, Math.ceilDiv(Printable.width(row), out.columns())))
+                .sum();
     }
 }

@@ -3,7 +3,6 @@ package bench.cli.watch;
 import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
-import bench.base.term.Pager;
 import bench.check.Status;
 import bench.cli.course.HintPrinter;
 import bench.cli.course.NewCommand;
@@ -43,7 +42,7 @@ final class CourseSession implements WatchLoop.Session {
         this.flags = flags;
         this.runner = runner;
         this.loop = new WatchLoop(context, this);
-        this.printer = new CoursePrinter(context.out(), new Pager(context.out()));
+        this.printer = new CoursePrinter(context.out(), loop.pager);
         this.retention = new RunRetention(context.absoluteFolder().resolve("store"));
         this.seed = first.test().seed();
         this.exercise = Exercise.of(context, first);
@@ -124,10 +123,6 @@ final class CourseSession implements WatchLoop.Session {
             case 's' -> ifPassed(own -> showSolution(exercise.solution(), own));
             case 'f' -> ifPassed(own -> exercise.solution().full().ifPresent(full -> showSolution(full, own)));
             case 'd' -> ifPassed(_ -> showChanges(exercise.solution()));
-            case ' ' -> {
-                printer.pager().next();
-                printKeys();
-            }
             case '?' -> printKeys();
             default -> { }
         }

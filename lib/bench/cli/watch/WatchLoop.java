@@ -5,7 +5,9 @@ import bench.base.Context;
 import bench.base.os.Browser;
 import bench.base.os.ShutdownHook;
 import bench.base.term.Keys;
+import bench.base.term.Pager;
 import bench.base.term.TerminalStream;
+import bench.base.term.Tty;
 import bench.check.Status;
 import bench.cli.print.FindingPrinter;
 import bench.verify.Breakdown;
@@ -21,6 +23,8 @@ final class WatchLoop {
 
     /** More keys than this can only come from a pipe, and are dropped. */
     private static final int MAX_PENDING = 100;
+
+    final Pager pager;
 
     private final Context context;
     private final TerminalStream out;
@@ -40,7 +44,7 @@ final class WatchLoop {
         /** A watched file was saved, or the key r was pressed. */
         void onRerun();
 
-        /** Any key but r and q. */
+        /** Any key but r, q and Space. */
         void onKey(char key);
 
         /** A task has thrown an exception, which the loop has printed. */
@@ -63,6 +67,7 @@ final class WatchLoop {
         this.context = context;
         this.out = context.out();
         this.session = session;
+        this.pager = new Pager(out);
     }
 
     /** Returns when the key q has been pressed, and no task runs any more. */
@@ -166,6 +171,7 @@ final class WatchLoop {
             events.add(() -> {
                 switch (key) {
                     case 'r' -> session.onRerun();
+                    case ' ' -> pager.next();
                     case 'q' -> quits = true;
                     default -> session.onKey(key);
                 }
@@ -174,8 +180,9 @@ final class WatchLoop {
     }
 
     void showAllSteps(Optional<TestResult> last) {
-        last.map(TestResult::findings).filter(findings -> !findings.problems().isEmpty()).ifPresentOrElse(
-                new FindingPrinter(context.out())::printAllSteps,
-                () -> context.out().println("There is no failure to show."));
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        TerminalStream plain = TerminalStream.of(text, false, Map.of()).in(new Tty.Size(out.rows(), out.columns()));
+        last.map(TestResult::findings).ifPresent(new FindingPrinter(plain)::printAllSteps);
+        pager.show(text.size() == 0 ? "There is no failure to show." : text.toString(StandardCharsets.UTF_8), 2);
     }
 }

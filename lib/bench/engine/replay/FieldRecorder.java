@@ -11,7 +11,7 @@ import bench.node.SimulatedNode;
  */
 public final class FieldRecorder {
 
-    private static final int MAX_CHANGES = 12;
+    private static final int MAX_CHANGES = 40;
 
     private final String node;
     private final Consumer<Turn> listener;

@@ -63,7 +63,7 @@ class TraceTest {
                 assertFits(explanation);
                 assertTrue(replays.get() <= MAX_REPLAYS, replays + " replays");
                 Object stored = Edn.read(Edn.write(ExplanationFile.toMaps(List.of(explanation))));
-                assertEquals(explanation.trace(), ExplanationFile.ofMaps(stored).trace());
+                assertEquals(explanation.trace().steps(), ExplanationFile.ofMaps(stored).trace().steps());
             }
         }
     }

@@ -34,7 +34,7 @@ final class HandlerFinder {
 
     /** Lines that prepare a handler's work: they declare, decode, read a field of the message, or take a lock. */
     private static final Pattern PREPARATION = Pattern.compile("[)}];?|(?:global|nonlocal|defer) .*|var [^=]*"
-            + "|.*(?:Unmarshal\\(|\\.R?Lock\\(\\)).*|\\w+(?:, \\w+)? :?= context\\.\\w+\\(.*"
+            + "|(?!.*; return ).*(?:Unmarshal\\(|\\.R?Lock\\(\\)).*|\\w+(?:, \\w+)? :?= context\\.\\w+\\(.*"
             + "|\\w+(?:, \\w+)? :?= (?:\\w+\\()?(?:body|msg|message|req|request)\\b(?!.*\\.(?!get)\\w+\\().*");
     /** Go's check for an error, and a local type. What is indented below belongs to them. */
     private static final Pattern PREPARING_BLOCK = Pattern.compile(

@@ -59,9 +59,8 @@ public final class SourceAnnotator {
 
     /** Adds lines and fields to the steps of an explanation. Its own excerpts are the causes, and its main steps. */
     public Explanation annotate(Explanation explanation) {
-        Trace trace = new Trace(explanation.trace().steps().stream().map(step -> step.with(lineOf(step),
-                step.messages().stream().flatMap(id -> stacks.takeTurns(id).stream()).toList())).toList(),
-                explanation.trace().messageCount());
+        Trace trace = explanation.trace().annotated(step -> step.with(lineOf(step),
+                step.messages().stream().flatMap(id -> stacks.takeTurns(id).stream()).toList()));
         Stream<SourceExcerpt> ofSteps = Stream.concat(
                 explanation.finding().messages().stream().flatMap(id -> messages.message(id).stream())
                         .flatMap(message -> Stream.concat(sender(message).stream(), handler(message).stream())),

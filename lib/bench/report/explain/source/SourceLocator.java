@@ -33,7 +33,7 @@ public record SourceLocator(SimEngine engine, Request request) {
 
     /** The original run has shown that a node loops, so the replay stops it after this much processor time. */
     private static final Duration LOOP_PATIENCE = Duration.ofMillis(200);
-    private static final String PARTIAL = "only a part of a large run is replayed. Add --shrink to get a small one";
+    private static final String PARTIAL = "only a part of the run is replayed. Add --shrink to get a smaller run";
     private static final String DIFFERED = "the replay that records stacks differed from this run";
 
     /** Adds source lines and fields to the leading explanation of a run. A deadlock then takes the lead. */
@@ -142,7 +142,7 @@ public record SourceLocator(SimEngine engine, Request request) {
         SourceAnnotator annotator = new SourceAnnotator(plan::events, stacks,
                 SourceFiles.of(request.program(), context()));
         List<Explanation> annotated = annotation.apply(annotator);
-        if (!annotated.equals(stories)) {
+        if (hasLines(annotated)) {
             return new Located(annotated, isSame && plan.coversTrace() ? Optional.empty()
                     : Optional.of(Finding.of(Code.SOURCE_LINES_MISSING).with("reason", isSame ? PARTIAL : DIFFERED)));
         }
@@ -160,8 +160,13 @@ public record SourceLocator(SimEngine engine, Request request) {
                 new SourceAnnotator(plan::events, new RecordedStacks(), SourceFiles.of(request.program(), context())));
         String reason = CostModel.of(engine, request) == CostModel.MANAGED ? "the nodes run as Java or .NET processes"
                 : "stacks cannot be recorded for this kind of program (C, C++ and Rust need debug information)";
-        return annotated.equals(stories) ? without(stories, reason)
+        return !hasLines(annotated) ? without(stories, reason)
                 : new Located(annotated, Optional.of(Finding.of(Code.SOURCE_LINES_MISSING).with("reason", reason)));
+    }
+
+    private static boolean hasLines(List<Explanation> annotated) {
+        return !annotated.getFirst().source().isEmpty()
+                || annotated.getFirst().trace().steps().stream().anyMatch(step -> !step.fields().isEmpty());
     }
 
     private boolean playWithHook(Preloaded process, Predicate<NodeFactory> play) throws IOException {

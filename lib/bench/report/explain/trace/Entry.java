@@ -41,6 +41,9 @@ final class Entry {
     boolean isCopy;
     Event.Cause loss;
 
+    /** For a client's request, the call for whose reply its node was waiting when it came. */
+    Entry interrupted;
+
     /** For a fault, the event that ends or replaces it. */
     Entry end;
 

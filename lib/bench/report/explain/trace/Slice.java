@@ -26,9 +26,12 @@ final class Slice {
     final List<Entry> entries;
 
     private final Map<Op, List<Entry>> byOperation = new LinkedHashMap<>();
+    /** Whether the finding names the messages that matter. Otherwise any could have carried the news. */
+    private final boolean hasCarriers;
 
     /** @param showsAtEnd whether the finding is about the state in which the run ends */
     Slice(Timeline timeline, Finding finding, List<Op> proof, boolean showsAtEnd) {
+        hasCarriers = !finding.messages().isEmpty();
         timeline.entries.stream().filter(entry -> entry.operation != null)
                 .forEach(entry -> byOperation.computeIfAbsent(entry.operation, _ -> new ArrayList<>()).add(entry));
         List<Op> known = proof.stream().filter(byOperation::containsKey).toList();
@@ -38,7 +41,7 @@ final class Slice {
             add(incident(timeline, finding), Role.PROOF);
         }
         List<Entry> anchors = timeline.entries.stream().filter(roles::containsKey).toList();
-        long end = anchors.isEmpty() ? -1 : showsAtEnd ? timeline.auditPosition : anchors.getLast().position;
+        long end = anchors.isEmpty() ? -1 : showsAtEnd ? timeline.auditPosition : endOf(anchors.getLast());
         entries = timeline.entries.stream().filter(entry -> entry.sentPosition <= end).toList();
         if (anchors.isEmpty()) {
             return;
@@ -53,9 +56,17 @@ final class Slice {
         known.reversed().stream().limit(FEW_OPERATIONS).forEach(this::addOperation);
         addOtherOperations(known);
         anchors.forEach(this::addCauses);
-        addLastInputs(failure);
+        if (!hasCarriers) {
+            addLastInputs(failure);
+        }
         addWrites();
         addFaults(entries.stream().filter(entry -> has(entry, Role.CAUSE)).findFirst().orElseThrow().sentPosition);
+    }
+
+    /** After an exception, the trace still shows what its client got. */
+    private static long endOf(Entry last) {
+        boolean hasReply = last.event instanceof Event.Log && last.origin != null && last.origin.reply != null;
+        return hasReply ? Math.max(last.position, last.origin.reply.position) : last.position;
     }
 
     /** In a large run, a proof of final reads alone leads nowhere. Then the most troubled operation is a sample. */
@@ -66,8 +77,9 @@ final class Slice {
             entries.stream().filter(entry -> entry.operation != null || !entry.isOfClient())
                     .forEach(entry -> add(entry, Role.CONTEXT));
         } else if (!proof.isEmpty() && proof.stream().allMatch(Op::isFinal)) {
-            others.stream().filter(op -> op.value() != null).max(Comparator.comparingLong(op -> byOperation.get(op)
-                    .stream().filter(entry -> entry.isMishap() || entry.isError()).count()))
+            Predicate<Entry> isTrouble = entry -> entry.isMishap() || entry.isError() || entry.interrupted != null;
+            others.stream().filter(op -> op.value() != null)
+                    .max(Comparator.comparingLong(op -> byOperation.get(op).stream().filter(isTrouble).count()))
                     .ifPresent(this::addOperation);
         }
     }
@@ -101,6 +113,7 @@ final class Slice {
         byOperation.get(operation).forEach(entry -> add(entry, roleOf(entry)));
         List<Entry> exchange = exchangeOf(operation);
         Entry request = exchange.getFirst();
+        add(request.interrupted == null || request.interrupted.reply == null ? null : request.interrupted, Role.CAUSE);
         Map<String, Entry> informedBy = new HashMap<>(Map.of(request.dest, request));
         Set<List<Object>> links = new HashSet<>();
         for (Entry entry : entries) {
@@ -110,11 +123,13 @@ final class Slice {
             }
             Entry news = informedBy.get(entry.src);
             boolean isOfOther = entry.operation != null && !entry.operation.equals(operation);
-            if (news == null || news.position > entry.sentPosition || entry.isOfClient() || isOfOther) {
+            if (news == null || news.position > entry.sentPosition || entry.isOfClient() || isOfOther
+                    || entry.request != null && !roles.containsKey(entry.request) && StepText.isBare(entry)) {
                 continue;
             }
             boolean isMeanwhile = news == request && entry.sentPosition < exchange.getLast().position;
-            if (links.add(entry.link()) || isMeanwhile) {
+            if (links.add(entry.link()) && (!hasCarriers || news == request && nodes.contains(entry.dest))
+                    || isMeanwhile) {
                 add(entry, news == request ? roleOf(entry) : Role.CONTEXT);
             }
             if (entry.hasArrived && !entry.isToService() && informedBy.putIfAbsent(entry.dest, entry) == null
@@ -136,6 +151,7 @@ final class Slice {
                 .limit(MAX_CAUSES).forEach(entry -> add(entry, Role.CAUSE));
         add(effect.origin, Role.CAUSE);
         add(effect.reply, Role.CAUSE);
+        add(effect.origin == null ? null : effect.origin.reply, Role.CAUSE);
     }
 
     /** Adds the last message of each shape that another server has sent to the node of the failure. */
@@ -145,21 +161,26 @@ final class Slice {
         for (Entry entry : entries.reversed()) {
             if (entry.dest.equals(node) && entry.isMessage() && !entry.isOfClient() && entry.position < failure.position
                     && links.add(entry.link())) {
-                add(entry, Role.CONTEXT);
-                add(entry.request, Role.CONTEXT);
+                Stream.of(entry.request, entry, entry.reply).forEach(each -> add(each, Role.CONTEXT));
             }
         }
     }
 
-    /** Adds the last write to each key that a chosen request has used, and the last one that overwrote unseen data. */
+    /** Adds the last write to each key that a chosen request has used, and the last one that met a conflict. */
     private void addWrites() {
         Set<Entry> visited = new HashSet<>();
         for (Entry call : entries.stream().filter(entry -> has(entry, Role.CAUSE)).toList()) {
             add(call.lastWrite, Role.CAUSE);
             Stream.iterate(call, entry -> entry != null && visited.add(entry), entry -> entry.lastWrite)
-                    .filter(entry -> entry.destroys).findFirst()
-                    .ifPresent(write -> List.of(write, write.lastWrite).forEach(this::addCauses));
+                    .filter(entry -> entry.destroys || isRetry(entry)).findFirst()
+                    .ifPresent(write -> Stream.of(write, write.lastWrite).forEach(this::addCauses));
         }
+    }
+
+    /** Whether a write to a key that exists follows from an error. */
+    private static boolean isRetry(Entry write) {
+        return write.lastWrite != null && Stream.iterate(write, Objects::nonNull, entry -> entry.cause)
+                .limit(MAX_CAUSES).anyMatch(Entry::isError);
     }
 
     /** Adds the faults that lasted until this position or longer, all restarts, and logged errors. */

@@ -42,6 +42,7 @@ final class Timeline implements Journal {
     private final Map<String, Entry> starts = new HashMap<>();
     private final Map<List<String>, Long> newestArrivals = new HashMap<>();
     private final Map<String, Entry> activeFaults = new HashMap<>();
+    private final Map<String, Entry> lastCalls = new HashMap<>();
     private Entry turn;
     private long position = -1;
     private long characters;
@@ -91,6 +92,8 @@ final class Timeline implements Journal {
         } else if (Message.isClient(send.src())) {
             entry.origin = entry;
             entry.operation = open.get(send.src());
+            entry.interrupted = Optional.ofNullable(lastCalls.get(send.dest()))
+                    .filter(call -> call.loss == null && (call.reply == null || !call.reply.hasArrived)).orElse(null);
             if (starts.get(send.dest()) instanceof Entry start && entry.type.equals("init")) {
                 start.reply = entry;
             } else if (entry.operation == null) {
@@ -105,6 +108,7 @@ final class Timeline implements Journal {
             characters += send.body().length();
             messages.put(send.id(), add(entry));
             if (entry.wantsReply) {
+                lastCalls.put(send.src(), entry);
                 requests.put(key(send.claimedSrc(), send.dest(), body.path("msg_id")), entry);
             }
         }

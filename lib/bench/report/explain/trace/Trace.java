@@ -3,15 +3,21 @@ package bench.report.explain.trace;
 import module java.base;
 import bench.engine.replay.FieldRecorder;
 import bench.report.explain.SourceExcerpt;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 
 /**
  * The part of a run that led to a finding, in the order of the journal.
  *
+ * @param folded       replies and repetitions that get a step of their own if a replay shows that they change a field
  * @param messageCount how many messages the whole run has
  */
-public record Trace(List<Step> steps, long messageCount) {
+public record Trace(List<Step> steps, @JsonIgnore List<Step> folded, long messageCount) {
 
-    public static final Trace NONE = new Trace(List.of(), 0);
+    public static final Trace NONE = new Trace(List.of(), List.of(), 0);
+
+    public Trace {
+        folded = Objects.requireNonNullElse(folded, List.of());
+    }
 
     /** What a step means for the finding. */
     public enum Role {
@@ -38,7 +44,7 @@ public record Trace(List<Step> steps, long messageCount) {
      * @param actors   such as {@code n0 → lin-kv}
      * @param reply    empty unless it is folded into this step
      * @param outcome  what became of it, such as {@code dropped by the partition}; may be empty
-     * @param messages the number of its message, and those of the first few that are folded into it
+     * @param messages the number of its message, and that of a reply that came before any other step
      * @param changes  of the fields of nodes, such as {@code n1.seen: +7}
      * @param fields   by node and name, all fields of the nodes that took part, after the step
      */
@@ -56,6 +62,14 @@ public record Trace(List<Step> steps, long messageCount) {
         }
     }
 
+    /** Adds to each step, in their order, what a replay has shown. */
+    public Trace annotated(UnaryOperator<Step> annotation) {
+        Set<Long> unfolded = steps.stream().map(Step::position).collect(Collectors.toSet());
+        return new Trace(Stream.concat(steps.stream(), folded.stream()).sorted(Comparator.comparingLong(Step::position))
+                .map(annotation).filter(step -> unfolded.contains(step.position) || !step.changes.isEmpty()).toList(),
+                List.of(), messageCount);
+    }
+
     /** The most important steps first. Among equals, the later ones are nearer to the failure. */
     public List<Step> byRank() {
         return steps.reversed().stream().sorted(Comparator.comparingInt(Step::rank).thenComparing(Step::role)).toList();
@@ -63,6 +77,6 @@ public record Trace(List<Step> steps, long messageCount) {
 
     /** The numbers of its messages, the most important first. */
     public List<Long> messages() {
-        return byRank().stream().flatMap(step -> step.messages.stream()).toList();
+        return Stream.concat(byRank().stream(), folded.stream()).flatMap(step -> step.messages.stream()).toList();
     }
 }

@@ -108,16 +108,17 @@ public final class TraceTable {
         }
         String changes = changes(step, maxRows > 2 ? Integer.MAX_VALUE : rest);
         if (!step.changes().isEmpty()) {
-            if (rows.getLast().length() + changes.length() <= (rows.size() == 1 ? first : rest)) {
+            if (Printable.width(rows.getLast() + changes) <= (rows.size() == 1 ? first : rest)) {
                 rows.add(rows.removeLast() + changes);
             } else {
                 rows.addAll(wrap(changes, rest, rest));
             }
         }
+        String row = rows.removeFirst();
         String top = head.formatted(step.role() == Trace.Role.FAILURE ? "✗" : " ", trace.steps().indexOf(step) + 1,
-                Times.exact(step.nanos()), step.actors()) + ("%-" + first + "s ").formatted(rows.removeFirst());
+                Times.exact(step.nanos()), step.actors()) + row + " ".repeat(first + 1 - Printable.width(row));
         return Stream.concat(Stream.of((top + place(step)).stripTrailing()),
-                rows.stream().map(row -> " ".repeat(indent) + row)).toList();
+                rows.stream().map(" ".repeat(indent)::concat)).toList();
     }
 
     private static String text(Step step, int maxLengthOfPart) {
@@ -130,7 +131,11 @@ public final class TraceTable {
     private static List<String> wrap(String text, int firstColumns, int otherColumns) {
         List<String> rows = new ArrayList<>();
         String rest = text;
-        for (int width = firstColumns; rest.length() > width; width = otherColumns) {
+        for (int room = firstColumns; Printable.width(rest) > room; room = otherColumns) {
+            int width = Math.min(room, rest.length());
+            while (Printable.width(rest.substring(0, width)) > room) {
+                width--;
+            }
             int blank = rest.lastIndexOf(' ', width);
             int comma = rest.lastIndexOf(',', width - 1) + 1;
             int end = blank > width / 2 ? blank : comma > width / 2 ? comma : width;
@@ -159,6 +164,6 @@ public final class TraceTable {
             step.source().filter(_ -> lines.size() < maxRows).ifPresent(line -> lines.put(line.frame(),
                     ("  %" + placeColumns + "s | %s").formatted(place(step), line.statement())));
         }
-        return lines.values().stream().map(line -> Printable.truncated(line, columns)).toList();
+        return lines.values().stream().map(line -> Printable.fitted(line, columns)).toList();
     }
 }

@@ -12,7 +12,7 @@ public final class Tracer {
 
     /** More than anybody reads. It bounds the work of the replay, and the size of the stored trace. */
     private static final int MAX_STEPS = 200;
-    private static final int MAX_MESSAGES_OF_STEP = 6;
+    private static final int MAX_UNFOLDED_REPETITIONS = 2;
 
     /** The JSON of a request and a reply that fit into one row. */
     private static final int MAX_SHORT_EXCHANGE = 80;
@@ -65,7 +65,8 @@ public final class Tracer {
         List<Fold> kept = folds.stream().limit(MAX_STEPS + anchors.size())
                 .sorted(Comparator.comparingLong(fold -> fold.first().position)).toList();
         text.nameClients(proof, kept.stream().map(Fold::first).toList());
-        return new Trace(kept.stream().map(this::step).toList(), timeline.messageCount);
+        return new Trace(kept.stream().map(this::step).toList(), kept.stream().flatMap(this::foldedSteps).toList(),
+                timeline.messageCount);
     }
 
     /** Repetitions are not folded across a client's request or a fault, whose order with them may matter. */
@@ -85,13 +86,17 @@ public final class Tracer {
             }
             boolean hasReply = canFoldReply(entry);
             boolean isToAnybody = entry.loss != null && !slice.nodes.contains(entry.dest);
-            List<Object> key = Arrays.asList(entry.src, isToAnybody ? "" : entry.dest, entry.shape(), entry.operation,
-                    entry.content(), hasReply ? entry.reply.content() : "", entry.surprise);
-            if (role != null && (role.isProof() || !open.containsKey(key))) {
+            List<Object> key = Arrays.asList(entry.src, isToAnybody ? "" : entry.dest, entry.shape(), entry.content(),
+                    hasReply ? entry.reply.content() : "", entry.request == null ? "" : entry.request.content(),
+                    entry.surprise);
+            boolean isRepetition = open.containsKey(key)
+                    && (entry.operation == null || entry.operation.equals(open.get(key).first().operation));
+            if (role != null && (role.isProof() || !isRepetition)) {
                 folds.add(new Fold());
                 open.put(key, folds.getLast());
             }
-            if (open.get(key) instanceof Fold fold) {
+            if (role != null || isRepetition) {
+                Fold fold = open.get(key);
                 fold.entries.add(entry);
                 fold.hasReply = hasReply;
                 fold.role = Stream.of(fold.role, role, hasReply ? slice.roles.get(entry.reply) : null)
@@ -110,11 +115,15 @@ public final class Tracer {
         } else if (request.isToService() || !request.isMessage()) {
             return true;
         }
-        boolean isNext = Objects.requireNonNullElse(chosen.higher(request.position), Long.MAX_VALUE) >= reply.position;
+        boolean isNext = isAnsweredNext(request);
         boolean isPrompt = reply.cause == request;
         return request.isOfClient() ? isNext && isPrompt && (StepText.isBare(request) || StepText.isBare(reply)
                         || request.content().length() + reply.content().length() <= MAX_SHORT_EXCHANGE)
                 : isPrompt && (isNext || StepText.isBare(reply));
+    }
+
+    private boolean isAnsweredNext(Entry request) {
+        return Objects.requireNonNullElse(chosen.higher(request.position), Long.MAX_VALUE) >= request.reply.position;
     }
 
     /** What is rare tells most. So among steps of one shape, each ranks behind those that are nearer to the proof. */
@@ -139,11 +148,26 @@ public final class Tracer {
                 .mapToLong(anchor -> Math.abs(anchor - position)).min().orElseThrow();
     }
 
+    private boolean hasLaterReply(Fold fold) {
+        return fold.hasReply && fold.first().isMessage() && !isAnsweredNext(fold.first());
+    }
+
+    /** What these change must not appear at the time of the step that they are folded into. */
+    private Stream<Trace.Step> foldedSteps(Fold fold) {
+        return Stream.concat(Stream.ofNullable(hasLaterReply(fold) ? fold.first().reply : null),
+                fold.entries.stream().skip(1).limit(MAX_UNFOLDED_REPETITIONS)).map(entry -> {
+                    Fold single = new Fold();
+                    single.entries.add(entry);
+                    single.role = fold.role.isProof() ? Role.CAUSE : fold.role;
+                    single.rank = Math.max(fold.rank, Role.CAUSE.ordinal() * RANKS_PER_ROLE);
+                    return step(single);
+                });
+    }
+
     private Trace.Step step(Fold fold) {
         Entry first = fold.first();
-        List<Long> messages = fold.entries.stream()
-                .flatMap(entry -> fold.hasReply ? Stream.of(entry, entry.reply) : Stream.of(entry))
-                .filter(Entry::isMessage).limit(MAX_MESSAGES_OF_STEP).map(Entry::id).toList();
+        List<Long> messages = (fold.hasReply && !hasLaterReply(fold) ? Stream.of(first, first.reply) : Stream.of(first))
+                .filter(Entry::isMessage).map(Entry::id).toList();
         return new Trace.Step(first.position, first.nanos, fold.role, fold.rank, text.actors(fold.entries),
                 text.what(first), fold.hasReply && first.isMessage() ? StepText.reply(first) : "",
                 text.outcome(fold.entries), messages, Optional.empty(), List.of(), Map.of());
