@@ -105,7 +105,7 @@ class DocsTest {
             arguments[2] = Shell.home().resolve(arguments[2]).toString();
             Shell.Result result = MaelstromCommand.run(WORKPLACE.folder(), arguments);
             assertEquals(1, result.status(), command);
-            assertTrue(result.out().matches("(?s).*✗ Invalid: .*\\.java:\\d+.*report\\.html.*"), result.out());
+            assertTrue(result.out().matches("(?s).*✗ Invalid: .*report\\.html.*\n✗ .*\\.java:\\d+.*"), result.out());
         }
     }
 

@@ -55,11 +55,6 @@ record BuildFolder(Path lib, Path folder) {
         return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
-    /** In some containers, the size of the disk is not known. */
-    static boolean hasRoom(Path place, int megabytes) {
-        return place.toFile().getTotalSpace() == 0 || place.toFile().getUsableSpace() >> 20 >= megabytes;
-    }
-
     private boolean isBuilt() {
         try {
             return Files.readString(folder.resolve("state")).equals(checksum(folder));
@@ -77,7 +72,7 @@ record BuildFolder(Path lib, Path folder) {
     private void build(UserOptions user) throws IOException, InterruptedException {
         siblings("building-").forEach(FileTree::delete); // of commands that were killed
         FileTree.delete(folder);
-        if (!hasRoom(folder.getParent(), BUILD_MEGABYTES)) {
+        if (!FileTree.hasRoom(folder.getParent(), BUILD_MEGABYTES)) {
             throw new IOException("%s needs %d MB; set XDG_CACHE_HOME to a folder with more space"
                     .formatted(folder.getParent(), BUILD_MEGABYTES));
         }

@@ -34,7 +34,7 @@ public final class Training {
 
     private static void start(BenchJvm jvm, Path folder) {
         long sinceFailure = System.currentTimeMillis() - folder.resolve("untrained").toFile().lastModified();
-        if (sinceFailure < RETRY_MILLIS || !BuildFolder.hasRoom(folder, MEGABYTES)) {
+        if (sinceFailure < RETRY_MILLIS || !FileTree.hasRoom(folder, MEGABYTES)) {
             return;
         }
         ProcessBuilder trainer = jvm.user().forCache().java(Stream.of(List.of("-XX:TieredStopAtLevel=1", "-cp",

@@ -34,7 +34,7 @@ public record Cache(Path folder, ActivityListener activities, BuildMemo memo) {
     public static Cache at(Path folder, ActivityListener activities) {
         try {
             Files.createDirectories(folder);
-            return Files.isWritable(folder) ? new Cache(folder.toRealPath(), activities, BuildMemo.NONE)
+            return folder.toFile().canWrite() ? new Cache(folder.toRealPath(), activities, BuildMemo.NONE)
                     : temporary(activities);
         } catch (IOException e) {
             return temporary(activities);

@@ -97,7 +97,9 @@ class DefinitionsTest {
         Map<?, ?> result = (Map<?, ?>) verdict.fields().child("results").map().get(key);
         Op stuck = (Op) result.get(Keyword.of("op"));
         History before = new History(history.ops().subList(0, stuck.index() + 1));
-        List<Op> proof = verdict.violations().getFirst().operations().stream().map(history::invocationOf).toList();
+        List<Op> proof = verdict.violations().getFirst().operations().stream()
+                .filter(op -> !op.isFail()) // a refused write is named only as the origin of a value
+                .map(history::invocationOf).toList();
         assertFalse(hasOrder(before, proof), () -> verdict.complaints().toString());
         for (Op op : proof) {
             List<Op> rest = proof.stream().filter(other -> other != op).toList();

@@ -65,8 +65,7 @@ class ClockBackTest {
                 .map(line -> line.group(1) + " " + (Long.parseLong(line.group(2)) - EPOCH_MILLIS)
                         + Objects.requireNonNullElse(line.group(3), "")).toList();
         assertEquals(List.of("start 0", "now 1100 1100", "now 1100 2100", "start 3000", "now 6100 2100"), clocks);
-        assertTrue(result.out().contains("the wall clock of n0 was set back by 1000 ms at 1.50 s"), result.out());
-        assertTrue(result.out().contains("A wall clock can show the same time twice"), result.out());
+        assertTrue(result.out().contains("1.500          clock-back n0 by 1000 ms"), result.out());
     }
 
     @Test

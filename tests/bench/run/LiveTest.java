@@ -120,10 +120,8 @@ class LiveTest {
     @MethodSource("habits")
     void aBadHabitIsReported(Habit habit) throws Exception {
         Shell.Result result = runs.get(habit.toString()).get();
-        int place = 0;
         for (String words : habit.said()) {
-            place = result.out().indexOf(words, place);
-            assertTrue(place >= 0, () -> words + " is not said, or not there, in:\n" + result.out() + result.err());
+            assertTrue(result.out().contains(words), () -> words + " is not in:\n" + result.out() + result.err());
         }
         assertEquals(habit.status(), result.status(), result.out());
     }

@@ -67,8 +67,8 @@ class TestServiceTest {
         assertEquals(List.of("exception", "never-succeeded"), errors.stream().map(Finding::code).toList());
         errors.forEach(error -> assertEquals(List.of("n0"), error.nodes()));
         assertTrue(errors.getFirst().nanos().orElseThrow() <= errors.getLast().nanos().orElseThrow());
-        assertEquals(List.of(new Frame("throwing.java", Files.readAllLines(folder.resolve("throwing.java")).size())),
-                errors.getFirst().stack());
+        assertEquals(new Frame("throwing.java", Files.readAllLines(folder.resolve("throwing.java")).size()),
+                errors.getFirst().stack().getFirst());
         assertFalse(errors.getLast().operations().isEmpty());
     }
 

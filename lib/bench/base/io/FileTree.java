@@ -27,4 +27,9 @@ public final class FileTree {
     public static Stream<Path> children(Path folder) {
         return Stream.ofNullable(folder.toFile().listFiles()).flatMap(Stream::of).map(File::toPath);
     }
+
+    /** Also true if the size of the disk is not known, as in some containers. */
+    public static boolean hasRoom(Path place, long megabytes) {
+        return place.toFile().getTotalSpace() == 0 || place.toFile().getUsableSpace() >> 20 >= megabytes;
+    }
 }

@@ -152,16 +152,21 @@ public record Linearizable(long budget) implements Checker {
                     .filter(op -> op.isInvoke() && op.index() < whole.stuckAt().index())
                     .filter(op -> !history.completionOf(op).isFail())
                     .toList();
+            dropUnneeded();
+            if (calls.size() > MOST_SHOWN) {
+                calls.reversed().stream().filter(this::isLoneWrite).findFirst().map(write -> calls.stream()
+                        .filter(call -> call.index() >= write.index() || !history.completionOf(call).isOk()).toList())
+                        .ifPresent(this::tryOnly);
+                dropUnneeded();
+            }
+        }
+
+        private void dropUnneeded() {
             int before;
             do {
                 before = calls.size();
                 List.copyOf(calls).forEach(this::tryWithout);
             } while (calls.size() < before); // a write may go once the read that saw it is gone
-            if (calls.size() > MOST_SHOWN) {
-                calls.reversed().stream().filter(this::isLoneWrite).findFirst().map(write -> calls.stream()
-                        .filter(call -> call.index() >= write.index() || !history.completionOf(call).isOk()).toList())
-                        .ifPresent(this::tryOnly);
-            }
         }
 
         /** After a write that overlaps no other successful operation, the successful ones before it do not matter. */

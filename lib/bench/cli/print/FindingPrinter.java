@@ -108,7 +108,7 @@ public record FindingPrinter(TerminalStream out) {
     private List<String> titles(List<Explanation> rest) {
         List<String> lines = new ArrayList<>(rest.stream().limit(MAX_TITLES)
                 .map(each -> "  Also: " + Printable.text(each.title()))
-                .map(line -> Printable.fitted(line, out.columns())).toList());
+                .map(line -> out.isTerminal() ? Printable.fitted(line, out.columns()) : line).toList());
         if (rest.size() > MAX_TITLES) {
             lines.set(MAX_TITLES - 1, "  The report has %d more findings.".formatted(rest.size() - MAX_TITLES + 1));
         }

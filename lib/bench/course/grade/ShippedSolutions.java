@@ -12,8 +12,8 @@ public final class ShippedSolutions {
     private static final Pattern LAYOUT = Pattern.compile(
             "//[^\\r\\n]*|/\\*(?s:.*?)\\*/|\\s+|(\"(?:[^\"\\\\\\r\\n]|\\\\.)*+\"|'\\\\?.')");
 
-    /** The starter of echo has this line, and our solution does not. */
-    private static final Pattern ECHO_STARTER = Pattern.compile("(?m)^// test: -w echo\\b");
+    /** These are so short that somebody who fills in a starter can arrive at exactly our code. That is no copy. */
+    private static final Pattern OBVIOUS = Pattern.compile("(echo|one_\\w+)\\.java");
 
     /** Far more than any solution has. */
     private static final int MAX_BYTES = 1 << 20;
@@ -25,7 +25,6 @@ public final class ShippedSolutions {
     private ShippedSolutions() {
     }
 
-    /** Echo is one statement, so somebody who tidies up its starter can arrive at exactly our code. That is no copy. */
     public static boolean isCopy(Path file) {
         if (!file.toString().endsWith(".java")) {
             return false;
@@ -33,10 +32,14 @@ public final class ShippedSolutions {
         try {
             String source = LenientText.head(file, MAX_BYTES);
             String original = SCRIPT_BY_FINGERPRINT.get(fingerprint(source));
-            return original != null && !(original.equals("echo.java") && ECHO_STARTER.matcher(source).find());
+            return original != null && !(OBVIOUS.matcher(original).matches() && hasHeaderOfStarter(source));
         } catch (IOException e) {
             return false; // its test reports that it cannot be read
         }
+    }
+
+    private static boolean hasHeaderOfStarter(String source) {
+        return source.contains("// test: -w ") && !source.contains("--bin lib/examples/");
     }
 
     /** A hash of Java code without its comments and white space. */

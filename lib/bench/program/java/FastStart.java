@@ -178,7 +178,7 @@ public final class FastStart {
 
     /** Makes the archive of what a node loads until {@code init_ok}; returns null, or why that failed. */
     private String makeArchive(Path archive, Path checksum) throws IOException {
-        if (Files.getFileStore(cache.folder()).getUsableSpace() < ROOM_MB << 20) {
+        if (!FileTree.hasRoom(cache.folder(), ROOM_MB)) {
             return cache.folder() + " has no room for " + ROOM_MB + " MB";
         }
         Path work = cache.workFolder();

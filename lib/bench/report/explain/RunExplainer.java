@@ -130,9 +130,14 @@ public final class RunExplainer {
                 .and(List.of("The store answered with stale data, which accounts for the difference."));
     }
 
-    /** In a shrunk run, a kind of request may never succeed only because it was tried once. */
+    /**
+     * A violation that names no operation or message has no trace, and comes last. In a shrunk run, a kind of request
+     * may never succeed only because it was tried once.
+     */
     private int rank(Violation violation) {
-        if (violation.operations().stream().limit(1).anyMatch(op -> run.hungSince(op).isPresent())) {
+        if (violation.operations().isEmpty()) {
+            return violation.messages().isEmpty() ? 3 : 1;
+        } else if (run.hungSince(violation.operations().getFirst()).isPresent()) {
             return 0;
         }
         boolean isWeak = violation.anomaly().equals("never-succeeded")

@@ -20,16 +20,15 @@ class LineWrapperTest {
     }
 
     @Test
-    void theStoryFitsTheTerminalAndItsAdviceIsNotFaint(@TempDir Path folder) throws IOException {
+    void theExplanationFitsTheTerminalAndIsNotFaint(@TempDir Path folder) throws IOException {
         MaelstromCommand.install(folder.resolve("maelstrom"));
         try (Terminal terminal = Terminal.open(folder)) {
             terminal.type("stty cols 60; ./maelstrom challenge 3c " + Shell.home().resolve(
                     "tests/broken/broadcast_sent_once.java") + " --engine sim --seed 1");
-            String screen = terminal.await("A hint: maelstrom hint 3c");
-            String story = screen.substring(screen.indexOf("✗ Invalid"), screen.indexOf("Report "));
+            String screen = terminal.await("Next: ");
+            String story = screen.substring(screen.indexOf("✗ The value"), screen.indexOf("Next: "));
             assertEquals(0, story.lines().filter(line -> line.length() > 60).count(), story);
-            assertTrue(story.contains("\n  The sender is not told when a message is lost. Repeat each\n    message"),
-                    story);
+            assertTrue(story.contains("by n2's client at\n    29.94 s, misses it."), story);
             assertEquals(-1, terminal.colours().indexOf("\033[2m"), "faint");
         }
     }

@@ -65,7 +65,10 @@ class ClassroomTest {
     }
 
     @Test
-    void onlyEchoMayGrowFromItsStarterIntoOurCode() throws IOException {
+    void onlyAnObviousSolutionMayGrowFromItsStarterIntoOurCode() throws IOException {
+        String set = solution("lib/examples/one_set.java");
+        assertTrue(ShippedSolutions.isCopy(handIn("set.java", set)));
+        assertFalse(ShippedSolutions.isCopy(handIn("set.java", set.replace("lib/examples/one_set", "my_broadcast"))));
         assertFalse(ShippedSolutions.isCopy(handIn("echo.java", "// test: -w echo\n" + solution("echo.java"))));
         assertTrue(ShippedSolutions.isCopy(handIn("txn.java", "// test: -w echo\n" + solution("txn.java"))));
     }

@@ -56,7 +56,7 @@ class ProcessParityCheckTest {
     void aSlowProcessThatFailsLikeTheSimulationDoesNotDiffer() throws IOException {
         Shell.Result run = judge("unready", "Maelstrom.serve(node -> { node.sleep(2_000); throw null; });", "",
                 "--engine", "sim");
-        assertTrue(run.out().contains("The test broke\n\n  n0 answered init with error 13"), run.out());
+        assertTrue(run.out().matches("(?s).*The test broke\n.*\n✗ n0 answered init with error 13.*"), run.out());
     }
 
     /** The rate makes the official run long. */

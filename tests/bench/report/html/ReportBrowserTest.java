@@ -362,25 +362,6 @@ class ReportBrowserTest {
                 return describePath(pathOfOperation(run, run.operations[0]));"""));
     }
 
-    @Test
-    void twoOperationsOfOneMomentAreMarkedAtTheirOwnLines() {
-        assertEquals(List.of(1L, 0L, 1L), browser.executeScript("""
-                const lines = ["n0 at 0.20 s", "n1 at 10.20 s", "n2 at 0.20 s"];
-                const story = page.stories.story({title: "", lines, hint: [], operations: [1, 1]});
-                return [...story.querySelectorAll("li")].map(line => line.querySelectorAll("button").length);"""));
-    }
-
-    /** The sample's fifth event begins a final read, at 0.7 s. */
-    @Test
-    void aFinalReadWhoseTimeNoLineSaysIsMarkedWhereTheEndIsTold() {
-        assertEquals(List.of(2L, 0L), browser.executeScript("""
-                page.run.byIndex.get(5).final = true;
-                const lines = ["n0 has it", "At the end n2 lacks it"];
-                return ["7 is lost", "n2 read at 0.70 s"].map(title => {
-                  const story = page.stories.story({title, lines, hint: [], operations: [5]});
-                  return [...story.querySelectorAll("h2, li")].findIndex(line => line.querySelector("button"));
-                });"""));
-    }
 
     /** A canvas of a new size is blank. */
     @Test

@@ -35,7 +35,7 @@ class EarlySwarmTest {
         assertEquals(1, result.status(), result.out() + result.err());
         assertTrue(result.out().contains("✗ Before the official run: "), result.out());
         assertTrue(result.out().contains("✗ Invalid: duplicate-id\n"), result.out());
-        assertFalse(result.out().contains("maelstrom why"), "the official seed shows nothing: " + result.out());
+        assertFalse(result.out().contains("maelstrom why --"), "the official seed shows nothing: " + result.out());
         try (Stream<Path> runs = Files.list(folder.resolve("store/unique-ids"))) {
             assertEquals(List.of(folder.resolve("store/latest").toRealPath()), runs.filter(run ->
                     !Files.isSymbolicLink(run)).toList(), "only the run that is shown is kept");

@@ -97,7 +97,7 @@ class SwarmSearchTest {
         Shell.Result result = MaelstromCommand.run(WORKPLACE.folder(), "test", "-w", "broadcast", "--node-count", "1",
                 "--time-limit", "5", "--rate", "10", "--bin", "python3 hasty.py", "--other-runs", "50");
         assertEquals(255, result.status(), result.out());
-        assertTrue(result.out().contains("The test broke\n\n  n0 exited with status 3"), result.out());
+        assertTrue(result.out().matches("(?s).*The test broke\n.*\n✗ n0 exited with status 3.*"), result.out());
         assertFalse(result.out().contains("Shrunk"), result.out());
     }
 

@@ -14,6 +14,7 @@ public final class TraceTable {
     private static final int COLUMNS = 120;
     private static final int ROWS = 40;
 
+    private static final int MIN_PLACE_LENGTH = 8;
     private static final int MAX_PLACE_LENGTH = 22;
     private static final int MIN_TEXT_COLUMNS = 20;
     private static final int MIN_CHANGE_LENGTH = 28;
@@ -25,6 +26,7 @@ public final class TraceTable {
     private final int columns;
     private final String head;
     private final int indent;
+    private final int maxPlaceLength;
     private final int placeColumns;
 
     public TraceTable(Trace trace, int columns) {
@@ -33,7 +35,8 @@ public final class TraceTable {
         this.head = "%s %" + Integer.toString(trace.steps().size()).length() + "s  %"
                 + widest(step -> Times.exact(step.nanos())) + "s  %-" + widest(Step::actors) + "s  ";
         this.indent = head.formatted(" ", "", "", "").length();
-        this.placeColumns = widest(TraceTable::place);
+        this.maxPlaceLength = Math.clamp(columns - indent - MIN_TEXT_COLUMNS - 1, MIN_PLACE_LENGTH, MAX_PLACE_LENGTH);
+        this.placeColumns = widest(this::place);
     }
 
     /** For the message of a failed assertion. Each line has a line break in front. */
@@ -146,9 +149,9 @@ public final class TraceTable {
         return rows;
     }
 
-    private static String place(Step step) {
+    private String place(Step step) {
         return step.source().map(line -> Printable.shortened(Printable.text(line.file()) + ":" + line.line(),
-                MAX_PLACE_LENGTH)).orElse("");
+                maxPlaceLength)).orElse("");
     }
 
     private List<String> footer(Collection<Step> shown) {

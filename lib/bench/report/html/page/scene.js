@@ -42,7 +42,7 @@ function begin(of) {
 /** Stories of former releases name no value and no message: finds both for a value that was lost. */
 function withClues(story, run, knowledge) {
   const first = run.byIndex.get(story.operations[0]);
-  if (story.code !== undefined || story.value !== undefined || first === undefined || !Knowledge.adds(first)) {
+  if (story.trace !== undefined || story.value !== undefined || first === undefined || !Knowledge.adds(first)) {
     return story;
   }
   const value = String(first.asked);

@@ -16,7 +16,7 @@ class Stories {
     this.head = head;
     this.go = go;
     this.marks = [...new Set(head.stories.flatMap(story => this.places(story)).map(({of}) => of))];
-    this.marks.forEach((of, i) => Object.assign(of, {number: i + 1, told: of.ended ?? begin(of)}));
+    this.marks.forEach((of, i) => Object.assign(of, {number: i + 1, told: begin(of)}));
   }
 
   /** What the first one suggests stands among the next steps: see front.js. */
@@ -34,8 +34,9 @@ class Stories {
   story(story) {
     const {title, lines, hint, log = [], source = [], severity = "error"} = story;
     const items = [title, ...lines].map((line, i) => element(i === 0 ? "h2" : "li", {}, element("span", {}, line)));
-    this.places(story).forEach(({index, of}) => items[0].append(this.markButton(of, index)));
+    const buttons = this.places(story).map(({index, of}) => this.markButton(of, index));
     return element("article", {class: `story ${severity}`}, items[0], element("ol", {}, ...items.slice(1)),
+        ...(buttons.length === 0 ? [] : [element("p", {}, "In the diagram:", ...buttons)]),
         ...(log.length === 0 ? [] : [element("pre", {class: "log"}, log.join("\n"))]),
         ...(hint.length === 0 ? [] : [element("p", {class: "hint"}, hint.join(" "))]),
         ...source.filter(excerpt => story.trace === undefined || excerpt.messages.length === 0)
