@@ -3,7 +3,7 @@ package bench.course;
 import module java.base;
 import bench.base.io.Paragraph;
 import bench.base.io.Resource;
-import bench.base.term.LineWrapper;
+import bench.base.text.LineWrapper;
 import bench.check.Requirement;
 import bench.run.TestOption;
 import bench.run.TestOptions;

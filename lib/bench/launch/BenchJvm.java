@@ -6,10 +6,10 @@ import bench.base.os.Platform;
 /**
  * The command line of a JVM that runs the bench: for a user's command, a worker, a debugger, or the training.
  *
- * @param build   the folder of {@code bench.jar}
+ * @param build   the folder of {@code bench.jar}; empty if JBang or an IDE has put the bench on the class path
  * @param archive the start-up archive, if there is one that goes with the user's options
  */
-public record BenchJvm(Path home, Path build, Path cache, Optional<Path> archive, UserOptions user) {
+public record BenchJvm(Path home, Optional<Path> build, Path cache, Optional<Path> archive, UserOptions user) {
 
     /**
      * Simulated nodes take turns, so a second carrier of virtual threads would only cost time. Long loops are compiled
@@ -62,9 +62,10 @@ public record BenchJvm(Path home, Path build, Path cache, Optional<Path> archive
             archive.ifPresent(file -> options.addAll(List.of("-XX:AOTCache=" + file, "-Dbench.archive=" + file)));
         }
         user.in(UserOptions.OF_BENCH).forEach(options::add);
-        options.addAll(List.of("-Dbench.home=" + home, "-Dbench.build=" + build, "-Dbench.cache=" + cache,
-                "-Dbench.huge-pages=" + hugePages, "-Dbench.in-place=" + inPlace,
-                "-jar", build.resolve("bench.jar").toString()));
+        options.addAll(List.of("-Dbench.home=" + home, "-Dbench.cache=" + cache,
+                "-Dbench.huge-pages=" + hugePages, "-Dbench.in-place=" + inPlace));
+        options.addAll(build.map(at -> List.of("-Dbench.build=" + at, "-jar", at.resolve("bench.jar").toString()))
+                .orElse(List.of("-cp", System.getProperty("java.class.path"), "Bench")));
         return options;
     }
 }

@@ -58,7 +58,7 @@ public final class Launcher {
         if (Files.notExists(build.folder())) { // otherwise a bad option would look like a failed download
             requireStart(user, List.of("-version"));
         }
-        Path jar = build.prepare(user, System.err::println);
+        Optional<Path> jar = Optional.of(build.prepare(user, System.err::println));
         Lifetime lifetime = arguments.indexOf("scorecard") == 0 ? Lifetime.MEDIUM : Lifetime.SHORT;
         Function<Optional<Path>, List<String>> with = archive ->
                 new BenchJvm(build.lib().getParent(), jar, build.folder().getParent(), archive, user).options(lifetime);

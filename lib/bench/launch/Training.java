@@ -37,9 +37,10 @@ public final class Training {
         if (sinceFailure < RETRY_MILLIS || !FileTree.hasRoom(folder, MEGABYTES)) {
             return;
         }
+        Path build = jvm.build().orElseThrow();
         ProcessBuilder trainer = jvm.user().forCache().java(Stream.of(List.of("-XX:TieredStopAtLevel=1", "-cp",
-                jvm.build().resolve("bench.jar").toString(), Training.class.getName(), jvm.home().toString(),
-                jvm.build().toString(), folder.toString())));
+                build.resolve("bench.jar").toString(), Training.class.getName(), jvm.home().toString(),
+                build.toString(), folder.toString())));
         trainer.command().addAll(0, Platform.lowPriority());
         try {
             trainer.directory(folder.toFile()).redirectInput(Platform.NULL_FILE).redirectOutput(Platform.NULL_FILE)
@@ -63,8 +64,9 @@ public final class Training {
                 FileTree.delete(work);
             }));
             UserOptions user = new UserOptions(System.getenv()).with(UserOptions.OF_BENCH, OPTIONS);
-            int status = new BenchJvm(Path.of(args[0]), Path.of(args[1]), work.resolve("cache"), Optional.empty(), user)
-                    .process(BenchJvm.Lifetime.SHORT, List.of("train"))
+            BenchJvm jvm = new BenchJvm(Path.of(args[0]), Optional.of(Path.of(args[1])), work.resolve("cache"),
+                    Optional.empty(), user);
+            int status = jvm.process(BenchJvm.Lifetime.SHORT, List.of("train"))
                     .directory(Files.createDirectory(work).toFile()).inheritIO().start().waitFor();
             if (status == 0 && Files.exists(work.resolve(ARCHIVE))) {
                 Platform.move(work.resolve(ARCHIVE), folder.resolve(ARCHIVE));

@@ -235,8 +235,9 @@ class DownloadTest {
         assertEquals("", cached());
     }
 
+    /** Without the empty file that builds lock, which stays. */
     private String cached() {
-        return output(shell.run("", "ls", "cache/gossip-glomers"));
+        return output(shell.run("", "ls", "cache/gossip-glomers")).replace("building.lock", "").strip();
     }
 
     private static String output(Shell.Result result) {

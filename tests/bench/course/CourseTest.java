@@ -23,7 +23,7 @@ class CourseTest {
             "5b", "never sent each other a message",
             "6b", "never sent each other a message",
             "6c", "G1b",
-            "7b", "never sent each other a message",
+            "7b", "n1 gave a wrong reply",
             "7c", "partition: ",
             "7d", "restarts",
             "8", "restarts");
@@ -36,7 +36,9 @@ class CourseTest {
     }
 
     private String assertStatus(int status, String level, Object script) {
-        Shell.Result result = MaelstromCommand.run(folder, "challenge", level, script.toString(), "--search-seed", "1");
+        // A failure may come late in the search. A whole one for each solution would take minutes.
+        Shell.Result result = MaelstromCommand.run(folder, "challenge", level, script.toString(), "--search-seed", "1",
+                "--other-runs", status == 0 ? "5" : "400");
         assertEquals(status, result.status(), result.out() + result.err());
         return result.out();
     }

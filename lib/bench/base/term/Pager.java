@@ -1,6 +1,7 @@
 package bench.base.term;
 
 import module java.base;
+import bench.base.text.LineWrapper;
 import bench.base.text.Nouns;
 
 /** Shows a long text from its top, one window at a time. A pipe gets all of it at once. */

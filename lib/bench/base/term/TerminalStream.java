@@ -1,6 +1,7 @@
 package bench.base.term;
 
 import module java.base;
+import bench.base.text.LineWrapper;
 
 /** An output stream that knows whether it leads to a terminal, and only then colours text and wraps lines. */
 public final class TerminalStream extends PrintStream {

@@ -4,7 +4,6 @@ import module java.base;
 import bench.base.Context;
 import bench.launch.BenchJvm;
 import bench.launch.UserOptions;
-import bench.program.BuildException;
 
 /** Starts further JVMs of the bench that is running, without a shell. */
 public final class OwnJvm {
@@ -14,9 +13,8 @@ public final class OwnJvm {
 
     public static BenchJvm of(Context context) {
         Context.Installation bench = context.installation();
-        return new BenchJvm(bench.home().toAbsolutePath(), bench.build().orElseThrow(() -> new BuildException(
-                "this needs further processes of the bench, so start it with lib/bin/maelstrom")), bench.cache(),
-                bench.archive(), new UserOptions(context.environment()));
+        return new BenchJvm(bench.home().toAbsolutePath(), bench.build(), bench.cache(), bench.archive(),
+                new UserOptions(context.environment()));
     }
 
     public static ProcessBuilder process(Context context, BenchJvm.Lifetime lifetime, List<String> arguments) {

@@ -78,10 +78,10 @@ class HelpTest {
 
     @ParameterizedTest
     @MethodSource("levels")
-    void aLevelHasALessonWithThreeToFiveHints(String level) throws IOException {
+    void aLevelHasALessonWithThreeToFiveHintsAndOneForReading(String level) throws IOException {
         assertEquals(Catalogue.levels().size(), levels().size());
         Lesson lesson = Lesson.of(level);
-        assertTrue(lesson.hints().size() >= 3 && lesson.hints().size() <= 5, lesson.toString());
+        assertTrue(lesson.hints().size() >= 4 && lesson.hints().size() <= 6, lesson.toString());
         assertTrue("✓ 3d  %-30s %s".formatted(lesson.title(), lesson.asks()).length() <= 100, lesson.asks());
         lesson.hints().stream().flatMap(String::lines)
                 .forEach(line -> assertTrue(line.length() <= 100 - "  ".length(), line));

@@ -94,13 +94,13 @@ class PackageTest {
 
     @Test
     void asProcessesTheyStartWithAnArchiveThatHoldsTheHelperToo() throws IOException {
-        Shell.Result run = offline.run("", maelstrom, "test", "--engine", "live", "--bin",
-                home.resolve("echo.java"), "--node-count", "1", "--time-limit", "1");
+        Path script = Files.writeString(home.resolve("my_echo.java"), Files.readString(home.resolve("echo.java"))
+                .replace("void main() {", "void main() { System.err.println(ProcessHandle.current().info());"));
+        Shell.Result run = offline.run("", maelstrom, "test", "-w", "echo", "--engine", "live", "--bin", script,
+                "--node-count", "1", "--time-limit", "1", "--log-stderr");
+        Files.delete(script);
         assertEquals(0, run.status(), run.out() + run.err());
-        try (Stream<Path> files = Files.walk(folder.resolve("cache"))) {
-            Path launcher = files.filter(file -> file.endsWith("echo")).findFirst().orElseThrow();
-            assertTrue(Files.readString(launcher).matches("(?s).*SharedArchiveFile=.*/lib/helper\\.jar.*"));
-        }
+        assertTrue((run.out() + run.err()).matches("(?s).*SharedArchiveFile=.*/lib/helper\\.jar.*"), run::toString);
     }
 
     @Test

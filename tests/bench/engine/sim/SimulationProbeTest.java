@@ -159,7 +159,7 @@ class SimulationProbeTest {
         for (String fault : List.of("kill", "pause", "clock")) {
             assertTrue(journal().contains("\"fault\":\"" + fault + "\""), fault);
         }
-        assertTrue(first.out().matches("(?s).* kill n\\d.* restarts.*"), first::out); // which is why it has lost values
+        assertTrue(first.out().matches("(?s).* n2 +restarts.*"), first::out); // which is why it has lost values
         String journal = journal();
         test(Language.C.bin(), options);
         assertEquals(journal, journal());

@@ -15,22 +15,22 @@ public final class PropertySubstitutes {
 
     @Replaces(System.class)
     public static String getProperty(String key) {
-        return getProperties().getProperty(key);
+        return getProperties().getProperty(checked(key));
     }
 
     @Replaces(System.class)
     public static String getProperty(String key, String otherwise) {
-        return getProperties().getProperty(key, otherwise);
+        return getProperties().getProperty(checked(key), otherwise);
     }
 
     @Replaces(System.class)
     public static String setProperty(String key, String value) {
-        return (String) getProperties().setProperty(key, value);
+        return (String) getProperties().setProperty(checked(key), value);
     }
 
     @Replaces(System.class)
     public static String clearProperty(String key) {
-        return (String) getProperties().remove(key);
+        return (String) getProperties().remove(checked(key));
     }
 
     @Replaces(Boolean.class)
@@ -69,11 +69,18 @@ public final class PropertySubstitutes {
     }
 
     private static <T> T decode(String key, Function<String, T> decoder, T otherwise) {
-        String value = key == null ? null : getProperty(key);
+        String value = key == null ? null : getProperties().getProperty(key);
         try {
             return value == null ? otherwise : decoder.apply(value);
         } catch (NumberFormatException e) {
             return otherwise; // as the JDK specifies
         }
+    }
+
+    private static String checked(String key) {
+        if (key.isEmpty()) {
+            throw new IllegalArgumentException("the key is empty");
+        }
+        return key;
     }
 }

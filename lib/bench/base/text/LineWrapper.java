@@ -1,4 +1,4 @@
-package bench.base.term;
+package bench.base.text;
 
 import module java.base;
 
