@@ -77,10 +77,10 @@ void main(String... args) throws Exception {
     targets.put("records/txn", record("txn", store, "RecordsTest"));
     targets.put("3b", atLevel("3b", "lib/examples/flooding", store));
     targets.put("3c", atLevel("3c", "lib/examples/retry", store));
-    targets.put("4", atLevel("4", "tests/good/counter_refreshed_by_a_write", store));
+    targets.put("4", atLevel("4", "counter", store));
     targets.put("5b", atLevel("5b", "lib/examples/owner_logs", store));
-    targets.put("6c", atLevel("6c", "txn", store));
-    targets.put("7a", atLevel("7a", "lib/examples/leader", store));
+    targets.put("6c", atLevel("6c", "lib/examples/atomic_writes", store));
+    targets.put("7a", atLevel("7a", "lib/examples/one_store", store));
     Path mutants = Shell.home().resolve("tests/mutants");
     KnownEquivalents ofRecords = KnownEquivalents.in(mutants.resolve("equivalent_records.txt"));
     KnownEquivalents ofLevels = KnownEquivalents.in(mutants.resolve("equivalent_levels.txt"));
