@@ -19,8 +19,8 @@
 //
 // What it costs. 4 server messages for an add. 2 for a read, and 2 more per node.
 //
-// What is left out. If the store does not answer, the client gets an error, and the add may still count. A node's adds
-// wait for each other; a group commit would let them share a write.
+// What is left out. A node's adds wait for each other; a group commit would let them share a write. If the store is too
+// slow for that, or does not answer, the client gets an error, and the add may still count.
 //
 // Try this. Replace `"barrier", node.random().nextLong()` with `"barrier", 0`. That is no change, and totals are old.
 

@@ -155,7 +155,8 @@ public final class Maelstrom {
         @SuppressWarnings("unchecked")
         private <T> T decodeLike(T example, JsonNode json) {
             if (example == null || (example instanceof Collection<?> || example instanceof Map<?, ?>)
-                    && json.valueStream().anyMatch(element -> element.isNumber() || element.isObject())) {
+                    && (json.valueStream().anyMatch(element -> element.isNumber() || element.isContainer())
+                            || json.propertyNames().stream().anyMatch(name -> name.matches("-?\\d+")))) {
                 node().logMistake(Node.here(), "null, or a bare collection, does not tell the stored types. Use "
                         + "readList, or a default such as 0L or a record: record Seen(Set<Long> values) {}");
             }
@@ -178,7 +179,7 @@ public final class Maelstrom {
          * Answers each message of this type with what the handler returns: a record, or null for no answer. To answer
          * with an error, the handler throws a new {@link RpcError}. Any other exception, checked or not, is logged, and
          * answered with {@link Code#CRASH}; so is an RpcError from {@link #rpc}. A client's request has 3.3 s. Then the
-         * client gets a {@link Code#TIMEOUT}, and the handler goes on, but its reply is dropped.
+         * client gets a {@link Code#TIMEOUT} (one of lin-kv has left). The handler goes on, but its reply is dropped.
          */
         public <M> void on(Class<M> type, Handler<M> handler) { on(type, (message, _) -> handler.handle(message)); }
 
@@ -244,10 +245,10 @@ public final class Maelstrom {
             return decode(body, type, IllegalStateException::new); // a field is missing or wrong
         }
 
-        /** An {@link #rpc} for a client, who gets the reply, the other node's error, or a time-out after 0.8 s. */
+        /** An {@link #rpc} for a client, who gets the reply, the other node's error, or a time-out before it leaves. */
         public <R> R forward(String to, Object request, Class<R> type) {
             try {
-                return rpc(to, request, type, 800);
+                return rpc(to, request, type, isOfLinKv(checkedBody(request)) ? 800 : RPC_TIMEOUT_MILLIS);
             } catch (RemoteRpcError e) {
                 throw new RpcError(e.number(), e.getMessage());
             }
@@ -415,7 +416,7 @@ public final class Maelstrom {
             long limitNanos = arrivedNanos + TimeUnit.MILLISECONDS.toNanos(REPLY_LIMIT_MILLIS + 1);
             Timer limit = new Timer(limitNanos, ++lastTimer, () -> {
                 boolean isOnTime = host.nanoTime() - limitNanos < 500_000_000; // unless the node was paused or busy
-                if (isOnTime && isClient(request.src) && !request.isInit() && !request.isOfLinKv()) {
+                if (isOnTime && isClient(request.src) && !request.isInit() && !isOfLinKv(request.body)) {
                     reply(request, body(new Error(Code.TIMEOUT.number, "the handler still waits after 3.3 s")));
                 }
             });
@@ -674,7 +675,6 @@ public final class Maelstrom {
     private record Message(String src, String dest, JsonNode body) {
         private String type() { return body.path("type").asString(""); }
         private boolean isInit() { return type().equals("init"); }
-        private boolean isOfLinKv() { return body.has("key") && type().matches("read|write|cas"); } // waits only 1 s
     }
     private record Init(String nodeId, List<String> nodeIds) {}
     private record InitOk() {}
@@ -683,6 +683,11 @@ public final class Maelstrom {
     private record Write(Object key, Object value) {}
     private record Cas(Object key, Object from, Object to, boolean createIfNotExists) {}
     private record Ts() {}
+
+    /** Whether a client waits only 1 s for the reply to this. */
+    private static boolean isOfLinKv(JsonNode request) {
+        return request.has("key") && request.path("type").asString("").matches("read|write|cas");
+    }
 
     /** Not final: a simulator gives each script a new one, so that no script inherits the caches of another. */
     static volatile JsonMapper JSON = JsonMapper.builder() // ignores fields that the record lacks

@@ -38,9 +38,12 @@ void main(String... words) throws IOException, InterruptedException {
     ProcessBuilder builder = new ProcessBuilder(lib.resolve(isWindows ? "bin/maelstrom.cmd" : "bin/maelstrom") + "");
     builder.command().addAll(List.of(words));
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    System.setProperty("jdk.lang.Process.allowAmbiguousCommands", "false"); // quotes what cmd would interpret
     Process maelstrom = builder.inheritIO().start();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> { // Ctrl-C reaches both processes, other signals only this
-        maelstrom.destroy();
+        if (maelstrom.supportsNormalTermination()) {
+            maelstrom.destroy();
+        }
         maelstrom.onExit().join();
     }));
     System.exit(maelstrom.waitFor());

@@ -47,7 +47,7 @@ Map<String, List<List<Long>>> read(Map<String, Long> offsets) {
 }
 
 CommitOffsetsOk commit(CommitOffsets request) {
-    committed.putAll(request.offsets());
+    request.offsets().forEach((key, offset) -> committed.merge(key, offset, Math::max));
     return new CommitOffsetsOk();
 }
 

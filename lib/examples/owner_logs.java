@@ -73,7 +73,8 @@ Map<String, List<List<Long>>> read(Map<String, Long> offsets) {
 }
 
 CommitOffsetsOk commit(CommitOffsets request) {
-    committed.putAll(request.offsets()); // known to this node only: clients of other nodes may read messages twice
+    // Known to this node only: clients of other nodes may read messages twice.
+    request.offsets().forEach((key, offset) -> committed.merge(key, offset, Math::max));
     return new CommitOffsetsOk();
 }
 

@@ -52,6 +52,29 @@ class CounterScriptTest extends CounterPromise {
         assertEquals(List.of(), node.sent());
     }
 
+    @Test
+    void anAddCountsOnceIfTheRefusalOfItsDuplicateArrivesFirst() {
+        HandHeldNode node = HandHeldNode.running(scripts.script("counter")::run).initialized();
+        node.receive("c1", "{'type': 'add', 'msg_id': 1, 'delta': 5}");
+        node.receive("seq-kv", "{'type': 'error', 'in_reply_to': 1, 'code': 20}");
+        String stored = node.sent().getLast().replaceFirst(".*'to': (\\{.*?}).*", "$1");
+        node.receive("seq-kv", "{'type': 'error', 'in_reply_to': 2, 'code': 22}");
+        node.pass(500);
+        node.receive("seq-kv", "{'type': 'read_ok', 'in_reply_to': 3, 'value': " + stored + "}");
+        String retry = node.sent().getLast();
+        assertTrue(retry.contains("'to': " + stored), retry);
+    }
+
+    @Test
+    void aNodeMakesOneAddAtATimeHoweverLongThatTakes() {
+        HandHeldNode node = HandHeldNode.running(scripts.script("counter")::run).initialized();
+        IntStream.rangeClosed(1, 2).forEach(i -> node.receive("c" + i, "{'type': 'add', 'msg_id': 1, 'delta': 1}"));
+        node.pass(1_900);
+        node.receive("seq-kv", "{'type': 'error', 'in_reply_to': 1, 'code': 20}");
+        node.pass(1_900);
+        assertEquals(1, node.sent().stream().filter(each -> each.contains("'read'")).count());
+    }
+
     /** An add that was acknowledged before a read begins is in it, also if its node was killed in the meantime. */
     @ParameterizedTest
     @ValueSource(strings = {"--node-count 3 --nemesis partition", "--node-count 3 --latency 20 --nemesis kill",

@@ -136,9 +136,10 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
                 .filter(file -> Files.isExecutable(file) && !Files.isDirectory(file)).findFirst();
     }
 
-    /** The command that starts JBang. On Windows, the user must have installed it. */
+    /** The command that starts JBang. On Windows and under an IDE, the user must have installed it. */
     public Path jbang() {
-        return Platform.IS_WINDOWS ? onPath("jbang").orElse(Path.of("jbang")) : Platform.launcher(home(), "jbang");
+        Path own = Platform.launcher(home(), "jbang");
+        return Files.exists(own) ? own : onPath("jbang").orElse(Path.of("jbang"));
     }
 
     /** Prepares a process with this working directory and environment. Streams that it inherits are the JVM's. */

@@ -31,6 +31,7 @@ public final class Builder {
     private static final Pattern OLD_JACKSON = Pattern.compile(
             "package com\\.fasterxml\\.jackson\\.(core|databind)\\S* does not exist");
     private static final Pattern MISPLACED_HELPER = Pattern.compile("there is no file \\S*\\bMaelstrom\\.java");
+    private static final Pattern UNKNOWN_METHOD = Pattern.compile("symbol: +method( \\w+\\()");
     private static final Pattern FORMATTED_DIRECTIVE =
             Pattern.compile("// +(SOURCES(?= .*\\.java)|DEPS(?= +\\S+:\\S+:)).*");
     private static final String NEW_SYNTAX = "import module java.base"; // every file of the helper begins with it
@@ -209,6 +210,13 @@ public final class Builder {
         });
     }
 
+    /** Whether the compiler misses a method that the current helper has, and its copy does not. */
+    private static boolean lacksMethodOf(Path current, Path copy, String messages) throws IOException {
+        Matcher missed = UNKNOWN_METHOD.matcher(messages);
+        return missed.find() && LenientText.read(current).contains(missed.group(1))
+                && !LenientText.read(copy).contains(missed.group(1));
+    }
+
     /** What the compiler says. If a directive is missing, names it; without Jackson, the rest are 60 lines of noise. */
     private String explained(String messages, Sources sources, JBang.Info info) throws IOException {
         Path script = sources.script;
@@ -236,6 +244,11 @@ public final class Builder {
                 .flatMap(_ -> MavenOrGradleProject.around(script));
         if (project.isPresent() && NOT_FOUND.matcher(messages).find()) {
             return first + "\n" + project.get().advice(context);
+        }
+        Path copy = script.resolveSibling("lib/Maelstrom.java");
+        Path current = context.home().resolve("lib/Maelstrom.java");
+        if (Files.exists(copy) && Files.exists(current) && lacksMethodOf(current, copy, messages)) {
+            return first + "\n%s is of an earlier version. Replace it with %s".formatted(context.shown(copy), current);
         }
         if (OLD_JACKSON.matcher(messages).find()) {
             return first + "\nThe helper brings Jackson 3: import tools.jackson instead of com.fasterxml.jackson";

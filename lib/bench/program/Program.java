@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.io.LenientText;
 import bench.base.os.Platform;
+import bench.base.os.UserShell;
 import bench.base.shell.WslPaths;
 import bench.base.text.Misspelling;
 import bench.program.go.GoSource;
@@ -202,7 +203,8 @@ public sealed interface Program {
             script++;
         }
         if (script == args.size()) {
-            throw new BuildException("--bin jbang: the script is missing. Quote both: --bin 'jbang echo.java'");
+            throw new BuildException("--bin jbang: the script is missing. Quote both: --bin "
+                    + UserShell.CURRENT.quote("jbang echo.java"));
         }
         String name = args.get(script);
         if (name.startsWith("-")) {

@@ -3,9 +3,11 @@ package bench.testkit;
 import module java.base;
 import bench.base.Context;
 import bench.engine.EngineKind;
+import bench.engine.SimEngine;
 import bench.node.NodeFactory;
 import bench.node.jvm.NodeConsole;
 import bench.report.explain.FindingText;
+import bench.report.explain.source.SourceLocator;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.verify.TestService;
@@ -63,16 +65,19 @@ public final class ClusterBuilder {
         NodeConsole.install();
         Context context = Context.ofProcess();
         TestSpec spec = TestSpec.of(program, options.build()).withArgs(args).withEngine(EngineKind.SIM);
-        return new Cluster(new ClusterRun(context, spec, loaded.orElseGet(() -> build(context, spec)), invariants));
+        return new Cluster(loaded.map(nodes -> new ClusterRun(context, spec, nodes, Optional.empty(), invariants))
+                .orElseGet(() -> build(context, spec)));
     }
 
-    private static NodeFactory build(Context context, TestSpec spec) {
+    private ClusterRun build(Context context, TestSpec spec) {
         try {
             TestService service = new TestService(context);
             TestService.Prepared test = service.prepare(spec);
             test.engine().fallbacks(test.request())
                     .forEach(fallback -> context.out().println(FindingText.of(fallback).asNote()));
-            return service.engines().sim().player(test.request()).nodes();
+            SimEngine sim = service.engines().sim();
+            return new ClusterRun(context, spec, sim.player(test.request()).nodes(),
+                    Optional.of(new SourceLocator(sim, test.request())), invariants);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

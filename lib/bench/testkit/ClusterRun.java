@@ -20,6 +20,7 @@ import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
 import bench.report.explain.RunExplainer;
 import bench.report.explain.SourceExcerpt;
+import bench.report.explain.source.SourceLocator;
 import bench.report.explain.trace.TraceTable;
 import bench.run.SteppedRun;
 import bench.run.result.RunResult;
@@ -34,6 +35,7 @@ final class ClusterRun {
 
     private final Context context;
     private final TestSpec spec;
+    private final Optional<SourceLocator> locator;
     private final Queue<Entry> events = new ConcurrentLinkedQueue<>();
     private final SteppedRun steps;
     private final Set<List<Object>> reported = new HashSet<>();
@@ -41,9 +43,11 @@ final class ClusterRun {
     private record Entry(long nanos, Event event) {
     }
 
-    ClusterRun(Context context, TestSpec spec, NodeFactory nodes, List<Invariant> invariants) {
+    ClusterRun(Context context, TestSpec spec, NodeFactory nodes, Optional<SourceLocator> locator,
+               List<Invariant> invariants) {
         this.context = context;
         this.spec = spec;
+        this.locator = locator;
         Journal journal = new RunLogs.LogLimit((nanos, event) -> events.add(new Entry(nanos, event)),
                 context.limits().logMegabytes());
         this.steps = new SteppedRun(spec.options(), nodes, journal, context.patience(),
@@ -75,9 +79,10 @@ final class ClusterRun {
     /** Stores the run as a failure. Returns a text that names the nodes' mistakes and the report. */
     String report(String failure) throws IOException {
         RunReport mistakes = mistakes();
-        Explanation failed = mistakes.explainer().trace(FindingText.of(Finding.of(Code.FAILED_TEST)
+        Explanation traced = mistakes.explainer().trace(FindingText.of(Finding.of(Code.FAILED_TEST)
                 .with("reason", failure)).withOperations(mistakes.run().history().invocations().toList().reversed()
                 .stream().limit(1).toList()));
+        Explanation failed = locator.map(lines -> lines.annotate(traced, this::replay)).orElse(traced);
         EdnMap results = EdnMap.NONE.with("valid?", false);
         Store store = Store.create(context.absoluteFolder(), STORE_FOLDER);
         try (Recording recording = store.recording(); RunLogs.NodeLogs logs = new RunLogs.NodeLogs(store)) {

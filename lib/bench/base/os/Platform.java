@@ -8,6 +8,9 @@ public final class Platform {
     public static final boolean IS_WINDOWS = System.getProperty("os.name").startsWith("Windows");
     public static final boolean IS_LINUX = System.getProperty("os.name").equals("Linux");
 
+    /** Some users of Windows may make a symbolic link to a folder, but none can replace it in one step. */
+    public static final boolean HAS_LINKS = !IS_WINDOWS;
+
     public static final File NULL_FILE = new File(IS_WINDOWS ? "NUL" : "/dev/null");
 
     /** On Windows, a reader or a virus scanner can block a move for a moment. */

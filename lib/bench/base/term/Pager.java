@@ -36,6 +36,10 @@ public final class Pager {
         print(reservedRows);
     }
 
+    public void clear() {
+        rest.clear();
+    }
+
     public boolean hasMore() {
         return !rest.isEmpty();
     }

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.io.LenientText;
+import bench.base.os.UserShell;
 import bench.base.shell.Arguments;
 import bench.base.text.Misspelling;
 import bench.net.nemesis.Faults;
@@ -75,7 +76,8 @@ public record Validation(CommandSpec spec, Context context) {
             return Optional.of("A scenario needs --scenario in front of it: --scenario " + word);
         } else if (Files.isRegularFile(context.resolve(word)) || Files.isRegularFile(context.resolve(bin + " "
                 + word))) {
-            return Optional.of("Quote everything that belongs to --bin: --bin '" + bin + " " + word + "'");
+            return Optional.of("Quote everything that belongs to --bin: --bin "
+                    + UserShell.CURRENT.quote(bin + " " + word));
         }
         return goingOn(typed.before(word), word).map(why -> "'" + word + "' is not an option: " + why);
     }
@@ -122,7 +124,7 @@ public record Validation(CommandSpec spec, Context context) {
                 .filter(nearest -> program.isEmpty() || nearest.startsWith("--"))
                 .map(nearest -> error.getMessage() + "; did you mean " + nearest + "?")
                 .orElseGet(() -> message(error) + program.map(whole -> "; if it belongs to --bin, quote all of it: "
-                        + "--bin '" + whole + "'").orElse(""));
+                        + "--bin " + UserShell.CURRENT.quote(whole)).orElse(""));
     }
 
     /** The words from {@code --bin} to the next option, if an unknown one is among them: {@code java -cp out Main}. */

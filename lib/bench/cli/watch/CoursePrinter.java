@@ -18,6 +18,9 @@ record CoursePrinter(TerminalStream out, Pager pager) {
 
     private static final String ROW = "%-32s %8s %8s%n";
 
+    /** The lines that say how to build and test a script. They would fill its first page. */
+    private static final Pattern DIRECTIVES = Pattern.compile("(?m)^//(?:/usr|[A-Z]| test:| maelstrom test).*\\R");
+
     /** For what follows the first page of a statement or a solution: the result of a test, and the keys. */
     private static final int RESERVED_ROWS = 10;
 
@@ -64,6 +67,10 @@ record CoursePrinter(TerminalStream out, Pager pager) {
         out.println("This is the last level.");
     }
 
+    void onlyOneSolution() {
+        out.println("That key shows nothing at this level. Press s for our solution.");
+    }
+
     void passFirst(Exercise exercise) {
         out.println("Pass level " + exercise.level() + " first. Press h for a hint, or l to choose another level.");
     }
@@ -100,7 +107,7 @@ record CoursePrinter(TerminalStream out, Pager pager) {
 
     void solution(Solution solution, String source) {
         out.println("\nOur solution for level " + solution.level() + ", " + solution.script() + ":");
-        pager.show(source, RESERVED_ROWS + 1);
+        pager.show(DIRECTIVES.matcher(source).replaceAll("").strip(), RESERVED_ROWS + 1);
         solution.buildsOn().ifPresent(level -> out.println("Press d for what has changed since level " + level
                 + (solution.full().isPresent() ? ", or f for the full solution." : ".")));
         testing("it");

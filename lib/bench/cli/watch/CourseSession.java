@@ -33,6 +33,8 @@ final class CourseSession implements WatchLoop.Session {
     private Optional<TestResult> last = Optional.empty();
     /** Whether the file could not be tested at all, so that the last result is of an earlier version. */
     private boolean hasError;
+    /** Whether the test under way is the first of its level, which runs below the statement. */
+    private boolean isFirstTest;
     /** What has been typed of a level's number; empty unless the list of levels has asked for one. */
     private Optional<String> choice = Optional.empty();
 
@@ -63,6 +65,7 @@ final class CourseSession implements WatchLoop.Session {
         exercise = entered;
         last = Optional.empty();
         hasError = false;
+        isFirstTest = true;
         loop.cancelTasks();
         loop.watch(entered::watchedFiles);
         progress.update(before -> before.withLast(entered.level()));
@@ -77,6 +80,8 @@ final class CourseSession implements WatchLoop.Session {
     @Override
     public void onRerun() {
         Exercise tested = exercise;
+        isFirstTest = false;
+        loop.pager.clear();
         loop.cancelTasks();
         loop.submit(() -> runner.run(tested.spec(seed, flags), Optional.of(tested.whyCommand()), Optional.empty()),
                 result -> conclude(tested, result));
@@ -121,7 +126,8 @@ final class CourseSession implements WatchLoop.Session {
             }
             case 'n' -> ifPassed(_ -> exercise.next().ifPresentOrElse(this::enter, printer::noNextLevel));
             case 's' -> ifPassed(own -> showSolution(exercise.solution(), own));
-            case 'f' -> ifPassed(own -> exercise.solution().full().ifPresent(full -> showSolution(full, own)));
+            case 'f' -> ifPassed(own -> exercise.solution().full()
+                    .ifPresentOrElse(full -> showSolution(full, own), printer::onlyOneSolution));
             case 'd' -> ifPassed(_ -> showChanges(exercise.solution()));
             case '?' -> printKeys();
             default -> { }
@@ -198,13 +204,19 @@ final class CourseSession implements WatchLoop.Session {
     }
 
     private void showChanges(Solution solution) {
-        solution.buildsOn().ifPresent(level -> loop.submit(() -> solution.changesSince(Solution.of(level), context),
-                diff -> printer.changes(level, diff)));
+        solution.buildsOn().ifPresentOrElse(level -> loop.submit(
+                () -> solution.changesSince(Solution.of(level), context), diff -> printer.changes(level, diff)),
+                printer::onlyOneSolution);
     }
 
     @Override
     public void onError(Status status) {
         hasError = true;
+    }
+
+    @Override
+    public boolean isBrief() {
+        return isFirstTest;
     }
 
     @Override

@@ -5,8 +5,10 @@ import bench.base.Context;
 import bench.base.shell.Arguments;
 import bench.base.term.Tty;
 import bench.cli.PrintedTest;
+import bench.cli.print.ProgressPrinter;
 import bench.search.pool.PortableOptions;
 import bench.search.pool.WorkerMessage;
+import bench.verify.TestEvent;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
@@ -16,7 +18,7 @@ import bench.verify.TestSpec;
  * The test of one saved version of a program.
  *
  * @param spec       the test, without its plan
- * @param why        the command that explains one of its runs; empty if the test prints nothing
+ * @param why        the command that explains one of its runs; empty if the test shows only its progress
  * @param expected   the verdict that its scenario expects
  * @param window     the terminal on which its output ends up, if any
  */
@@ -28,7 +30,12 @@ public record WatchJob(TestSpec spec, PortableOptions options, Optional<List<Str
         TestService service = new TestService(context);
         TestSpec test = spec.withOptions(options.options());
         if (why.isEmpty()) {
-            return service.run(test, TestListener.NONE);
+            ProgressPrinter progress = new ProgressPrinter(context);
+            try {
+                return service.run(test, window.isPresent() ? progress : TestListener.NONE);
+            } finally {
+                progress.on(new TestEvent.Idle());
+            }
         }
         return new PrintedTest(service, test, new Arguments(why.get()), expected).run("", _ -> { });
     }

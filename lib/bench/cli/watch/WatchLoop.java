@@ -51,6 +51,11 @@ final class WatchLoop {
         default void onError(Status status) {
         }
 
+        /** Whether an error gets only one line, because the rest of the screen must stay. */
+        default boolean isBrief() {
+            return false;
+        }
+
         /** A task was cancelled. */
         default void onCancelled() {
         }
@@ -145,7 +150,9 @@ final class WatchLoop {
     private void reportError(Throwable error) {
         Breakdown breakdown = Breakdown.of(error, context)
                 .orElseGet(() -> new Breakdown(Status.BROKEN, "The bench itself failed: " + error));
-        out.println(out.bad(context.shown(breakdown.message())));
+        String text = context.shown(breakdown.message());
+        out.println(out.bad(out.isTerminal() && session.isBrief()
+                ? text.replaceFirst("(?s)\n.+", " (Press r for the details.)") : text));
         session.onError(breakdown.status());
     }
 

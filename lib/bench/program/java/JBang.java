@@ -123,7 +123,7 @@ public record JBang(Context context, Path command) {
             }
             return output;
         } catch (IOException e) {
-            throw new BuildException("cannot run JBang: " + e.getMessage());
+            throw new BuildException("cannot run JBang, which this script needs on the PATH: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BuildException("interrupted while JBang ran");

@@ -5,6 +5,7 @@ import bench.base.Lazy;
 import bench.base.Version;
 import bench.base.io.AtomicFile;
 import bench.base.io.LenientText;
+import bench.base.os.Platform;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.Recording;
@@ -95,7 +96,7 @@ public final class Store {
 
     /** Only if it has a history. */
     private void linkLatest() {
-        if (Files.exists(folder.resolve(HISTORY))) {
+        if (Platform.HAS_LINKS && Files.exists(folder.resolve(HISTORY))) {
             link("../latest");
             link("latest");
         }

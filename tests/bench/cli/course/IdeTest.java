@@ -49,6 +49,7 @@ class IdeTest {
         String failed = runTest("flooding", "-Duser.language=de");
         assertTrue(failed.contains("(dropped by the partition)") && failed.contains("0 passed, debugged: false"),
                 failed);
+        assertTrue(failed.contains("n0.messages: +7") && failed.contains("broadcast.java:"), failed);
         assertTrue(Files.exists(folder.resolve(failed.split("Report: ")[1].lines().findFirst().orElseThrow())), failed);
 
         String passed = runTest("retry", "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0");
@@ -63,5 +64,16 @@ class IdeTest {
         Files.writeString(script, Files.readString(script).replaceAll("(?m)^//(" + formatted + ")", "// $1"));
         String error = MaelstromCommand.run(folder, "challenge", "1", "echo.java").err();
         assertTrue(error.contains("\"// " + named + "\" has a blank"), error);
+    }
+
+    @Test
+    void aHelperThatLacksAMethodIsNamed() throws IOException {
+        MaelstromCommand.run(folder, "init", ".");
+        Path helper = folder.resolve("lib/Maelstrom.java");
+        Files.writeString(helper, Files.readString(helper).replace(" forward(", " other("));
+        Files.writeString(folder.resolve("kafka.java"), Files.readString(
+                Shell.home().resolve("lib/examples/owner_logs.java")).replace("../Maelstrom", "lib/Maelstrom"));
+        String error = MaelstromCommand.run(folder, "challenge", "5b", "kafka.java").err();
+        assertTrue(error.contains("lib/Maelstrom.java is of an earlier version. Replace it with "), error);
     }
 }

@@ -94,6 +94,7 @@ class SubstitutesTest {
             case InstantSource source -> List.of(copy(source).equals(source),
                     source instanceof Clock clock ? clock.getZone() : "");
             case Calendar calendar -> List.of(copy(calendar).equals(calendar), calendar.getTimeZone());
+            case SecureRandom random -> List.of(copy(random) instanceof Random, random.getAlgorithm());
             case RandomGenerator random -> List.of(copy(random) instanceof Random, attempt(() -> random.nextInt(0)));
             case UUID id -> List.of(id.version(), id.variant());
             case byte[] bytes -> bytes.length;

@@ -48,8 +48,8 @@ public final class RandomSubstitutes {
     }
 
     @Replaces(SecureRandom.class)
-    public static SecureRandom getInstanceStrong() {
-        return new NodeSecureRandom();
+    public static SecureRandom getInstanceStrong() throws NoSuchAlgorithmException {
+        return onNode(SecureRandom.getInstanceStrong());
     }
 
     @Replaces(SecureRandom.class)
@@ -64,8 +64,10 @@ public final class RandomSubstitutes {
 
     /** Of the JDK's algorithms, only SHA1PRNG repeats its numbers for a seed. The others mix in entropy. */
     private static SecureRandom onNode(SecureRandom original) {
-        return original.getAlgorithm().equalsIgnoreCase("SHA1PRNG")
+        NodeSecureRandom random = original.getAlgorithm().equalsIgnoreCase("SHA1PRNG")
                 ? new NodeSecureRandom(new Seedable(original), original.getProvider()) : new NodeSecureRandom();
+        random.original = original;
+        return random;
     }
 
     @Replaces(SecureRandom.class)
@@ -132,6 +134,8 @@ public final class RandomSubstitutes {
     public static class NodeSecureRandom extends SecureRandom {
 
         private boolean hasOwnAlgorithm;
+        /** The generator that the script has asked for by name, or null. It answers all but requests for numbers. */
+        private SecureRandom original;
 
         public NodeSecureRandom() {
         }
@@ -151,6 +155,20 @@ public final class RandomSubstitutes {
                 super.nextBytes(bytes);
             } else {
                 Machine.current().random().nextBytes(bytes);
+            }
+        }
+
+        @Override
+        public String getAlgorithm() {
+            return original == null ? super.getAlgorithm() : original.getAlgorithm();
+        }
+
+        @Override
+        public void reseed() {
+            if (original == null) {
+                super.reseed();
+            } else {
+                original.reseed();
             }
         }
 

@@ -57,6 +57,12 @@ public record SourceLocator(SimEngine engine, Request request) {
         return needsNote ? result.and(Explanations.of(located.note.stream().toList())) : result;
     }
 
+    /** Adds source lines and fields to the trace of a run that is not stored. */
+    public Explanation annotate(Explanation traced, Consumer<Journal> events) {
+        return traced.trace().steps().isEmpty() ? traced : locate(List.of(traced), events, Optional.empty(),
+                annotator -> List.of(annotator.annotate(traced))).stories.getFirst();
+    }
+
     private static List<Explanation> withDeadlock(SourceAnnotator annotator, Explanation leading) {
         Explanation annotated = annotator.annotate(leading);
         return annotator.deadlock().filter(_ -> leading.finding().has("violation")).map(line -> List.of(

@@ -18,8 +18,11 @@ final class StoreModel {
     /** By key, node and client's request: the version that was last read or written for that request. */
     private final Map<List<Object>, Version> seen = new HashMap<>();
 
-    private record Version(JsonNode value, Entry write) {
-        static final Version NONE = new Version(MissingNode.getInstance(), null);
+    private final Set<List<Object>> writtenValues = new HashSet<>();
+
+    /** @param isCertain false if seq-kv may have applied the write to an old state, which had its value already */
+    private record Version(JsonNode value, Entry write, boolean isCertain) {
+        static final Version NONE = new Version(MissingNode.getInstance(), null, false);
     }
 
     /** Takes a request at the moment when its service answers it. */
@@ -30,7 +33,7 @@ final class StoreModel {
         Version current = newest.getOrDefault(key, Version.NONE);
         request.lastWrite = current.write;
         if (request.type.equals("read")) {
-            boolean isStale = current.write != null && !reply.path("value").equals(current.value);
+            boolean isStale = current.isCertain && !reply.path("value").equals(current.value);
             seen.put(reader, isStale ? Version.NONE : current);
             if (isStale) {
                 request.surprise = "stale: the newest is " + StepText.brief(current.value);
@@ -39,11 +42,17 @@ final class StoreModel {
                     .put(key, isStale ? current.value.asLong(0) - reply.path("value").asLong(0) : 0);
         } else if (body.has("key") && !reply.path("type").asString("").equals("error")) {
             boolean isBlind = request.type.equals("write");
-            if (isBlind && !seen.getOrDefault(reader, current).equals(current)) {
-                request.surprise = "overwrites " + StepText.brief(current.value);
-                request.destroys = !current.value.equals(body.path("value"));
+            JsonNode value = body.path(isBlind ? "value" : "to");
+            if (!isBlind && current.write != null && value.equals(body.path("from"))) {
+                return; // it changes nothing, whichever state it has met
             }
-            Version written = new Version(body.path(isBlind ? "value" : "to"), request);
+            boolean isCertain = writtenValues.add(List.of(key, value)) || !isBlind || !request.dest.equals("seq-kv")
+                    || current.isCertain && current.value.equals(value);
+            if (isBlind && isCertain && current.isCertain && !seen.getOrDefault(reader, current).equals(current)) {
+                request.surprise = "overwrites " + StepText.brief(current.value);
+                request.destroys = !current.value.equals(value);
+            }
+            Version written = new Version(value, request, isCertain);
             newest.put(key, written);
             seen.replace(reader, written);
         }
