@@ -18,10 +18,10 @@ public final class Keys implements AutoCloseable {
         this.in = in;
     }
 
-    /** Tells the listener each key, on a thread of its own. */
-    public void listen(Consumer<Character> listener) {
+    /** Tells the listener each key up to the last one, on a thread of its own. Later keys are left to the shell. */
+    public void listen(char last, Consumer<Character> listener) {
         Thread.ofPlatform().daemon().name("keys").start(() -> {
-            for (int key = read(); key >= 0; key = read()) {
+            for (int key = read(); key >= 0; key = key == last ? -1 : read()) {
                 listener.accept((char) key);
             }
         });

@@ -78,7 +78,7 @@ final class WatchLoop {
     /** Returns when the key q has been pressed, and no task runs any more. */
     void run() throws InterruptedException {
         try (Keys keys = new Keys(context.in())) {
-            keys.listen(this::press);
+            keys.listen('q', this::press);
             session.onStart();
             while (!quits) {
                 events.take().run();
@@ -174,7 +174,7 @@ final class WatchLoop {
     }
 
     private void press(char key) {
-        if (events.size() < MAX_PENDING) {
+        if (key == 'q' || events.size() < MAX_PENDING) {
             events.add(() -> {
                 switch (key) {
                     case 'r' -> session.onRerun();

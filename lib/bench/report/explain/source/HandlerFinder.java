@@ -17,7 +17,7 @@ final class HandlerFinder {
             "\\b(?i:handle\\w*|on|hear|register\\w*)\\s*\\(\\s*(?:KEY|CLASS\\.class)",
             "\\bcase\\s[^:]*KEY|==\\s*KEY|KEY\\s*(?:==|=>)|(?:strcmp|equals)\\([^)]*KEY|\\[KEY]\\s*=[^=]"
                     + "|^\\s*KEY\\s*:\\s*[\\w.]*(?i:handle|on_)[\\w.]*,?\\s*$"
-                    + "|::CLASS\\b.*=>|\\blet\\s.*::CLASS\\b.*\\s=\\s",
+                    + "|^\\s*KEY\\s*:\\s*(?:func|lambda)\\b|::CLASS\\b.*=>|\\blet\\s.*::CLASS\\b.*\\s=\\s",
             "\\bdef\\s+(?:on_|_?handle_)?TYPE(?:_handler)?\\s*\\("
                     + "|^\\s*(?:async\\s+)?TYPE(?:\\([^()]*\\)\\s*\\{|:.*=>)");
 

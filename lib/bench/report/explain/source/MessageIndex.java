@@ -125,8 +125,14 @@ final class MessageIndex implements Journal {
      * fewest types pass, whereas a reply is better shown by its handler.
      */
     List<Line> specificFrames(Sent message) {
-        ToIntFunction<Line> types = line -> typesByLine.getOrDefault(line, Set.of()).size();
+        ToIntFunction<Line> types = line -> competingTypes(message, typesByLine.getOrDefault(line, Set.of()));
         int fewest = message.request.isPresent() ? 1 : message.stack.stream().mapToInt(types).min().orElse(1);
         return message.stack.stream().filter(line -> types.applyAsInt(line) <= fewest).distinct().toList();
+    }
+
+    /** The line of a request may also hold its callback, which replies. A line that even answers init is shared. */
+    private static int competingTypes(Sent message, Set<String> types) {
+        return message.request.isPresent() || types.contains("init_ok") ? types.size()
+                : (int) types.stream().filter(type -> !type.endsWith("_ok")).count();
     }
 }

@@ -60,6 +60,7 @@ final class Slice {
             addLastInputs(failure);
         }
         addWrites();
+        addInterruptions();
         addFaults(entries.stream().filter(entry -> has(entry, Role.CAUSE)).findFirst().orElseThrow().sentPosition);
     }
 
@@ -175,6 +176,13 @@ final class Slice {
                     .filter(entry -> entry.destroys || isRetry(entry)).findFirst()
                     .ifPresent(write -> Stream.of(write, write.lastWrite).forEach(this::addCauses));
         }
+    }
+
+    /** Adds the requests that reached a node while it waited for a chosen write to a store. */
+    private void addInterruptions() {
+        entries.stream().filter(entry -> entry.interrupted instanceof Entry call && call.isToService()
+                        && !call.type.equals("read") && has(call, Role.CAUSE) && !StepText.isBare(entry))
+                .toList().reversed().stream().limit(MAX_CAUSES).forEach(entry -> add(entry, Role.CAUSE));
     }
 
     /** Whether a write to a key that exists follows from an error. */

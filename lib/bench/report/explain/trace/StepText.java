@@ -133,7 +133,7 @@ final class StepText {
             return "never arrived";
         } else if (message.isLate || message.isOvertaken) {
             String sent = Times.exact(message.sentNanos);
-            return sent.equals(Times.exact(message.nanos)) ? "late" : "late: sent at " + sent;
+            return sent.equals(Times.exact(message.nanos)) ? "overtaken" : "late: sent at " + sent;
         }
         return message.wantsReply && message.reply == null ? "never answered" : "";
     }

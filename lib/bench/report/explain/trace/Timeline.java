@@ -19,6 +19,9 @@ final class Timeline implements Journal {
     private static final long MAX_CHARACTERS = 100_000_000;
     private static final int ENTRY_CHARACTERS = 400;
 
+    /** A scenario also fixes the time of a message that comes early. */
+    private static final long MIN_DELAY_NANOS = 1_000_000;
+
     private static final Pattern ERROR = Pattern.compile("(?i)error|exception|^\\[handler]"
             + "|\\b(?:err\\b|fail|fatal|panic|cannot|can't|could not|couldn't|unable to)");
 
@@ -69,7 +72,8 @@ final class Timeline implements Journal {
             case Event.Recv recv -> turn = messages.containsKey(recv.id()) ? arrive(nanos, recv.id()) : null;
             case Event.Lost(long id, _, _, var why) when messages.get(id) instanceof Entry lost && !lost.hasArrived ->
                     moveHere(lost, nanos).loss = why == Event.Cause.DEAD && !isKilled(lost.dest) ? null : why;
-            case Event.Late late when messages.containsKey(late.id()) -> messages.get(late.id()).isLate = true;
+            case Event.Late late when messages.containsKey(late.id()) ->
+                    messages.get(late.id()).isLate = late.untilNanos() - nanos >= MIN_DELAY_NANOS;
             case Event.Log log when !NOISE.matcher(log.line()).lookingAt() -> log(nanos, log);
             case Event.Operation operation -> operate(nanos, operation);
             case Event.Fault fault -> fault(nanos, fault);
