@@ -74,6 +74,16 @@ class SourceAnnotatorTest {
     }
 
     @Test
+    void aRequestMayShareItsLineWithTheReplyInItsCallback() throws IOException {
+        source("node.py", "code\n".repeat(30));
+        send("n0", "lin-kv", "write", frames(3, 6, 15, 25));
+        send("n0", "lin-kv", "read", frames(3, 6, 20, 30));
+        send("n0", "c1", "add_ok", frames(3, 9, 15, 28));
+
+        assertEquals(List.of("n0 sent \"write\" to lin-kv at node.py:15, reached from node.py:25."), sentences());
+    }
+
+    @Test
     void anotherGoModuleIsALibrary() throws IOException {
         source("main.go", "code\n".repeat(30));
         Files.writeString(folder.resolve("go.mod"), "module node\nreplace wire => ./wire\n");

@@ -20,6 +20,7 @@ final class MessageIndex implements Journal {
     private final Map<Long, Sent> replies = new HashMap<>();
     private final Set<Long> received = new HashSet<>();
     private final Map<Line, Set<String>> typesByLine = new HashMap<>();
+    private final Map<Call, Set<String>> typesByCall = new HashMap<>();
     private final Map<String, Long> killedNanos = new HashMap<>();
     /** By deaf node, the stack of the line that made it so. */
     private final Map<String, List<Line>> refused = new LinkedHashMap<>();
@@ -42,9 +43,18 @@ final class MessageIndex implements Journal {
             return isNode(dest);
         }
 
+        private Stream<Call> calls() {
+            return IntStream.range(0, stack.size())
+                    .mapToObj(i -> new Call(stack.get(i), i == 0 ? Optional.empty() : Optional.of(stack.get(i - 1))));
+        }
+
         private static boolean isNode(String name) {
             return !Message.isClient(name) && !Service.NAMES.contains(name);
         }
+    }
+
+    /** One line can hold several calls, such as a request, and the reply in its callback. */
+    private record Call(Line line, Optional<Line> callee) {
     }
 
     private record RequestKey(String src, String dest, String msgId) {
@@ -82,6 +92,7 @@ final class MessageIndex implements Journal {
         }
         if (!sent.type.equals("error")) { // any handler may answer with one
             sent.stack.forEach(line -> typesByLine.computeIfAbsent(line, _ -> new HashSet<>()).add(sent.type));
+            sent.calls().forEach(call -> typesByCall.computeIfAbsent(call, _ -> new HashSet<>()).add(sent.type));
         }
     }
 
@@ -121,18 +132,13 @@ final class MessageIndex implements Journal {
 
     /**
      * The frames of a message that no other type of message passes, innermost first. This leaves out a shared
-     * {@code send} or {@code reply} function, and the main loop. A request without such a frame gets those that the
-     * fewest types pass, whereas a reply is better shown by its handler.
+     * {@code send} or {@code reply} function, and the main loop. A request always gets the innermost call that the
+     * fewest types pass, whereas a reply without a frame of its own is better shown by its handler.
      */
     List<Line> specificFrames(Sent message) {
-        ToIntFunction<Line> types = line -> competingTypes(message, typesByLine.getOrDefault(line, Set.of()));
-        int fewest = message.request.isPresent() ? 1 : message.stack.stream().mapToInt(types).min().orElse(1);
-        return message.stack.stream().filter(line -> types.applyAsInt(line) <= fewest).distinct().toList();
-    }
-
-    /** The line of a request may also hold its callback, which replies. A line that even answers init is shared. */
-    private static int competingTypes(Sent message, Set<String> types) {
-        return message.request.isPresent() || types.contains("init_ok") ? types.size()
-                : (int) types.stream().filter(type -> !type.endsWith("_ok")).count();
+        Optional<Line> sender = message.calls().filter(_ -> message.request.isEmpty())
+                .min(Comparator.comparingInt(call -> typesByCall.getOrDefault(call, Set.of()).size())).map(Call::line);
+        return message.stack.stream().distinct().filter(line -> sender.equals(Optional.of(line))
+                || typesByLine.getOrDefault(line, Set.of()).size() <= 1).toList();
     }
 }
