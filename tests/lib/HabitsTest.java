@@ -86,8 +86,19 @@ class HabitsTest {
         node.receive("c2", PING);
         node.sent();
         node.receive("n1", "{'type': 'error', 'in_reply_to': 1, 'code': 20, 'text': 'no key'}");
-        node.pass(900);
+        node.pass(2_100);
         assertLinesMatch(List.of("c1 .*'code': 20, 'text': 'no key'.", "c2 .*'code': 0,.*"), node.sent());
+    }
+
+    @Test
+    void aForwardedRequestOfLinKvTimesOutWhileItsClientWaits() {
+        record Read(Object key) { }
+        HandHeldNode node = HandHeldNode.started(n -> n.on(Read.class, read -> n.forward("n1", read, PingOk.class)));
+        node.receive("c1", "{'type': 'read', 'msg_id': 1, 'key': 0}");
+        node.sent();
+        node.pass(900);
+
+        assertLinesMatch(List.of("c1 .*'code': 0,.*"), node.sent());
     }
 
     @Test
