@@ -87,7 +87,8 @@ class QuietRunTest {
                     on(Broadcast.class, BroadcastOk.class,
                             r -> store(() -> values.add(r.message()), new BroadcastOk()));
                     on(Add.class, AddOk.class, r -> store(() -> values.add(r.delta()), new AddOk()));
-                    on(Read.class, ReadOk.class, _ -> new ReadOk(values, values.stream().reduce(0L, Long::sum)));
+                    on(Read.class, ReadOk.class, _ -> new ReadOk(values,
+                            (is("distinct") ? Set.copyOf(values) : values).stream().reduce(0L, Long::sum)));
                     on(Send.class, SendOk.class, send -> {
                         long at = offset += is("one-offset") ? 0 : 7;
                         return store(() -> logs.computeIfAbsent(send.key(), _ -> new TreeMap<>()).put(at, send.msg()),
@@ -146,6 +147,14 @@ class QuietRunTest {
             """)
     void anythingElseFails(String level, String habit, String anomaly) {
         assertEquals(List.of(anomaly), run(level, habit).reason().anomalies());
+    }
+
+    @Test
+    void aWrongSumIsProvenByTheAdditionsSinceTheLastRightOne() {
+        var proof = run("4", "distinct").verdicts().values().stream().flatMap(each -> each.violations().stream())
+                .findFirst().orElseThrow().operations();
+
+        assertEquals(3, proof.size(), "two additions of 1, and the read");
     }
 
     @Test

@@ -75,7 +75,7 @@ public final class QuietClient {
         pause = pause.plus(time);
     }
 
-    /** Says that the changes so far have no bearing on later replies, which are about other keys. */
+    /** Says that the changes so far explain no later reply: that is about other keys, or all nodes have them. */
     void forgetChanges() {
         changes.clear();
     }

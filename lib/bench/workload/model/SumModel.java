@@ -14,14 +14,17 @@ public record SumModel(boolean onlyGrows) implements Model {
     public void exercise(QuietClient client) {
         long sum = 0;
         int added = 0;
-        for (List<String> batch : List.of(List.<String>of(), List.of(client.node(0)), client.turns(), client.turns())) {
-            for (String node : batch) {
-                long signed = DELTAS.get(added++ % DELTAS.size());
+        int all = client.turns().size();
+        // A sum does not tell which addition it lacks. So short batches come first, whose trace can show them all.
+        for (int batch : List.of(0, 1, 2, 2, 2, 3, 3, all, all)) {
+            client.forgetChanges();
+            for (int i = 0; i < batch; i++, added++) {
+                long signed = DELTAS.get(added % DELTAS.size());
                 long delta = onlyGrows ? Math.abs(signed) : signed;
-                client.change(node, body("add", "delta", delta), Due.OK);
+                client.change(client.node(added), body("add", "delta", delta), Due.OK);
                 sum += delta;
             }
-            for (String node : client.turns()) {
+            for (String node : batch < all ? client.nodes() : client.turns()) {
                 client.await(node, body("read"), Due.value("value", sum));
             }
         }
