@@ -41,7 +41,7 @@ public final class DurabilityChecker {
         });
         return gone.entrySet().stream().findFirst().map(first -> new Violation("forgotten-key",
                 List.of(first.getKey()), first.getValue(), clients -> List.of(
-                        "Key %s is gone: %s wrote it at %s, and %s did not find it at %s.".formatted(
+                        "Key %s must exist: %s wrote it at %s, and %s did not find it at %s.".formatted(
                                 Json.write(first.getKey()),
                                 clients.of(first.getValue().getFirst()),
                                 Times.seconds(first.getValue().getFirst().time()),

@@ -33,7 +33,9 @@ public final class Run {
     private boolean nodesTalked;
     private long endNanos;
     /** Of the bodies of messages between nodes and services; lost ones count, too. */
-    long bytesBetweenServers;
+    private long bytesBetweenServers;
+    /** Like the count of messages, this leaves out what nodes send during the closing audit. */
+    long bytesUntilLastOperation;
 
     /** A node's output is not read from this time on. */
     record Deafness(long nanos, String why) {
@@ -55,6 +57,7 @@ public final class Run {
             case Event.Operation operation -> {
                 Op op = operation.op();
                 lastOfProcess.put(op.process(), operation);
+                bytesUntilLastOperation = bytesBetweenServers;
                 if (op.isInvoke() && Carriers.ADDITIONS.contains(op.f())) {
                     additions.putIfAbsent(op.value(), op.time());
                 }

@@ -162,7 +162,7 @@ public final class RunExplainer {
 
     /** The bytes that nodes and services sent each other, for each operation of a client. */
     public double bytesPerOperation() {
-        return (double) run.bytesBetweenServers / Math.max(1, run.history.invocations().count());
+        return (double) run.bytesUntilLastOperation / Math.max(1, run.history.invocations().count());
     }
 
     /** Says what most messages were, if there were far too many for each operation. */

@@ -40,14 +40,14 @@ public record Figures(Double msgsPerOp, Double medianMillis, Double maxMillis, D
                 .map(entry -> ((Number) entry.getValue()).doubleValue()).findFirst().orElse(null);
     }
 
-    /** A figure with at most three significant digits. */
+    /** A figure with three significant digits. Those before the point are never rounded. */
     public static String digits(double figure) {
-        return digits(figure, THREE_DIGITS);
+        return figure >= 1000 ? digits(Math.rint(figure), MathContext.DECIMAL64) : digits(figure, THREE_DIGITS);
     }
 
     /** A figure with three significant digits, or with all of them if three do not tell it from the other one. */
     static String digits(double figure, double other) {
-        return digits(figure, digits(figure).equals(digits(other)) ? MathContext.DECIMAL64 : THREE_DIGITS);
+        return digits(figure).equals(digits(other)) ? digits(figure, MathContext.DECIMAL64) : digits(figure);
     }
 
     /** The one of this name, such as that of a limit; {@code unknown} if it is missing. */

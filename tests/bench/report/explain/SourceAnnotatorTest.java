@@ -147,6 +147,14 @@ class SourceAnnotatorTest {
     }
 
     @Test
+    void anUnansweredRequestMayNotHaveGotPastItsLock() throws IOException {
+        source("main.go", "case \"read\":\n  mu.Lock()\n  defer mu.Unlock()\n  reply(all)");
+        send("c1", "n1", "read", List.of());
+
+        assertEquals(1, excerpts().getFirst().line());
+    }
+
+    @Test
     void aHandlerMayMixTabsAndSpaces() throws IOException {
         source("main.go", """
                 \tn.Handle("sync", func(msg Message) error {

@@ -144,7 +144,8 @@ public final class SourceAnnotator {
         }
         Line start = handler.get().start();
         Line work = handlers.firstWork(handler.get());
-        Line shown = isNear(work, start) ? start : work;
+        boolean mayBeStuck = !request.isFromNode() && messages.replyTo(request).isEmpty();
+        Line shown = mayBeStuck || isNear(work, start) ? start : work;
         String answered = reply.map(sent -> messages.specificFrames(sent).getFirst())
                 .filter(line -> !isNear(line, shown)).map(line -> ", and answered at " + files.name(line)).orElse("");
         String sentence = "%s %s %s at %s%s.".formatted(request.dest(),

@@ -59,6 +59,7 @@ final class Slice {
         if (!hasCarriers) {
             addLastInputs(failure);
         }
+        anchors.reversed().stream().filter(entry -> entry.loss != null).findFirst().ifPresent(this::addNextInputs);
         addWrites();
         addInterruptions();
         addFaults(entries.stream().filter(entry -> has(entry, Role.CAUSE)).findFirst().orElseThrow().sentPosition);
@@ -163,6 +164,17 @@ final class Slice {
             if (entry.dest.equals(node) && entry.isMessage() && !entry.isOfClient() && entry.position < failure.position
                     && links.add(entry.link())) {
                 Stream.of(entry.request, entry, entry.reply).forEach(each -> add(each, Role.CONTEXT));
+            }
+        }
+    }
+
+    /** Adds the first message of each shape that the sender of a lost one got next, which may be why it gave up. */
+    private void addNextInputs(Entry lost) {
+        Set<List<Object>> shapes = new HashSet<>();
+        for (Entry entry : entries) {
+            if (entry.dest.equals(lost.src) && entry.hasArrived && !entry.isOfClient()
+                    && entry.position > lost.sentPosition && shapes.add(entry.shape())) {
+                Stream.of(entry.request, entry).forEach(each -> add(each, Role.CONTEXT));
             }
         }
     }

@@ -20,6 +20,7 @@ public final class TraceTable {
     private static final int MIN_CHANGE_LENGTH = 28;
     /** A few lines of code tell more than the last steps of the context. */
     private static final int MIN_CODE_ROWS = 3;
+    private static final Pattern LONG_FIELD_NAME = Pattern.compile(" (\\w{6})\\w{6,}=");
     private static final String CHANGES = "  · ";
 
     private final Trace trace;
@@ -124,8 +125,11 @@ public final class TraceTable {
                 rows.stream().map(" ".repeat(indent)::concat)).toList();
     }
 
+    /** Long names of fields are cut before any value is. */
     private static String text(Step step, int maxLengthOfPart) {
-        return Printable.truncated(step.text(), maxLengthOfPart)
+        String text = step.text().length() <= maxLengthOfPart ? step.text()
+                : LONG_FIELD_NAME.matcher(step.text()).replaceAll(" $1…=");
+        return Printable.truncated(text, maxLengthOfPart)
                 + (step.reply().isEmpty() ? "" : " ⇒ " + Printable.shortened(step.reply(), maxLengthOfPart))
                 + (step.outcome().isEmpty() ? "" : " (" + step.outcome() + ")");
     }
