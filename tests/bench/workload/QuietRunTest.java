@@ -166,7 +166,7 @@ class QuietRunTest {
 
     @Test
     void aFailureShowsTheRequestsWhatWasDueAndWhatCame() {
-        assertEquals(List.of("n0: add {\"delta\":3} → add_ok", "n1: read, repeated for 30.28 s",
+        assertEquals(List.of("n1: add {\"delta\":3} → add_ok", "n0: read, repeated for 30.28 s",
                         "due:  read_ok {\"value\":3}", "came: read_ok {\"messages\":[],\"value\":0}"),
                 run("4", "alone").verdicts().get("safety").complaints().getFirst().lines().skip(1).map(String::strip)
                         .toList());

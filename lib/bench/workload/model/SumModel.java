@@ -21,7 +21,8 @@ public record SumModel(boolean onlyGrows) implements Model {
             for (int i = 0; i < batch; i++, added++) {
                 long signed = DELTAS.get(added % DELTAS.size());
                 long delta = onlyGrows ? Math.abs(signed) : signed;
-                client.change(client.node(added), body("add", "delta", delta), Due.OK);
+                // The second node begins, so that the first reads have idle nodes both before and after it.
+                client.change(client.node(added + 1), body("add", "delta", delta), Due.OK);
                 sum += delta;
             }
             for (String node : batch < all ? client.nodes() : client.turns()) {
