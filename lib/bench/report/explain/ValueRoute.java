@@ -44,10 +44,10 @@ final class ValueRoute {
             return limit;
         }
         long inNetwork = route.stream().mapToLong(hop -> hop.received() - hop.sentNanos()).sum();
-        long inNodes = Math.max(0, route.getLast().received() - addition.time() - inNetwork);
-        return limit.and(List.of("The slowest value, %s, took %s: %d ms in the network, and %d ms in nodes.".formatted(
-                        Json.write(value), Nouns.count(route.size(), "hop"), TimeUnit.NANOSECONDS.toMillis(inNetwork),
-                        TimeUnit.NANOSECONDS.toMillis(inNodes))))
+        long total = Math.max(inNetwork, route.getLast().received() - addition.time());
+        return limit.and(List.of("The slowest value, %s, took %s and %d ms, of which %d ms were between nodes."
+                        .formatted(Json.write(value), Nouns.count(route.size(), "hop"),
+                                TimeUnit.NANOSECONDS.toMillis(total), TimeUnit.NANOSECONDS.toMillis(inNetwork))))
                 .withValue(Json.write(value)).withOperations(List.of(addition))
                 .withMessages(route.stream().map(Delivery::id).toList());
     }

@@ -40,7 +40,7 @@ class SlowValueTest {
     @Test
     void theRouteIsGivenOnceWithItsMessages() {
         List<Explanation> limits = explain(100, 700);
-        assertEquals(List.of("The slowest value, 7, took 3 hops: 2100 ms in the network, and 300 ms in nodes."),
+        assertEquals(List.of("The slowest value, 7, took 3 hops and 2400 ms, of which 2100 ms were between nodes."),
                 limits.getFirst().lines());
         assertEquals(List.of(1L, 2L, 3L), limits.getFirst().finding().messages());
         assertEquals(List.of(), limits.getLast().lines());

@@ -111,7 +111,7 @@ final class RunawayExplainer implements Journal {
         return switch (failure.kind()) {
             case TIMER_LEAK -> "Start a repeating timer only once, and stop repeating a message when it has arrived.";
             case MESSAGE_GROWTH -> "A message needs each value only once. Check how the node merges what it receives.";
-            default -> "The handler needs a case in which it sends nothing further.";
+            default -> "Check what makes the node send these messages, and what makes it stop.";
         };
     }
 }
