@@ -22,6 +22,7 @@ jobs:
       - run: devbox run maelstrom version
       - run: devbox run echo
       - run: devbox run test
+      - run: devbox run test-slow # with the tools of Nix, which the other workflows do not have
         if: runner.os == 'Linux'
       - run: devbox run install
       - run: devbox run echo --engine jepsen

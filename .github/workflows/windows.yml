@@ -22,7 +22,7 @@ jobs:
       - uses: jbangdev/setup-jbang@v0.1.1
       - run: lib\bin\maelstrom.cmd package --with-java --to package
       - run: Expand-Archive package\*.zip "$env:RUNNER_TEMP\my tools"
-      - run: java tests\Workshop.java (Resolve-Path "$env:RUNNER_TEMP\my tools\gossip-glomers-*").Path
+      - run: java tests\tools\Workshop.java (Resolve-Path "$env:RUNNER_TEMP\my tools\gossip-glomers-*").Path
       - run: jbang lib\bin\app.java challenge 1 echo.java
       - if: inputs.release
         shell: bash

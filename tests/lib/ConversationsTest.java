@@ -4,7 +4,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The file tests/conversations.txt shows what a node on lib/Maelstrom.java hears, and what it logs and says then. It is
+ * The file conversations.txt shows what a node on lib/Maelstrom.java hears, and what it logs and says then. It is
  * n0 of n0, n1 and n2, and {@link Talker} has its handlers. This writes the answers anew, to be read in the diff:
  *
  * <pre>REWRITE=1 lib/bin/jbang tests/AllTests.java ConversationsTest</pre>
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("quick")
 class ConversationsTest {
 
-    private static final CasesFile FILE = CasesFile.named("conversations.txt");
+    private static final CasesFile FILE = CasesFile.named("lib/conversations.txt");
 
     private HandHeldNode node = HandHeldNode.started(Talker::serve);
 

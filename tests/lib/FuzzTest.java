@@ -8,7 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The six scripts take any input: tests/Fuzz.java does the same with a million lines for each. */
+/** The six scripts take any input: tests/tools/Fuzz.java does the same with a million lines for each. */
 @Tag("quick")
 class FuzzTest {
 
@@ -17,6 +17,8 @@ class FuzzTest {
 
     /** They all count as nodes. On a busy machine, a process would leave undone what a client asked long ago. */
     private static final Set<String> SENDERS = Set.of("n1", "c0", "c1", "c2");
+
+    private static final Pattern GAVE_UP = Pattern.compile("\"type\":\"error\",\"code\":(0|13),");
 
     @TempDir
     private static Path folder;
@@ -34,14 +36,26 @@ class FuzzTest {
     @ParameterizedTest
     @MethodSource("names")
     void whateverComesInIsAnsweredRightlyOrLeavesNoTrace(String name) {
+        fuzz(name, Fuzzer.LINES_A_LIFE, 1);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("names")
+    void thatHoldsWithMoreSeeds(String name) {
+        fuzz(name, LINES - Fuzzer.LINES_A_LIFE, 2);
+    }
+
+    private static void fuzz(String name, int lines, long firstSeed) {
         Fuzzer fuzzer = new Fuzzer(scripts, name);
-        fuzzer.run(LINES, 1);
-        assertTrue(fuzzer.replies().get("ok") > LINES / 20, fuzzer.replies().toString());
+        fuzzer.run(lines, firstSeed);
+        assertTrue(fuzzer.replies().get("ok") > lines / 20, fuzzer.replies().toString());
         assertTrue(fuzzer.replies().containsKey("10"), fuzzer.replies().toString());
         boolean hasFields = !name.equals("unique_ids"); // otherwise no request lacks one
         assertEquals(hasFields, fuzzer.replies().containsKey("12"), fuzzer.replies().toString());
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("names")
     void aProcessSaysTheSame(String name) throws Exception {
@@ -61,15 +75,16 @@ class FuzzTest {
                 .redirectOutput(said.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD).start();
         assertEquals(0, process.waitFor());
         List<String> replies = replies(node.sentLines());
-        assertEquals(replies, replies(Files.readAllLines(said)));
+        // Time stands still in this JVM. In a slow process, requests that wait for the store end with an error.
+        assertEquals(replies, replies(Files.readAllLines(said)).stream()
+                .filter(line -> replies.contains(line) || !GAVE_UP.matcher(line).find()).toList());
         // A script that keeps all in a store can only refuse here, because nobody plays the store.
         assertTrue(replies.size() > LINES_OF_A_PROCESS / 20, replies.size() + " replies");
     }
 
-    /** Without what depends on chance or on time, which stands still in this JVM. */
+    /** Without what depends on chance. */
     private static List<String> replies(List<String> lines) {
         return lines.stream().filter(line -> line.contains("\"in_reply_to\":"))
-                .filter(line -> !line.contains(" has not answered within "))
                 .map(line -> line.replaceFirst("\"id\":\"[^\"]*\"", "\"id\":\"…\"")).toList();
     }
 }

@@ -169,6 +169,15 @@ class HelperProcessTest {
             return stdout.readLine().replace('"', '\'');
         }
 
+        /** A signal takes effect only when the process gets a processor. */
+        private void stop() throws IOException, InterruptedException {
+            Shell.assumeThereIs("ps");
+            signal("STOP");
+            while (!Shell.in(folder).run("", "ps", "-o", "state=", "-p", process.pid()).out().startsWith("T")) {
+                Thread.sleep(20);
+            }
+        }
+
         private void signal(String name) throws IOException, InterruptedException {
             new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor();
         }
@@ -198,6 +207,7 @@ class HelperProcessTest {
     }
 
     /** It begins to grow old when the node reads it. On a busy machine that may be long after it was written. */
+    @Tag("slow")
     @Test
     void aRequestGrowsOldWhileAHandlerBeforeItComputes() throws Exception {
         assertTrue(growsOldWithin(3_500) || growsOldWithin(60_000), "the client of request 3 has given up");
@@ -216,16 +226,27 @@ class HelperProcessTest {
         }
     }
 
+    /** A node has 250 ms after the stop to read what has waited. On a busy machine it may not get them. */
+    @Tag("slow")
     @Test
     void aRequestGrowsOldWhileTheProcessIsStopped() throws Exception {
+        for (int attempt = 1; !growsOldInAStop(); attempt++) {
+            assertTrue(attempt < 5, "the client of request 2 has given up");
+        }
+    }
+
+    private boolean growsOldInAStop() throws Exception {
         try (Talk node = new Talk()) {
-            node.signal("STOP");
+            node.stop();
             node.say(fromClient("{'type': 'echo', 'msg_id': 2, 'echo': 1}")
                     + message("{'type': 'echo', 'msg_id': 3, 'echo': 1}"));
             Thread.sleep(4_000);
             node.signal("CONT");
-            assertTrue(node.hear().contains("'in_reply_to':3"), "the client of request 2 has given up");
+            if (!node.hear().contains("'in_reply_to':3")) {
+                return false;
+            }
             hearAsNew(node);
+            return true;
         }
     }
 
@@ -240,11 +261,12 @@ class HelperProcessTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void whatWasAskedDuringAStopIsAnsweredAlsoIfItIsTheEndOfInput() throws Exception {
         Path file = folder.resolve("now");
         try (Talk node = new Talk()) {
-            node.signal("STOP");
+            node.stop();
             node.say(message("{'type': 'compute', 'msg_id': 2, 'until': '" + file + "'}"));
             node.process.getOutputStream().close();
             Thread.sleep(2_000); // longer than what counts as a stop

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What lib/Maelstrom.java promises beyond tests/conversations.txt: about many messages, other threads, and bytes. */
+/** What lib/Maelstrom.java promises beyond conversations.txt: about many messages, other threads, and bytes. */
 @Tag("quick")
 class HelperTest {
 

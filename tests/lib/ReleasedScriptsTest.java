@@ -27,6 +27,7 @@ class ReleasedScriptsTest {
         return Releases.all();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("releases")
     void everyScriptStillWorks(Path release, @TempDir Path classes) throws IOException {
@@ -48,6 +49,7 @@ class ReleasedScriptsTest {
     }
 
     /** A repository may have its helper for ever, and get a new bench. */
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("releases")
     void anEarlierHelperRunsOnTodaysBench(Path release, @TempDir Path folder) throws IOException {
@@ -61,6 +63,7 @@ class ReleasedScriptsTest {
     }
 
     /** As in a repository of one's own, where the bench builds the script with the helper beside it. */
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("releases")
     void theCommandRunsAScriptWithItsEarlierHelper(Path release, @TempDir Path folder) throws IOException {
@@ -80,6 +83,7 @@ class ReleasedScriptsTest {
         assertEchoes(folder);
     }
 
+    @Tag("slow")
     @Test
     void aScriptMayStillNameTheSecondFileOfTheHelper(@TempDir Path folder) throws IOException {
         copy(folder, "lib/Maelstrom.java", "lib/MaelstromKv.java");

@@ -8,20 +8,21 @@ import org.xml.sax.SAXException;
 /** Has PIT mutate classes of lib, and run their tests on the mutants. */
 final class CheckerMutation {
 
-    private static final String HELPER_TESTS = "HelperTest,ConversationsTest";
     /**
      * The tests of each package, and of each class without a package; but for those that are about time, that simulate
      * scripts, or that start processes, in which PIT has changed nothing.
      */
-    private static final Map<String, String> TESTS = Map.ofEntries(
-            Map.entry("Maelstrom", HELPER_TESTS),
-            Map.entry("Replica", "ReplicaTest"),
-            Map.entry("Rhythm", "RhythmTest"),
-            Map.entry("bench.check", "CheckerWordsTest,ClojureSetsTest,DefinitionsTest,VerdictsTest"),
-            Map.entry("bench.check.elle", "ConsistencyModelsTest,ElleOracleTest,VerdictsTest"),
-            Map.entry("bench.check.kafka", "KafkaOracleTest,VerdictsTest"),
-            Map.entry("bench.check.linear", "DefinitionsTest,VerdictsTest"),
-            Map.entry("bench.workload", "DefinitionsTest,VerdictsTest"));
+    private static final Map<String, List<Class<?>>> TESTS = Map.ofEntries(
+            Map.entry("Maelstrom", List.of(HelperTest.class, ConversationsTest.class)),
+            Map.entry("Replica", List.of(ReplicaTest.class)),
+            Map.entry("Rhythm", List.of(RhythmTest.class)),
+            Map.entry("bench.check",
+                    List.of(CheckerWordsTest.class, ClojureSetsTest.class, DefinitionsTest.class, VerdictsTest.class)),
+            Map.entry("bench.check.elle",
+                    List.of(ConsistencyModelsTest.class, ElleOracleTest.class, VerdictsTest.class)),
+            Map.entry("bench.check.kafka", List.of(KafkaOracleTest.class, VerdictsTest.class)),
+            Map.entry("bench.check.linear", List.of(DefinitionsTest.class, VerdictsTest.class)),
+            Map.entry("bench.workload", List.of(DefinitionsTest.class, VerdictsTest.class)));
     private static final Path LIB = Shell.home().resolve("lib");
 
     private final String classes;
@@ -105,7 +106,8 @@ final class CheckerMutation {
         ProcessBuilder process = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-cp", classpath(),
                 "org.pitest.mutationtest.commandline.MutationCoverageReport",
                 "--sourceDirs", LIB.toString(), "--reportDir", work.toString(),
-                "--targetClasses", type + "," + type + "$*", "--targetTests", TESTS.get(packageOf(type)),
+                "--targetClasses", type + "," + type + "$*", "--targetTests",
+                TESTS.get(packageOf(type)).stream().map(Class::getName).collect(Collectors.joining(",")),
                 "--skipFailingTests", "true", // tests/AllTests.java is there for them
                 "--failWhenNoMutations", "false", // an interface has none
                 "--mutators", mutators, "--outputFormats", "XML", "--jvmArgs", "-XX:+UseSerialGC").inheritIO();
@@ -121,17 +123,16 @@ final class CheckerMutation {
         }
     }
 
-    /** PIT takes a jar for a library. So JBang's jar, which has the bench and the tests, becomes a folder. */
+    /** PIT takes a jar for a library. So the first two, which have the tests and the bench, become a folder. */
     private String classpath() throws IOException {
         if (classpath != null) {
             return classpath;
         }
         Path folder = Files.createTempDirectory("classes");
-        String[] entries = System.getProperty("java.class.path").split(File.pathSeparator);
-        ToolProvider.findFirst("jar").orElseThrow()
-                .run(System.out, System.err, "--extract", "--file", entries[0], "--dir", folder.toString());
-        entries[0] = folder.toString();
-        classpath = String.join(File.pathSeparator, entries);
+        String jars = System.getProperty("java.class.path");
+        Stream.of(jars.split(File.pathSeparator)).limit(2).forEach(jar -> ToolProvider.findFirst("jar").orElseThrow()
+                .run(System.out, System.err, "--extract", "--file", jar, "--dir", folder.toString()));
+        classpath = folder + File.pathSeparator + jars;
         return classpath;
     }
 

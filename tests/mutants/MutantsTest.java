@@ -1,10 +1,14 @@
+//DEPS org.pitest:pitest-entry:1.30.2
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A slice of tests/Mutants.java: the mutants of the smallest script, and of one with a line too many. */
+/** A slice of tests/tools/Mutants.java: the mutants of the smallest script, and of one with a line too many. */
+@Tag("slow")
 class MutantsTest {
 
     private static final String ECHO = """

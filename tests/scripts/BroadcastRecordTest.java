@@ -2,11 +2,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
 import bench.history.Op;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What lib/records/broadcast.java promises beyond the challenges. */
+@Tag("slow")
 class BroadcastRecordTest extends BroadcastPromise {
 
     private static final int NODES = 9;

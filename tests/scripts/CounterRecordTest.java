@@ -5,11 +5,13 @@ import module java.base;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Op;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What lib/records/counter.java promises beyond the challenge: negative deltas, and a store whose replies get lost. */
+@Tag("slow")
 class CounterRecordTest extends CounterPromise {
 
     private static final String TWO_NODES = "-w pn-counter --nodes n0,n1 --latency ";

@@ -8,6 +8,7 @@ import bench.history.History;
 import bench.history.Op;
 import bench.history.OpError;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,14 +28,8 @@ class ExamplesTest extends ScriptPromise {
     private static final double RAFT_MOST_MESSAGES = 1.5;
     private static final double RAFT_FEWEST_ANSWERS = 0.95;
 
-    ExamplesTest() {
-        super("lib/examples/flooding", "lib/examples/retry", "lib/examples/lucky_counter", "lib/examples/owner_logs",
-                "lib/examples/leader", "lib/examples/majority", "lib/examples/write_ahead", "lib/examples/raft",
-                "lib/examples/list_append", "lib/examples/hub", "lib/examples/stored_logs");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    /** An example, a number of seeds, and options. */
+    private static final String TESTS = """
             flooding    | 10 | -w broadcast --node-count 5 --time-limit 20 --rate 10
             retry       | 10 | -w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition
             hub         | 5  | -w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition
@@ -51,9 +46,25 @@ class ExamplesTest extends ScriptPromise {
             list_append | 20 | -w txn-list-append --node-count 2 --rate 100 --time-limit 10 --nemesis partition
             list_append | 20 | -w txn-list-append --node-count 3 --latency 10 --nemesis kill,partition \
             --nemesis-interval 3 --time-limit 20
-            """)
+            """;
+
+    ExamplesTest() {
+        super("lib/examples/flooding", "lib/examples/retry", "lib/examples/lucky_counter", "lib/examples/owner_logs",
+                "lib/examples/leader", "lib/examples/majority", "lib/examples/write_ahead", "lib/examples/raft",
+                "lib/examples/list_append", "lib/examples/hub", "lib/examples/stored_logs");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = TESTS)
     void isValid(String name, int seeds, String options) {
-        scripts.assertValid(name, words(options), seeds);
+        scripts.assertValid(name, words(options), 1);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = TESTS)
+    void isValidWithMoreSeeds(String name, int seeds, String options) {
+        scripts.assertValid(name, words(options), 2, seeds);
     }
 
     @Test
@@ -62,6 +73,7 @@ class ExamplesTest extends ScriptPromise {
     }
 
     /** It is the same node, but for the disk. */
+    @Tag("slow")
     @Test
     void retryingAloneLosesWhatKilledNodesForget() {
         assertTrue(IntStream.rangeClosed(1, 10).anyMatch(seed ->
@@ -76,6 +88,7 @@ class ExamplesTest extends ScriptPromise {
         assertEquals(List.of(), List.copyOf((Collection<?>) read.value()));
     }
 
+    @Tag("slow")
     @Test
     void storedLogsSurviveTheKillOfEachNodeAndComeInBoundedPolls() {
         String sends = IntStream.range(0, 300)
@@ -88,6 +101,7 @@ class ExamplesTest extends ScriptPromise {
                 .map(poll -> OpRecords.of(poll).maxOffsets().get("a")).toList());
     }
 
+    @Tag("slow")
     @Test
     void theLuckyCounterPassesSomeRunsAndFailsOthers() {
         List<Status> verdicts = IntStream.rangeClosed(1, 10)
@@ -95,6 +109,7 @@ class ExamplesTest extends ScriptPromise {
         assertTrue(verdicts.contains(Status.VALID) && verdicts.contains(Status.INVALID), verdicts::toString);
     }
 
+    @Tag("slow")
     @Test
     void raftAnswersFromTheMajorityForFewMessages() {
         double answers = 0;

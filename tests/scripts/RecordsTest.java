@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.history.Op;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ class RecordsTest extends ScriptPromise {
         assertFewMessages(level, mostMessages, Stream.ofNullable(period).toArray(String[]::new));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"3 --nemesis partition", "5 --nemesis partition", "3 --nemesis pause",
         "5 --nemesis pause,partition", "5 --nemesis loss,duplicate,reorder"})

@@ -3,26 +3,39 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import module java.base;
 import bench.check.Status;
 import bench.course.Catalogue;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A slice of a soak: the scripts pass every challenge, and each in one of its variants. */
+/** A slice of a soak: the scripts pass every level, and each in one of its variants. */
 class SweepTest extends ScriptPromise {
 
     SweepTest() {
         super("echo", "unique_ids", "broadcast", "counter", "kafka", "txn");
     }
 
-    /** The first challenge in its first variant, the second in its second one, and so on; 5b and 5c are one command. */
+    /** The first challenge in its first variant, the second in its second one, and so on. */
     static Set<Command> commands() throws IOException {
         Set<Command> commands = new LinkedHashSet<>();
         int place = 0;
         for (Catalogue.Challenge challenge : Catalogue.challenges()) {
             List<Command> variants = Command.variants(challenge);
-            commands.add(variants.getFirst());
             commands.add(variants.get(1 + place++ % (variants.size() - 1)));
         }
         return commands;
+    }
+
+    static Stream<String> levels() throws IOException {
+        return Catalogue.challenges().stream().map(Catalogue.Challenge::level);
+    }
+
+    @ParameterizedTest
+    @MethodSource("levels")
+    void passesItsLevel(String level, @TempDir Path folder) {
+        Shell.Result result = MaelstromCommand.run(folder, "challenge", level,
+                Shell.home().resolve(Catalogue.require(level).script()).toString(), "--engine", "sim",
+                "--search-seed", "1", "--other-runs", "1");
+        assertEquals(0, result.status(), result::toString);
     }
 
     @ParameterizedTest

@@ -1,6 +1,8 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.base.io.FileTree;
 
 /** A machine without JBang: programs in the folder {@code bin} hide those of the real one. */
 record BareMachine(Path folder) {
@@ -52,6 +54,18 @@ record BareMachine(Path folder) {
                 }
                 """);
         return lib.resolve("bin/maelstrom");
+    }
+
+    /** A small bench whose command takes the class Launcher from the real one, which saves compiling it twice. */
+    Path smallBenchWithCompiledLauncher() throws IOException {
+        Path maelstrom = smallBench();
+        Path bench = maelstrom.getParent().resolveSibling("bench");
+        Stream.of("launch", "base").map(bench::resolve).forEach(FileTree::delete);
+        String script = Files.readString(maelstrom);
+        String fromSource = "\"$lib/bench/launch/Launcher.java\"";
+        assertTrue(script.contains(fromSource), script);
+        return Files.writeString(maelstrom, script.replace(fromSource,
+                "-cp '" + Contexts.BUILD.orElseThrow().resolve("bench.jar") + "' bench.launch.Launcher"));
     }
 
     /** Runs commands of a shell that know the functions of {@code common.sh}. */

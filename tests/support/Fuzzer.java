@@ -57,7 +57,7 @@ final class Fuzzer {
     private static final Pattern NULL = Pattern.compile("null|\"(\\\\[nt]|\\\\u0000)*\"");
     private static final Pattern REFUSAL = Pattern.compile(
             "(?s)Not a message: .*|\\[error-reply .*] A message of .* ends with error 1[02]: .*");
-    private static final int LINES_A_LIFE = 500;
+    static final int LINES_A_LIFE = 500;
     private static final int LONGEST_LOG_LINE = 2_000;
     private static final JsonMapper JSON = JsonMapper.shared();
 

@@ -30,11 +30,17 @@ final class LoopbackMirror implements Closeable {
     private final Path keys;
     private final Path hosts;
 
-    LoopbackMirror(Path repository, Path work) throws IOException, GeneralSecurityException {
-        keys = work.resolve("keys.p12");
-        hosts = Files.writeString(work.resolve("hosts"), "127.0.0.1 localhost " + HOST + "\n");
-        Shell.in(work).run("", System.getProperty("java.home") + "/bin/keytool", "-genkeypair", "-keyalg", "EC",
+    /** Makes a key store with a certificate for mirrors. That takes a second, so they can share it. */
+    static Path makeKeys(Path folder) {
+        Path keys = folder.resolve("keys.p12");
+        Shell.in(folder).run("", System.getProperty("java.home") + "/bin/keytool", "-genkeypair", "-keyalg", "EC",
                 "-dname", "CN=" + HOST, "-ext", "san=dns:" + HOST, "-keystore", keys, "-storepass", PASSWORD);
+        return keys;
+    }
+
+    LoopbackMirror(Path repository, Path keys, Path work) throws IOException, GeneralSecurityException {
+        this.keys = keys;
+        hosts = Files.writeString(work.resolve("hosts"), "127.0.0.1 localhost " + HOST + "\n");
         KeyManagerFactory managers = KeyManagerFactory.getInstance("PKIX");
         managers.init(KeyStore.getInstance(keys.toFile(), PASSWORD.toCharArray()), PASSWORD.toCharArray());
         SSLContext tls = SSLContext.getInstance("TLS");

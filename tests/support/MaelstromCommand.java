@@ -21,6 +21,9 @@ final class MaelstromCommand {
     /** How long a node may be stuck in tests that wait for that to be noticed. */
     private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
 
+    /** For the workers of a command. Those of a test end before the optimizing compiler has paid off. */
+    private static final String WORKER_OPTIONS = "-XX:TieredStopAtLevel=1";
+
     static {
         NodeConsole.install();
     }
@@ -46,7 +49,7 @@ final class MaelstromCommand {
 
     /** Runs it in this JVM, but its workers and other nested commands as processes. */
     static Shell.Result runWithProcesses(Shell shell, String... arguments) {
-        return run(shell, CommandLauncher.PROCESSES, 1, Context.NodeLimits.DEFAULT, arguments);
+        return run(withWorkerOptions(shell), CommandLauncher.PROCESSES, 1, Context.NodeLimits.DEFAULT, arguments);
     }
 
     static Shell.Result run(Shell shell, int processors, Context.NodeLimits limits, String... arguments) {
@@ -67,7 +70,12 @@ final class MaelstromCommand {
 
     /** The same in a process of its own: for commands that are about the JVM, its streams, or its end. */
     static Shell.Result alone(Shell shell, String... arguments) {
-        return withoutIncidental(shell.run("", words(arguments).toArray()));
+        return withoutIncidental(withWorkerOptions(shell).run("", words(arguments).toArray()));
+    }
+
+    private static Shell withWorkerOptions(Shell shell) {
+        return shell.with(Context.JAVA_OPTIONS,
+                WORKER_OPTIONS + " " + shell.environment().getOrDefault(Context.JAVA_OPTIONS, ""));
     }
 
     private static Shell.Result withoutIncidental(Shell.Result result) {
@@ -87,13 +95,14 @@ final class MaelstromCommand {
     static Process start(Shell shell, ProcessBuilder.Redirect output, String... arguments) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(words(arguments)).directory(shell.folder().toFile())
                 .redirectErrorStream(true).redirectOutput(output);
-        builder.environment().putAll(shell.environment());
+        builder.environment().putAll(withWorkerOptions(shell).environment());
         return builder.start();
     }
 
     /** Makes an executable file of it, to be typed in a terminal. */
     static void install(Path file) throws IOException {
-        Shell.program(file, "exec " + String.join(" ", words()) + " \"$@\"");
+        Shell.program(file, "export %1$s=\"%2$s $%1$s\"; exec %3$s \"$@\"".formatted(Context.JAVA_OPTIONS,
+                WORKER_OPTIONS, String.join(" ", words())));
     }
 
     private static List<String> words(String... arguments) {
@@ -101,7 +110,10 @@ final class MaelstromCommand {
         Path archive = build.resolve("bench.aot");
         List<String> words = new ArrayList<>(Shell.SHORT_LIVED_JAVA);
         Optional.ofNullable(System.getProperty(Coverage.AGENT_PROPERTY)).ifPresent(words::add);
-        words.addAll(List.of(Files.exists(archive) ? "-XX:AOTCache=" + archive : "-Xshare:auto", "-Xlog:disable",
+        if (Files.exists(archive)) {
+            words.addAll(List.of("-XX:AOTCache=" + archive, "-Dbench.archive=" + archive));
+        }
+        words.addAll(List.of("-Xlog:disable",
                 "-Djdk.virtualThreadScheduler.parallelism=1", "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8",
                 "-Dbench.patience=" + SHORT_PATIENCE.toSeconds(), "-Dbench.home=" + Shell.home(),
                 "-Dbench.build=" + build, "-jar", build.resolve("bench.jar").toString()));

@@ -34,7 +34,7 @@ abstract class ScriptPromise {
         scripts = Scripts.compile(files, classes);
     }
 
-    /** Stands for {@code Cluster.of(script + ".java")}, with classes that tests/Mutants.java can replace. */
+    /** Stands for {@code Cluster.of(script + ".java")}, with classes that tests/tools/Mutants.java can replace. */
     ClusterBuilder cluster(String script) {
         return Cluster.of(files.stream().filter(file -> file.endsWith(script + ".java")).findFirst().orElseThrow(),
                 scripts.script(script));
@@ -47,7 +47,7 @@ abstract class ScriptPromise {
 
     /**
      * Simulates the official test of a level, with fewer messages between servers for each operation than this. That is
-     * the mean of many operations, so one run is enough: the second, because SweepTest has the first.
+     * the mean of many operations, so one run is enough.
      */
     void assertFewMessages(String level, String mostMessages, String... args) throws IOException {
         Command official = Command.of(Catalogue.named(level).orElseThrow(), "--max-msgs-per-op",

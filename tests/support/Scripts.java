@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
 /** Scripts that are compiled once, all together, and then simulated any number of times. */
 final class Scripts {
 
-    /** The property that names a folder of classes which replace compiled ones: see tests/Mutants.java. */
+    /** The property that names a folder of classes which replace compiled ones: see tests/tools/Mutants.java. */
     static final String MUTANT = "mutant";
 
     static final Duration PATIENCE = Context.NodeLimits.DEFAULT.patience();
@@ -118,7 +118,11 @@ final class Scripts {
 
     /** Simulates a test on the first seeds, each of which must be valid. */
     void assertValid(String name, List<String> options, int seeds) {
-        for (int seed = 1; seed <= seeds; seed++) {
+        assertValid(name, options, 1, seeds);
+    }
+
+    void assertValid(String name, List<String> options, int firstSeed, int lastSeed) {
+        for (int seed = firstSeed; seed <= lastSeed; seed++) {
             Run run = run(name, options, seed);
             assertEquals(Status.VALID, run.ending(), "seed " + seed + ": " + run.complaints());
         }

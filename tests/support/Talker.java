@@ -4,7 +4,7 @@ import module java.base;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import tools.jackson.databind.JsonNode;
 
-/** The node in tests/conversations.txt: for each promise of the helper, it has a handler that makes use of it. */
+/** The node in tests/lib/conversations.txt: for each promise of the helper, it has a handler that makes use of it. */
 final class Talker {
 
     private record Echo(Object echo) {}

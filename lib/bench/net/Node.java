@@ -43,6 +43,11 @@ public interface Node extends Network.Receiver {
         return "";
     }
 
+    /** Whether the node is a process that is at work, but has got less processor time than this so far. */
+    default boolean isStarved(Duration processorTime) {
+        return false;
+    }
+
     /** Empty while the node runs. */
     Optional<Exit> exit();
 

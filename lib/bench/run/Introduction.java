@@ -19,6 +19,8 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Supp
                     Conduct conduct, BiConsumer<String, Mistake> abort) {
 
     private static final long INIT_TIMEOUT_MILLIS = 10_000;
+    /** On a busy machine a node that is still at work gets this much more time, until it has had its share. */
+    private static final long EXTENSION_MILLIS = 1_000;
     private static final int NOT_SUPPORTED = 10;
     private static final Set<String> SETUP_REPLY_FIELDS = Set.of("type", "in_reply_to", "msg_id");
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -105,6 +107,8 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Supp
                     asked.client.await(asked.id, asked.timeoutMillis, later -> judge(asked, later));
             case RpcClient.Silence _ when cluster.isDeaf(asked.id) -> abort.accept(asked.id,
                     Type.DEAF_BEFORE_ANSWER.with(type));
+            case RpcClient.Silence _ when asked.node.isStarved(Duration.ofMillis(asked.timeoutMillis)) ->
+                    asked.client.await(asked.id, EXTENSION_MILLIS, later -> judge(asked, later));
             case RpcClient.Silence _ -> abort.accept(asked.id, heardFrom(asked));
         }
     }

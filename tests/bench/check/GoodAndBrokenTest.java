@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.Status;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,7 +29,18 @@ class GoodAndBrokenTest {
     @ParameterizedTest
     @MethodSource("good")
     void isAcquitted(Specimen good) {
-        for (int seed = 1; seed <= SEEDS_TO_ACQUIT; seed++) {
+        assertPasses(good, 1, 1);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("good")
+    void passesWithMoreSeeds(Specimen good) {
+        assertPasses(good, 2, SEEDS_TO_ACQUIT);
+    }
+
+    private static void assertPasses(Specimen good, int firstSeed, int lastSeed) {
+        for (int seed = firstSeed; seed <= lastSeed; seed++) {
             Scripts.Run run = Specimen.compiled().run(good.name(), good.options(), seed);
             assertEquals(List.of(), run.complaints(), "seed " + seed);
             assertEquals(Status.VALID, run.ending(), "seed " + seed);

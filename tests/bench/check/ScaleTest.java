@@ -16,6 +16,7 @@ import bench.workload.Counter;
 import bench.workload.Transactions;
 import bench.workload.Workload.Settings;
 import bench.workload.Workload;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Long histories can be judged, with many anomalies or with none. */
@@ -73,6 +74,7 @@ class ScaleTest {
         return done;
     }
 
+    @Tag("slow")
     @Test
     void aHundredThousandTransactions() {
         Checker registers = new RwRegister(List.of("strict-serializable"));
@@ -103,6 +105,7 @@ class ScaleTest {
         assertEquals(2_000, shownOfCircle(2_000));
     }
 
+    @Tag("slow")
     @Test
     void fiftyMillionPairsOfAnElementAndARead() {
         List<Object> elements = LongStream.range(0, 5_000).mapToObj(Object.class::cast).toList();

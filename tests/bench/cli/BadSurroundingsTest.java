@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ class BadSurroundingsTest {
      * Status 1 would mean that the node was convicted. Either the bench sees the end coming, or the JVM does. It takes
      * few messages, because they are large: with small ones, the JVM would look for garbage for minutes.
      */
+    @Tag("slow")
     @Test
     void aBenchWithoutMemoryGivesNoVerdict() {
         Python.assumeSimulated();
@@ -46,6 +48,7 @@ class BadSurroundingsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void aFullDiskCostsFilesButNotTheVerdict() throws IOException {
         Python.assumeInstalled();
@@ -63,6 +66,7 @@ class BadSurroundingsTest {
         });
     }
 
+    @Tag("slow")
     @Test
     void onAFullDiskNoHalfWrittenScriptIsInTheWayLater() throws IOException {
         onASmallDisk(disk -> {

@@ -6,12 +6,14 @@ import module java.base;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How a clone gets JBang and its libraries. Each test has an empty home, few tools, and servers on loopback. */
+@Tag("slow")
 class DownloadTest {
 
     private static final String VERSION = "0.132.1";
@@ -22,6 +24,8 @@ class DownloadTest {
     /** The local repository of whoever runs the tests, which the mirror serves. */
     private static Path upstream;
     private static Path jbangJar;
+    private static Path keys;
+    private static boolean hasMavensPlugins;
 
     @TempDir
     Path home;
@@ -39,14 +43,15 @@ class DownloadTest {
         upstream = Path.of(picocli.substring(0, picocli.indexOf(PICOCLI)));
         jbangJar = Path.of(output(BareMachine.withCommon(user, "find_cache; ls \"$cache\"/jbang-" + VERSION
                 + "-*/*.jar")));
+        keys = LoopbackMirror.makeKeys(folder);
     }
 
     @BeforeEach
     void aFreshClone() throws Exception {
         machine = new BareMachine(home);
-        maelstrom = machine.smallBench();
+        maelstrom = machine.smallBenchWithCompiledLauncher();
         repository = Files.createDirectory(home.resolve(".m2")).resolve("repository");
-        mirror = new LoopbackMirror(upstream, home);
+        mirror = new LoopbackMirror(upstream, keys, home);
         machine.program("bin/df", "exit 1"); // as in some containers
         install("awk", "cat", "cksum", "cp", "cut", "dirname", "env", "find", "grep", "ln", "ls", "mkdir", "mv", "ps",
                 "readlink", "rm", "sed", "sleep", "sort", "tail", "tr", "uname",
@@ -135,19 +140,30 @@ class DownloadTest {
         assertBuildsFromMirror(true);
     }
 
-    @ParameterizedTest
-    @CsvSource({"curl", "curl unzip"})
-    void withoutMavenJBangComesFromItsRelease(String tools) throws Exception {
-        install(tools.split(" "));
+    @Test
+    void withoutMavenJBangComesFromItsRelease() throws Exception {
+        install("curl");
+        publishRelease();
+        assertBuilds();
+        assertTrue(Files.notExists(repository.resolve(JBANG)));
+    }
+
+    @Test
+    void theReleaseIsUnpackedWithUnzipWhereThereIsOne() throws Exception {
+        install("curl", "unzip");
+        publishRelease();
+        assertEquals(VERSION, output(shell.run("", maelstrom.resolveSibling("jbang"), "version")));
+    }
+
+    private void publishRelease() throws Exception {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            zip.setLevel(Deflater.NO_COMPRESSION);
             zip.putNextEntry(new ZipEntry("jbang-" + VERSION + "/bin/jbang.jar"));
             Files.copy(jbangJar, zip);
         }
         mirror.release = bytes.toByteArray();
         pin("release_sha256", sha256(mirror.release));
-        assertBuilds();
-        assertTrue(Files.notExists(repository.resolve(JBANG)));
     }
 
     @Test
@@ -155,7 +171,7 @@ class DownloadTest {
         install("curl");
         mirror.release = "damaged".getBytes();
         store(JBANG, mirror.release);
-        assertFails(JBANG + ": its checksum is wrong", mirror.releaseUrl() + ": its checksum is wrong", WAYS_OUT);
+        assertHasNoJBang(JBANG + ": its checksum is wrong", mirror.releaseUrl() + ": its checksum is wrong", WAYS_OUT);
     }
 
     @Test
@@ -168,7 +184,7 @@ class DownloadTest {
         install("mvn", "curl");
         mirror.isEmpty = true;
         shell = shell.with("https_proxy", "http://me:secret@127.0.0.1:" + mirror.proxyPort());
-        assertFails("Maven failed: ", mirror.url(), "404", WAYS_OUT);
+        assertHasNoJBang("Maven failed: ", mirror.url(), "404", WAYS_OUT);
     }
 
     @Test
@@ -190,9 +206,11 @@ class DownloadTest {
     /** Also lets the user's Maven download what the mirror must have for it. */
     private void installMaven() throws IOException {
         install("mvn");
-        synchronized (DownloadTest.class) {
-            output(Shell.in(home).run("", "mvn", "--quiet", "--file", BareMachine.BIN.resolve("jbang-pom.xml"),
+        if (!hasMavensPlugins) {
+            output(Shell.in(home).with("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 " + System.getenv().getOrDefault(
+                    "MAVEN_OPTS", "")).run("", "mvn", "--quiet", "--file", BareMachine.BIN.resolve("jbang-pom.xml"),
                     "-Djbang.version=" + VERSION, "-Dmaven.repo.local=" + upstream));
+            hasMavensPlugins = true;
         }
     }
 
@@ -228,8 +246,15 @@ class DownloadTest {
     }
 
     private void assertFails(String... reasons) {
-        Shell.Result result = shell.run("", maelstrom);
-        assertEquals(255, result.status(), result.err());
+        assertFailure(255, shell.run("", maelstrom), reasons);
+    }
+
+    private void assertHasNoJBang(String... reasons) {
+        assertFailure(1, shell.run("", maelstrom.resolveSibling("jbang"), "version"), reasons);
+    }
+
+    private void assertFailure(int status, Shell.Result result, String... reasons) {
+        assertEquals(status, result.status(), result.err());
         assertTrue(Stream.of(reasons).allMatch(result.err()::contains), result.err());
         assertFalse(result.err().contains("secret"), result.err());
         assertEquals("", cached());

@@ -1,8 +1,10 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
+import bench.base.io.FileTree;
 import bench.base.shell.Arguments;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +40,10 @@ class ExpectedOutputTest {
     private static final String LINUX_ONLY = " # Linux only";
     private static final String WITH_PROCESSES = " # with processes";
 
+    /** The files that take long. Those that need other tools are in the slow part, too. */
+    private static final Set<String> SLOW = Set.of("build", "compare", "devbox", "directives", "jepsen", "launchers",
+            "seeds", "why");
+
     /** A command's first line, its other lines, and what it is expected to print. */
     private static final Pattern COMMANDS = Pattern.compile("(?m)^\\$ (.*)((?:\n> .*)*)\n((?s:.*?))(?=^\\$ |\\z)");
 
@@ -52,15 +58,40 @@ class ExpectedOutputTest {
             .with("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"))
             .with("BROWSER", folder.resolve("bin/browser"));
 
-    static List<String> files() throws IOException {
-        try (Stream<Path> files = Files.list(EXPECTED)) {
-            return files.map(file -> file.getFileName().toString()).filter(CHOSEN.asPredicate()).sorted().toList();
+    private static List<String> files(boolean isSlow) throws IOException {
+        List<String> names = new ArrayList<>();
+        for (Path file : FileTree.children(EXPECTED).sorted().toList()) {
+            String name = file.getFileName().toString();
+            boolean needsTools = Files.readString(file).contains(COMMAND + NEEDS);
+            if (CHOSEN.matcher(name).find() && (needsTools || SLOW.contains(name.replace(".txt", ""))) == isSlow) {
+                names.add(name);
+            }
         }
+        return names;
     }
 
-    @ParameterizedTest
-    @MethodSource("files")
+    static List<String> shortFiles() throws IOException {
+        return files(false);
+    }
+
+    static List<String> slowFiles() throws IOException {
+        return files(true);
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("shortFiles")
     void commandsPrintWhatIsExpected(String file) throws IOException {
+        runCommands(file);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("slowFiles")
+    void slowCommandsPrintWhatIsExpected(String file) throws IOException {
+        runCommands(file);
+    }
+
+    private void runCommands(String file) throws IOException {
         try (Stream<Path> all = Files.list(Shell.home())) {
             for (Path part : all.filter(each -> each.toString().matches(".*(\\.java|\\.md|/lib|/tests)")).toList()) {
                 Files.createSymbolicLink(folder.resolve(part.getFileName()), part);

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands in lib/bin build what is missing; tests/expected/launchers.txt has what else they do. */
 @Order(1)
+@Tag("slow")
 class LaunchersTest {
 
     private static final Path BIN = BareMachine.BIN;

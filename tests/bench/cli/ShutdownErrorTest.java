@@ -4,9 +4,11 @@ import module java.base;
 import bench.base.Context;
 import bench.base.os.CommandLauncher;
 import bench.cli.main.Cli;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** After a signal, the main thread goes on while the JVM shuts down. What fails then is no error to report. */
+@Tag("slow")
 class ShutdownErrorTest {
 
     /** Runs a command that fails while its JVM shuts down, until the command has ended or has been halted. */

@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The JVMs that we start accept a collector or a heap size in the user's environment. */
+@Tag("slow")
 class UserJavaOptionsTest {
 
     private static final Path MAELSTROM = BareMachine.BIN.resolve("maelstrom");

@@ -6,6 +6,7 @@ import module java.base;
 import bench.course.Catalogue;
 import bench.course.Lesson;
 import bench.course.Solution;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ class CourseTest {
         return result.out();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("levels")
     void eachLevelTeachesItsOwnLesson(String level) {

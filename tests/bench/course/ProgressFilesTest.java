@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.io.FileTree;
 import bench.course.Progress;
 import bench.course.ProgressFiles;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class ProgressFilesTest {
         assertEquals(1, notes.size());
     }
 
+    @Tag("slow")
     @Test
     void twoCommandsAtOnceLoseNoUpdate() throws IOException {
         List<String> levels = List.of("1", "2", "4");

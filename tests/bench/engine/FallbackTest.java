@@ -7,6 +7,7 @@ import module java.base;
 import bench.base.io.FileTree;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +75,8 @@ class FallbackTest {
         }
     }
 
+    @Tag("slow")
+    @Tag("go")
     @ParameterizedTest
     @ValueSource(strings = {
         "test --bin node.go --once --test-count 2" + BRIEF,
@@ -94,6 +97,8 @@ class FallbackTest {
         assertOnce(printed, "without gnuplot", "What is lost: the verdict is the bench's own", "Engine: sim");
     }
 
+    @Tag("slow")
+    @Tag("go")
     @Test
     void aShardKeepsTheNoteOutOfItsJson() throws IOException {
         assumeLibrary();
@@ -104,6 +109,8 @@ class FallbackTest {
         assertOnce(result.err(), OLD_GO, NO_RACES);
     }
 
+    @Tag("slow")
+    @Tag("go")
     @Test
     void cgoIsNamedAsTheReason() throws IOException {
         assumeLibrary();
@@ -113,6 +120,8 @@ class FallbackTest {
         assertOnce(run(shell, 0, "test --bin node.go --once" + BRIEF), "Engine: sim", "it uses cgo, in node", NO_RACES);
     }
 
+    @Tag("slow")
+    @Tag("go")
     @Test
     void aFolderThatIsReachedByALinkGetsTheLibraryToo() throws IOException {
         assumeLibrary();
@@ -122,6 +131,8 @@ class FallbackTest {
         assertOnce(run(shell.with("PWD", link), 0, "test --bin node.go --once" + BRIEF), "Engine: sim", NO_RACES);
     }
 
+    @Tag("slow")
+    @Tag("go")
     @Test
     void realTimeComesWithTheReasonsAgainstBothKindsOfVirtualTime() throws IOException {
         useOldGo("");
@@ -129,6 +140,8 @@ class FallbackTest {
         assertOnce(run(withoutLibrary, 254, "test --bin node.go --seeds 1..2" + BRIEF), OLD_GO, NO_LIBRARY);
     }
 
+    @Tag("slow")
+    @Tag("go")
     @Test
     void aCompilerThatFailsForCgoIsQuoted() throws IOException {
         assumeLibrary();
@@ -137,6 +150,8 @@ class FallbackTest {
                 "C compiler \"no-such-compiler\"", NO_SEEDS);
     }
 
+    @Tag("slow")
+    @Tag("go")
     @Test
     void aRuntimeThatDoesNotCompileIsNotBlamedOnTheProgram() throws IOException {
         standInForGo("""
@@ -148,6 +163,8 @@ class FallbackTest {
         assertOnce(run(shell, 0, "version"), reason);
     }
 
+    @Tag("slow")
+    @Tag("go")
     @Test
     void aCompileErrorHasNoNote() throws IOException {
         Shell.assumeThereIs("go");
@@ -157,6 +174,8 @@ class FallbackTest {
         assertFalse(printed.contains("Note") || printed.contains("patch"), printed);
     }
 
+    @Tag("slow")
+    @Tag("go")
     @Test
     void thePatchedRuntimeHasNoNote() {
         Shell.assumeThereIs("go");
@@ -179,6 +198,7 @@ class FallbackTest {
                 """.formatted(Shell.home().resolve("lib/Maelstrom.java"), directive, statement));
     }
 
+    @Tag("slow")
     @Test
     void aScriptThatStaysInTheJvmIsToldWhy() throws IOException {
         writeScript("//JAVA_OPTIONS --add-modules java.sql", "");
@@ -186,6 +206,7 @@ class FallbackTest {
                 "all nodes share this JVM", NO_LIBRARY, "--add-modules", "a seed may not repeat");
     }
 
+    @Tag("slow")
     @Test
     void aScriptThatCannotShareTheJvmRunsInRealTime() throws IOException {
         writeScript("", "LockSupport.parkNanos(1);");
@@ -194,6 +215,8 @@ class FallbackTest {
         assertOnce(run(withoutLibrary, 254, test + " --engine sim"), "LockSupport.parkNanos", NO_LIBRARY);
     }
 
+    @Tag("slow")
+    @Tag("go")
     @Test
     void versionSaysWhatWorks() {
         assumeLibrary();
@@ -208,6 +231,8 @@ class FallbackTest {
         assertOnce(run(shell, 0, "version"), "! Go", "go env failed");
     }
 
+    @Tag("slow")
+    @Tag("go")
     @Test
     void versionSaysWhatIsLostAndStillSucceeds() throws IOException {
         useOldGo("");

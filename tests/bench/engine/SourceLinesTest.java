@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.report.explain.ExplanationFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -122,6 +123,7 @@ class SourceLinesTest {
         assertNames(out, "→ n0", script, "node.on(Echo.class");
     }
 
+    @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)
     void aFloodShowsTheLineThatSendsMost() throws IOException {
@@ -139,6 +141,7 @@ class SourceLinesTest {
         assertNames(run(TWO_ECHOES, "python3 node.py"), "between nodes were sent at", program, "again");
     }
 
+    @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)
     void aCrashShowsTheLineAtTheEndOfItsLog() throws IOException {
@@ -148,6 +151,7 @@ class SourceLinesTest {
         assertNames(run(TWO_ECHOES, "python3 node.py"), "The log points to", program, "if 'echo' in body");
     }
 
+    @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)
     void aMessageToNobodyShowsTheLineThatSentIt() throws IOException {
@@ -155,6 +159,8 @@ class SourceLinesTest {
         assertNames(out, "n0 printed the line that Maelstrom does not accept at", folder.resolve("node.py"), "'n9'");
     }
 
+    @Tag("slow")
+    @Tag("go")
     @Test
     void aLineOfDiagnosticsInGoIsFoundBeforeTheTestBegins() throws IOException {
         Shell.assumeThereIs("go");
@@ -194,6 +200,7 @@ class SourceLinesTest {
         assertFalse(out.contains("for time to pass"), "an idle timer is not stuck: " + out);
     }
 
+    @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)
     void pythonShowsWhoQueuedAMessage() throws IOException {
@@ -203,6 +210,7 @@ class SourceLinesTest {
         assertNames(run(TWO_ECHOES, "python3 node.py"), "→", program, "echo='x'");
     }
 
+    @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)
     void pythonShowsWhoWaitsForALock() throws IOException {
@@ -212,12 +220,14 @@ class SourceLinesTest {
         assertFalse(out.contains("outbox.get"), "an idle writer is not stuck: " + out);
     }
 
+    @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)
     void pythonShowsALoopThatNeverWaits() throws IOException {
         assertNames(runPythonEcho("while True: pass"), "n0 was running at", folder.resolve("node.py"), "while True: p");
     }
 
+    @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)
     void aReplayThatDiffersNamesNoLine() throws IOException {
@@ -229,6 +239,7 @@ class SourceLinesTest {
         assertFalse(out.contains("node.py:"), out);
     }
 
+    @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)
     void aReplayMayShiftNodesAgainstEachOther() throws IOException {
@@ -241,6 +252,7 @@ class SourceLinesTest {
                 "echo='x'");
     }
 
+    @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)
     void pythonShowsWhoCreatedTheTaskThatSentAMessage() throws IOException {
@@ -261,6 +273,7 @@ class SourceLinesTest {
         assertNames(run(TWO_ECHOES, "python3 node.py"), "→", program, "create_task");
     }
 
+    @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)
     void aNoteSaysWhyOneLineThatSendsEverythingIsNotNamed() throws IOException {
@@ -275,6 +288,7 @@ class SourceLinesTest {
         assertTrue(out.contains("because no line sends only the messages in question"), out);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"node.js", "my node.mjs"})
     @EnabledOnOs(OS.LINUX)
@@ -306,6 +320,7 @@ class SourceLinesTest {
     }
 
     /** The second message reaches the dead process before the test notices its end. */
+    @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)
     void anExitWithoutAStackTraceShowsTheFatalMessageAndItsSender() throws IOException {
@@ -330,6 +345,7 @@ class SourceLinesTest {
         assertNames(out, "n0 → n1", program, "fatal");
     }
 
+    @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)
     void aLoggedErrorShowsTheLineWithItsText() throws IOException {
@@ -360,6 +376,7 @@ class SourceLinesTest {
         assertNames(out, "→", script, "node.on(Echo.class");
     }
 
+    @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)
     void aProgramInCShowsItsLinesIfItHasDebugInformation() throws IOException {

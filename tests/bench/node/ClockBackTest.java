@@ -8,6 +8,7 @@ import module java.base;
 import bench.base.io.LenientText;
 import bench.history.ClockStep;
 import bench.history.FaultTarget;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,11 +47,14 @@ class ClockBackTest {
         return "./node";
     }
 
+    @Tag("slow")
     @Test
     void aProgramWithThePreloadedLibrarySeesIt() throws IOException {
         assertOnlyTheWallClockGoesBack(programInC());
     }
 
+    @Tag("slow")
+    @Tag("go")
     @Test
     void aProgramWithThePatchedGoRuntimeSeesIt() throws IOException {
         Shell.assumeThereIs("go");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.node.NodeDisks;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,7 @@ class NodeDisksTest {
 
     private final Path folder = WORKPLACE.folder();
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"python3 starter.py, sim", "python3 starter.py, live", "node.java, sim", "node.java, live"})
     void aNodeThatStartsAgainFindsItsFiles(String bin, String engine) throws IOException {

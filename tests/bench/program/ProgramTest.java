@@ -128,6 +128,7 @@ class ProgramTest {
         assertTrue(e.getMessage().contains(complaint), e.getMessage());
     }
 
+    @Tag("slow")
     @Test
     void whatCannotBeRunIsSaidInOneLine() {
         for (String bin : List.of("nothing", "nothing.java", "jbang nothing.java", "notes", "bin", "",
@@ -180,6 +181,7 @@ class ProgramTest {
     }
 
     /** Some universities mount homes like this. */
+    @Tag("slow")
     @Test
     void aFileSystemThatStartsNoProgramsIsNamed() throws IOException {
         Shell.assumeThereIs("mount", "umount");

@@ -6,6 +6,7 @@ import module java.base;
 import bench.base.Context;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A broken process is reported clearly and with Maelstrom's exit status, and no process outlives its test. */
 @Order(1)
+@Tag("slow")
 class LiveTest {
 
     private static final long PATIENCE_SECONDS = 120;

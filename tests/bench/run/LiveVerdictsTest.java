@@ -5,11 +5,13 @@ import module java.base;
 import bench.check.Status;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Processes in real time get the same verdicts as instances in the simulator, in any language. */
 @Order(1)
+@Tag("slow")
 class LiveVerdictsTest {
 
     private static final Set<String> SCRIPTS = Set.of("counter_in_lin_kv", "ids_from_the_oracle", "broadcast_to_itself",

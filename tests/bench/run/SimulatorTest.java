@@ -23,6 +23,7 @@ import bench.run.Simulator;
 import bench.run.TestRun;
 import bench.run.result.RunResult;
 import java.lang.management.ManagementFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -428,6 +429,7 @@ class SimulatorTest {
     }
 
     /** Only a process of its own can be ended. */
+    @Tag("slow")
     @Test
     void aScriptThatEndsTheBenchByReflectionHasNotPassed() throws Exception {
         Path file = Files.writeString(folder.resolve("script.java"), """

@@ -2,10 +2,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each test runs a user's test file, because the test kit works in the folder of its JVM. */
+@Tag("slow")
 class InvariantTest {
 
     private static final Path EXAMPLES = Shell.home().resolve("lib/examples");

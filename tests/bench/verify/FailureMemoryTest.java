@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,6 +78,7 @@ class FailureMemoryTest {
     }
 
     /** The node never ends its turn if it has a peer, so the simulator gives up on the remembered run alone. */
+    @Tag("slow")
     @Test
     void aReplayWithoutAVerdictFixesNothing() throws IOException {
         Python.assumeSimulated();

@@ -20,6 +20,7 @@ import bench.verify.TestService;
 import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -104,6 +105,7 @@ class TestServiceTest {
         assertTrue(service.run(CORRECT, TestListener.NONE).isValid());
     }
 
+    @Tag("slow")
     @Test
     void aStormStaysAWarningAfterTheRestartInRealTime() throws Exception {
         TestOptions options = TestOptions.builder("broadcast").nodeCount(2).timeLimitSeconds(1).seed(1).build();

@@ -16,6 +16,7 @@ import bench.workload.Kafka;
 import bench.workload.Workload.Generator;
 import bench.workload.Workload.Settings;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ class KafkaWorkloadTest {
     }
 
     /** Its final polls make 30,000 requests to lin-kv. The real Maelstrom answers them in time. */
+    @Tag("slow")
     @Test
     void aNodeThatReadsEachMessageFromTheStorePassesTheLevel(@TempDir Path classes) throws IOException {
         String script = "kafka_stops_at_a_gap";
@@ -56,6 +58,7 @@ class KafkaWorkloadTest {
     }
 
     /** Its first final polls fail, because a simulated store is slower than Maelstrom's. */
+    @Tag("slow")
     @Test
     void aNodeWithAShortTimeOutGetsItsFinalPollsAgainAlsoInAReplay(@TempDir Path classes) throws IOException {
         String script = "kafka_in_half_a_second";
@@ -141,6 +144,7 @@ class KafkaWorkloadTest {
         assertNull(workload.finalGenerator().next(0, 0));
     }
 
+    @Tag("slow")
     @Test
     void onlyAssignmentsFailWhateverTheErrorAndOnlyCrashesNeedNotSucceed() {
         Kafka workload = workload();

@@ -64,6 +64,9 @@ public final class CpuActivityProbe {
     }
 
     private Sample sample(ProcessHandle process) {
+        if (Platform.IS_WINDOWS) { // it has no ps, but there Java knows the time
+            return new Sample(false, process.info().totalCpuDuration().orElse(Duration.ZERO));
+        }
         try {
             Process asked = Children.start(new ProcessBuilder(ps, "-o", "state=", "-o", "time=", "-p",
                     Long.toString(process.pid())).redirectError(ProcessBuilder.Redirect.DISCARD));

@@ -4,7 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
-import bench.base.os.CpuActivityProbe;
+import bench.base.os.ProcessTimeout;
 import bench.net.Service;
 import bench.node.LaunchSpec;
 import bench.report.explain.log.LastWords;
@@ -42,9 +42,6 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
      */
     private static final Duration INIT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(5);
-    /** For a node that is never idle, but computes little. */
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(2);
-    private static final Duration TICK = Duration.ofMillis(250);
 
     /** Each probe starts up to six processes. */
     private static final int MAX_PROBES = 12;
@@ -80,7 +77,7 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
             Process node = Children.start(launch.builder(work.path()).redirectError(log.toFile())
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD));
             try {
-                return new Conversation(node, context.patience()).await(node::waitFor, REPLY_TIMEOUT)
+                return new ProcessTimeout(node, context.patience()).await(node::waitFor, REPLY_TIMEOUT)
                         .map(status -> new EarlyExit(status, LastWords.end(log).lines().toList()));
             } finally {
                 Children.kill(node);
@@ -167,36 +164,19 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     private static final class Conversation {
 
         private final Process node;
-        private final Duration patience;
-        private final CpuActivityProbe cpu = new CpuActivityProbe();
+        private final ProcessTimeout limit;
         private final Map<String, Service> services = Service.all(new SplittableRandom(0), false);
         private int lastId;
 
         /** @param patience how much processor time the node may use */
         Conversation(Process node, Duration patience) {
             this.node = node;
-            this.patience = patience;
+            this.limit = new ProcessTimeout(node, patience);
         }
 
         Optional<JsonNode> acknowledgement(String request, Duration timeout) throws InterruptedException {
             ObjectNode body = ((ObjectNode) JSON.readTree(request)).put("msg_id", ++lastId);
-            return await(() -> call(body), timeout).filter(reply -> acknowledges(body, reply));
-        }
-
-        /** Waits for something from the node. Empty if the node is idle for too long, or has closed its stdin. */
-        <T> Optional<T> await(Callable<T> event, Duration timeout) throws InterruptedException {
-            FutureTask<T> result = new FutureTask<>(event);
-            Thread reader = Thread.ofPlatform().daemon().start(result);
-            Duration idle = Duration.ZERO;
-            for (Duration waited = TICK; !reader.join(TICK); waited = waited.plus(TICK)) {
-                List<ProcessHandle> all = Stream.concat(Stream.of(node.toHandle()), node.descendants()).toList();
-                idle = all.stream().anyMatch(cpu::computes) ? idle : idle.plus(TICK);
-                Duration computed = all.stream().map(cpu::processorTime).reduce(Duration.ZERO, Duration::plus);
-                if (idle.compareTo(timeout) >= 0 || computed.compareTo(patience) >= 0 || waited.equals(LONGEST_WAIT)) {
-                    return Optional.empty();
-                }
-            }
-            return result.state() == Future.State.SUCCESS ? Optional.of(result.resultNow()) : Optional.empty();
+            return limit.await(() -> call(body), timeout).filter(reply -> acknowledges(body, reply));
         }
 
         /** Returns the body of the reply, which is missing if the node exits without one. */

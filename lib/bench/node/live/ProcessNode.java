@@ -2,6 +2,7 @@ package bench.node.live;
 
 import module java.base;
 import bench.base.os.Children;
+import bench.base.os.ProcessTimeout;
 import bench.net.EventLoop;
 import bench.net.Exit;
 import bench.net.Message;
@@ -89,6 +90,11 @@ public final class ProcessNode implements Node {
     @Override
     public String unfinishedLine() {
         return stdout.unfinished();
+    }
+
+    @Override
+    public boolean isStarved(Duration processorTime) {
+        return new ProcessTimeout(process, processorTime).isAtWork();
     }
 
     @Override

@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.base.os.Children;
 import bench.base.os.Platform;
+import bench.base.os.ProcessTimeout;
 import bench.program.Cache;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.channels.FileChannel.MapMode;
@@ -35,10 +36,10 @@ public final class FastStart {
             GarbageCollector.SERIAL, "-Xms16m", "-Xmn8m", FEW_LOCALES,
             "-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Xlog:all=error:stderr", "-ea:...");
 
-    /** The time that a node has in a test, too. */
-    private static final int INIT_SECONDS = 10;
-    private static final int END_SECONDS = 5;
-    private static final Duration DUMP = Duration.ofSeconds(60);
+    /** The time that a node has in a test, too. Like the others, it leaves out the wait for a processor. */
+    private static final Duration INIT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration END_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration DUMP_TIMEOUT = Duration.ofSeconds(60);
 
     /** Twice the size of an archive. */
     private static final long ROOM_MB = 50;
@@ -198,36 +199,41 @@ public final class FastStart {
             Platform.move(made, archive);
             Platform.move(sum, checksum);
             return null;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return "the command was interrupted";
         } finally {
             FileTree.delete(work);
         }
     }
 
     /** Runs a node until it has answered init, and lets it end: the JVM adds to its list of classes as it ends. */
-    private boolean answersInit(List<String> command, Path folder) throws IOException {
+    private boolean answersInit(List<String> command, Path folder) throws IOException, InterruptedException {
         Process node = start(command, folder, Redirect.PIPE);
-        CompletableFuture.delayedExecutor(INIT_SECONDS, TimeUnit.SECONDS).execute(() -> Children.kill(node));
+        ProcessTimeout timeout = new ProcessTimeout(node, INIT_TIMEOUT);
         try {
             node.getOutputStream().write(INIT.getBytes(StandardCharsets.UTF_8));
             node.getOutputStream().flush();
-            boolean answers = node.inputReader().readLine() != null;
+            boolean answers = timeout.await(node.inputReader()::readLine, INIT_TIMEOUT).isPresent();
             node.getOutputStream().close();
-            node.onExit().completeOnTimeout(node, END_SECONDS, TimeUnit.SECONDS).join();
+            if (answers) {
+                timeout.await(node::waitFor, END_TIMEOUT);
+            }
             return answers;
         } catch (IOException e) {
-            return false; // the node ended before it read a line, or was killed
+            return false; // the node ended before it read a line
         } finally {
             Children.kill(node);
             node.onExit().join();
         }
     }
 
-    private boolean succeeds(List<String> command, Path folder) throws IOException {
+    private boolean succeeds(List<String> command, Path folder) throws IOException, InterruptedException {
+        Process dump = start(command, folder, Redirect.DISCARD);
         try {
-            return Children.await(start(command, folder, Redirect.DISCARD), DUMP).equals(OptionalInt.of(0));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
+            return new ProcessTimeout(dump, DUMP_TIMEOUT).await(dump::waitFor, DUMP_TIMEOUT).equals(Optional.of(0));
+        } finally {
+            Children.kill(dump);
         }
     }
 

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import bench.base.os.CpuAffinity;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("other simulations may have taken all processors")
+@Tag("slow")
 class CpuAffinityTest {
 
     private static final Path THREAD = Path.of("/proc/thread-self");

@@ -2,11 +2,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Colours are for terminals that have them, and for people who want them. */
+@Tag("slow")
 class StyleTest {
 
     @TempDir

@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.text.LineWrapper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ class LineWrapperTest {
         assertEquals("    averylongword", LineWrapper.wrap("    averylongword", 4, 11));
     }
 
+    @Tag("slow")
     @Test
     void theExplanationFitsTheTerminalAndIsNotFaint(@TempDir Path folder) throws IOException {
         MaelstromCommand.install(folder.resolve("maelstrom"));

@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,16 +35,19 @@ class IdeTest {
         Files.writeString(folder.resolve("broadcast.java"), Files.readString(
                 Shell.home().resolve("lib/examples/" + example + ".java")).replace("../Maelstrom", "lib/Maelstrom"));
         Shell.Result result = Shell.in(folder).with("PATH", "/nowhere").with("XDG_CACHE_HOME", folder.resolve("cache"))
-                .run("", JDK.resolve("java"), jvmOption, "-cp", "out:.ide/jars/*", "Runner");
+                .run("", Stream.concat(Shell.SHORT_LIVED_JAVA.stream(),
+                        Stream.of(jvmOption, "-cp", "out:.ide/jars/*", "Runner")).toArray());
         return result.out() + result.err();
     }
 
+    @Tag("slow")
     @Test
     void theTestRunsWithOnlyTheFoldersClassPath() throws IOException {
         MaelstromCommand.run(folder, "init", ".");
         Files.writeString(folder.resolve("Runner.java"), RUNNER);
-        Shell.Result compiled = Shell.in(folder).run("", JDK.resolve("javac"), "-proc:none", "-cp", ".ide/jars/*", "-d",
-                "out", "Runner.java", "broadcast.java", "lib/Maelstrom.java", "tests/BroadcastTest.java");
+        Shell.Result compiled = Shell.in(folder).run("", JDK.resolve("javac"), "-J-XX:TieredStopAtLevel=1",
+                "-proc:none", "-cp", ".ide/jars/*", "-d", "out",
+                "Runner.java", "broadcast.java", "lib/Maelstrom.java", "tests/BroadcastTest.java");
         assertEquals(0, compiled.status(), compiled.err());
 
         String failed = runTest("flooding", "-Duser.language=de");

@@ -10,6 +10,7 @@ import bench.history.Journal;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ class InitTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void theJUnitExampleFailsOnTheStarterAndPassesOnASolution() throws IOException {
         Path folder = init("java");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.cli.course.NewCommand.Starter;
 import bench.course.WorkloadPage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ class JBangCatalogTest {
                 Stream.of(words)).toArray());
     }
 
+    @Tag("slow")
     @Test
     void initBringsTheHelperAlong() throws IOException {
         Shell.Result init = jbang(folder, "init", "-t", "broadcast@" + CATALOG, "my_broadcast.java");
@@ -45,6 +47,7 @@ class JBangCatalogTest {
                 .writeValueAsString(text)), given.path(name).toString(), name));
     }
 
+    @Tag("slow")
     @Test
     void initWritesWhatNewWrites() throws IOException {
         Path helper = Shell.home().resolve("lib/Maelstrom.java");
@@ -57,6 +60,7 @@ class JBangCatalogTest {
                 Files.readString(folder.resolve("by_jbang.java")));
     }
 
+    @Tag("slow")
     @Test
     void appInstallMakesACommandThatHasAllItNeeds() {
         Path home = folder.resolve("jbang");

@@ -10,6 +10,7 @@ import bench.history.Op;
 import bench.history.OpError;
 import bench.workload.Workloads;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +82,7 @@ class StarterTest {
         assertTrue(lines.stream().anyMatch(line -> line.startsWith("//DESCRIPTION ")));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("workloads")
     void inPythonEachExampleIsUnderstoodAndLeftToDo(String workload) {
@@ -88,6 +90,7 @@ class StarterTest {
         assertLeftToDo(workload, "python3", folder.resolve(name(workload) + ".py"));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("workloads")
     void inJavaScriptEachExampleIsUnderstoodAndLeftToDo(String workload) {
@@ -96,6 +99,8 @@ class StarterTest {
     }
 
     /** Go takes a second to build one, so one workload stands for all. */
+    @Tag("slow")
+    @Tag("go")
     @Test
     void inGoEachExampleIsUnderstoodAndLeftToDo() {
         Shell.assumeThereIs("go");

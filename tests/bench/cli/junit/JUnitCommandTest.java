@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,7 @@ class JUnitCommandTest {
     @TempDir
     Path folder;
 
+    @Tag("slow")
     @Test
     void theManualsExampleFailsWithABuggyNodeAndNamesReports() throws IOException {
         String[] command = JUnitExample.writeTo(folder,

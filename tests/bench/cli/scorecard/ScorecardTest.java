@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -52,6 +53,7 @@ class ScorecardTest {
     }
 
     /** Without the option, the node would count as stuck after 10 s, which is reported differently. */
+    @Tag("slow")
     @Test
     void patienceLimitsEachTestOfAStudent(@TempDir Path folder) throws IOException {
         Path script = folder.resolve("ada/echo.java");
@@ -71,6 +73,7 @@ class ScorecardTest {
         assertTrue(result.err().contains("--patience 0"), result::err);
     }
 
+    @Tag("slow")
     @Test
     void onATerminalItFits(@TempDir Path folder) throws IOException {
         String echo = Files.readString(Shell.home().resolve("echo.java")).replace("lib/Maelstrom.java",

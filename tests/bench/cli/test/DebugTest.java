@@ -1,11 +1,13 @@
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A breakpoint stops a script in the simulator, and then the run continues to its verdict. */
+@Tag("slow")
 class DebugTest {
 
     private static final Pattern PORT = Pattern.compile("Listening for transport dt_socket at address: (\\d+)");

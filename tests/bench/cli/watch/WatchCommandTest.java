@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.report.StoredRun;
 import bench.run.storage.Store;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ class WatchCommandTest {
     @TempDir
     private Path folder;
 
+    @Tag("slow")
     @Test
     void aParticipantPassesALevelAndResumesAfterMishaps() throws IOException {
         MaelstromCommand.install(folder.resolve("maelstrom"));
@@ -80,6 +82,7 @@ class WatchCommandTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"100,30", "80,24"})
     void theTaskTheCauseAndTheSolutionAreOnTheScreen(int columns, int rows) throws IOException {
@@ -115,6 +118,7 @@ class WatchCommandTest {
         assertTrue(Stream.of(texts).allMatch(screen::contains), screen);
     }
 
+    @Tag("slow")
     @Test
     void keysNeedNoEnterAfterCtrlZ() throws IOException {
         Shell.assumeThereIs("bash");

@@ -9,6 +9,7 @@ import bench.course.discover.SubmissionFinder;
 import bench.program.Builder;
 import bench.program.ExecDiagnostics;
 import bench.program.StaleBinary;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -73,6 +74,7 @@ class SubmissionFinderTest {
                 .collect(Collectors.joining(", "));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             ch3a-broadcast/main.py ch3c/main.py       | ch3a-broadcast/main.py: 3a, ch3c/main.py: 3c
@@ -106,6 +108,7 @@ class SubmissionFinderTest {
         assertEquals(levels, find());
     }
 
+    @Tag("slow")
     @Test
     void aProgramWithoutAWorkloadInItsNameIsProbed() throws Exception {
         Python.assumeInstalled();
@@ -117,6 +120,7 @@ class SubmissionFinderTest {
                 + "its workload."), notes);
     }
 
+    @Tag("slow")
     @Test
     void aProgramThatCrashesOnItsOnlyWorkloadIsTestedOnIt() throws Exception {
         Python.assumeInstalled();
@@ -126,6 +130,7 @@ class SubmissionFinderTest {
         assertEquals("", find());
     }
 
+    @Tag("slow")
     @Test
     void aProgramThatNeedsPeersForInitIsTestedOnItsOnlyWorkload() throws Exception {
         Python.assumeInstalled();
@@ -135,6 +140,7 @@ class SubmissionFinderTest {
         assertEquals("main.py: 6a 6b 6c", find());
     }
 
+    @Tag("slow")
     @Test
     void typeScriptInADenoProjectRunsOnDeno() throws Exception {
         Python.assumeInstalled();
@@ -147,6 +153,7 @@ class SubmissionFinderTest {
         assertEquals("", find());
     }
 
+    @Tag("slow")
     @Test
     void typeScriptInABunProjectRunsOnBun() throws Exception {
         Python.assumeInstalled();
@@ -166,6 +173,7 @@ class SubmissionFinderTest {
                 Contexts.in(folder).with("PATH", npx.getParent().toString())));
     }
 
+    @Tag("slow")
     @Test
     void aProgramIsTestedWithEachArgumentThatChoosesAWorkload() throws Exception {
         Python.assumeInstalled();
@@ -177,6 +185,7 @@ class SubmissionFinderTest {
         assertEquals(List.of(), notes);
     }
 
+    @Tag("slow")
     @Test
     void theUsageMessageTellsTheOptionAndItsValuesAndNoOtherOptionIsTried() throws Exception {
         Python.assumeInstalled();
@@ -192,6 +201,7 @@ class SubmissionFinderTest {
         assertFalse(Stream.of("my_counter", "clean").map(folder::resolve).anyMatch(Files::exists));
     }
 
+    @Tag("slow")
     @Test
     void theExamplesOfALibraryAreItsSolutions() throws Exception {
         Python.assumeInstalled();
@@ -202,6 +212,7 @@ class SubmissionFinderTest {
         assertEquals("echo.py: 1", find());
     }
 
+    @Tag("slow")
     @Test
     void eachLanguageHasItsOwnSolutionsAndOtherNodesAreNamed() throws Exception {
         Python.assumeInstalled();
@@ -214,6 +225,7 @@ class SubmissionFinderTest {
                 "old/kafka.py was not tested: other programs take its levels."), notes);
     }
 
+    @Tag("slow")
     @Test
     void anEntryPointInBinMayLeaveTheProtocolToLib() throws Exception {
         Python.assumeInstalled();
@@ -222,6 +234,8 @@ class SubmissionFinderTest {
         assertEquals("bin/server: 4", find());
     }
 
+    @Tag("slow")
+    @Tag("go")
     @Test
     void goFilesThatThePackageDoesNotUseGetNoLevel() throws Exception {
         Python.assumeInstalled();
@@ -244,6 +258,7 @@ class SubmissionFinderTest {
                 notes);
     }
 
+    @Tag("slow")
     @Test
     void aGradleLauncherIsFoundBesideAModuleNamedMaelstromAndGetsANewerJava() throws Exception {
         Python.assumeInstalled();
@@ -263,6 +278,7 @@ class SubmissionFinderTest {
         assertEquals(List.of("installDist", "shadowJar", "assemble"), Files.readAllLines(folder.resolve("tasks.txt")));
     }
 
+    @Tag("slow")
     @Test
     void transactionsOnListsAreNoSolutionForRegisters() throws Exception {
         Python.assumeInstalled();
@@ -273,6 +289,7 @@ class SubmissionFinderTest {
         assertEquals(List.of("datomic.py was not tested: no challenge of fly.io has its workload."), notes);
     }
 
+    @Tag("slow")
     @Test
     void upstreamsDemosMakeWayForTheAuthorsNodes() throws Exception {
         Python.assumeInstalled();
@@ -284,6 +301,7 @@ class SubmissionFinderTest {
         assertEquals(List.of("demo was not tested: it has the demos of upstream Maelstrom."), notes);
     }
 
+    @Tag("slow")
     @Test
     void upstreamsDemosDoNotStandInForANodeThatCannotStart() throws Exception {
         Python.assumeInstalled();
@@ -292,6 +310,7 @@ class SubmissionFinderTest {
         assertEquals("", find());
     }
 
+    @Tag("slow")
     @Test
     void upstreamsDemosDoNotStandInForAProjectThatFailsToLink() throws Exception {
         Python.assumeInstalled();
@@ -305,6 +324,7 @@ class SubmissionFinderTest {
         assertEquals("CMakeLists.txt could not be built: node.c: undefined reference to serve", notes.getFirst());
     }
 
+    @Tag("slow")
     @Test
     void aScriptForAMissingVersionOfPythonRunsOnTheUsualOne() throws Exception {
         Python.assumeInstalled();
@@ -317,6 +337,7 @@ class SubmissionFinderTest {
                 + "second.py."), notes);
     }
 
+    @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)
     void aBinaryFromAnotherLinuxMakesWayForAProgramThatRuns() throws Exception {
@@ -340,6 +361,7 @@ class SubmissionFinderTest {
                 + "(main.rb:3)"), notes);
     }
 
+    @Tag("slow")
     @Test
     void aReplyWithAWrongIdStillShowsItsWorkload() throws Exception {
         Python.assumeInstalled();
@@ -347,6 +369,7 @@ class SubmissionFinderTest {
         assertEquals("main.py: 1 5a 5b 5c", find());
     }
 
+    @Tag("slow")
     @Test
     void anErrorInColourIsPreferredToItsBacktrace() throws Exception {
         Python.assumeInstalled();
@@ -355,6 +378,7 @@ class SubmissionFinderTest {
         assertEquals(List.of("main.py was not tested: it exits with status 1 as it starts: error: no module"), notes);
     }
 
+    @Tag("slow")
     @Test
     void libIsSearchedOnlyIfThereIsNoOtherProgram() throws Exception {
         Python.assumeInstalled();
@@ -364,6 +388,7 @@ class SubmissionFinderTest {
         assertEquals("echo.py: 1", find());
     }
 
+    @Tag("slow")
     @Test
     void aPanicAtTheStartIsShownWithItsReason() throws Exception {
         Python.assumeInstalled();
@@ -376,6 +401,7 @@ class SubmissionFinderTest {
                 + "(main.rs:3)"), notes);
     }
 
+    @Tag("slow")
     @Test
     void aCopyThatKeptItsOldNameGetsTheLevelOfItsFolder() throws Exception {
         Python.assumeInstalled();
@@ -385,6 +411,7 @@ class SubmissionFinderTest {
         assertEquals("counter/echo.py: 1, echo/unique_ids.py: 2, kafka-a/echo.py: 5a", find());
     }
 
+    @Tag("slow")
     @Test
     void aStartScriptForAnotherMachineMakesWayForTheSource() throws Exception {
         Python.assumeInstalled();
@@ -396,6 +423,7 @@ class SubmissionFinderTest {
                 + "/Users/me/echo.py"), notes);
     }
 
+    @Tag("slow")
     @Test
     void aProgramIsNotBlamedForMissingArgumentsOrForAnotherOnesLock() throws Exception {
         Python.assumeInstalled();
@@ -407,6 +435,7 @@ class SubmissionFinderTest {
         assertEquals("counter.py: 4, echo.py: 1, unique_ids.py: 2", find());
     }
 
+    @Tag("slow")
     @Test
     void aProgramThatCrashesIsNotReplacedByAnOldAttempt() throws Exception {
         Python.assumeInstalled();
@@ -415,6 +444,7 @@ class SubmissionFinderTest {
         assertEquals("echo.py: 1 refused", find());
     }
 
+    @Tag("slow")
     @Test
     void aLibraryNamedAfterAWorkloadGetsNoLevel() throws Exception {
         Python.assumeInstalled();
@@ -424,6 +454,7 @@ class SubmissionFinderTest {
         assertEquals("kafka_single_node.py: 5a", find());
     }
 
+    @Tag("slow")
     @Test
     void aScriptRunsWithoutTheInterpreterOfItsAuthor() throws Exception {
         Python.assumeInstalled();
@@ -434,6 +465,7 @@ class SubmissionFinderTest {
                 + "starts: no such environment"), notes);
     }
 
+    @Tag("slow")
     @Test
     void aScriptWithRelativeImportsRunsAsAModule() throws Exception {
         Python.assumeInstalled();
@@ -442,6 +474,7 @@ class SubmissionFinderTest {
         assertEquals("src/nodes/echo.py: 1", find());
     }
 
+    @Tag("slow")
     @Test
     void aDotnetProjectIsBuiltAndItsAssemblyIsProbed() throws Exception {
         Python.assumeInstalled();
@@ -468,6 +501,7 @@ class SubmissionFinderTest {
         assertEquals(List.of(System.getProperty("java.home")), Files.readAllLines(folder.resolve(".jdk")));
     }
 
+    @Tag("slow")
     @Test
     void typeScriptIsCompiledIfThereIsNoTsx() throws Exception {
         Python.assumeInstalled();
@@ -480,6 +514,7 @@ class SubmissionFinderTest {
         assertEquals("src/index.ts: 4", find());
     }
 
+    @Tag("slow")
     @Test
     void theModuleOfAnEntryPointIsNotCalledUntested() throws Exception {
         Python.assumeInstalled();
@@ -500,6 +535,7 @@ class SubmissionFinderTest {
         assertFalse(Files.exists(trace));
     }
 
+    @Tag("slow")
     @Test
     void librariesShareOneNote() throws Exception {
         Python.assumeInstalled();
@@ -511,6 +547,7 @@ class SubmissionFinderTest {
                 + "argument. The same holds for protocol.py."), notes);
     }
 
+    @Tag("slow")
     @Test
     void aScriptFindsALibraryAtTheTopOfItsRepository() throws Exception {
         Python.assumeInstalled();
@@ -519,6 +556,7 @@ class SubmissionFinderTest {
         assertEquals("second/main.py: 2", find());
     }
 
+    @Tag("slow")
     @Test
     void aGradleProjectIsBuiltByItsWrapperAndItsClassesAreNoPrograms() throws Exception {
         Python.assumeInstalled();
@@ -543,6 +581,7 @@ class SubmissionFinderTest {
         assertEquals("build/install/app/bin/app: 4", find(), "the earlier build still runs");
     }
 
+    @Tag("slow")
     @Test
     void makeRunsOnlyIfItOnlyCompiles() throws Exception {
         Shell.assumeThereIs("make");
@@ -588,6 +627,7 @@ class SubmissionFinderTest {
         assertFalse(Files.exists(folder.resolve("plain/go.sum")));
     }
 
+    @Tag("slow")
     @Test
     void aJarWithoutItsDependenciesMakesWayForOneWithThem() throws Exception {
         Python.assumeInstalled();
@@ -603,6 +643,7 @@ class SubmissionFinderTest {
         assertEquals("echo-all.jar: 1", find());
     }
 
+    @Tag("slow")
     @Test
     void aTestLineCountsBeforeTheFolderOfAPart() throws Exception {
         Python.assumeInstalled();
@@ -619,6 +660,7 @@ class SubmissionFinderTest {
         assertEquals(List.of("Cargo.toml could not be built: error: no matching package found: ulid"), notes);
     }
 
+    @Tag("slow")
     @Test
     void aCargoProjectIsBuiltAsFarAsItCompiles() throws Exception {
         // That of rustup is on the PATH, but fails, where the home folder has no toolchain.

@@ -12,6 +12,7 @@ import bench.course.grade.ShippedSolutions;
 import bench.engine.EngineKind;
 import bench.report.ClassroomTable;
 import bench.search.pool.Worker;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -103,6 +104,7 @@ class ClassroomTest {
         grade(2);
     }
 
+    @Tag("slow")
     @Test
     void anUnchangedProgramIsNotEvenProbed() throws Exception {
         Python.assumeInstalled();
@@ -147,6 +149,7 @@ class ClassroomTest {
         grade(1);
     }
 
+    @Tag("slow")
     @Test
     void aFailureInRealTimeIsNotCached() throws Exception {
         handIn("echo.java", solution("echo.java").replace("request.echo()", "1"));

@@ -17,6 +17,7 @@ import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ class GraderTest {
         assertEquals("echo.java", new ProgressFiles(context().folder(), _ -> { }).read().passed().get("1").file());
     }
 
+    @Tag("slow")
     @Test
     void aStudentsLaterLevelsRunAfterATimeout() throws Exception {
         copy("broadcast.java", "broadcast_bc.java");

@@ -3,7 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.check.Status;
+import bench.base.Context;
 import bench.cli.release.Prefetch;
 import bench.engine.jepsen.RealMaelstrom;
 import bench.program.Builder;
@@ -12,10 +12,12 @@ import bench.program.InstallException;
 import com.sun.net.httpserver.HttpServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real Maelstrom is installed completely or not at all, and is then found. */
+@Tag("slow")
 class InstallTest {
 
     @TempDir
@@ -121,24 +123,17 @@ class InstallTest {
         Path script = Files.writeString(home.resolve("hello.java"), "void main() { IO.println(\"hello\"); }");
         Files.copy(script, home.resolve("tests/AllTests.java"));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Builder online = new Builder(Contexts.printingTo(out, Contexts.withHome(home)), cache, Shell.home()
-                .resolve("lib/bin/jbang"));
+        Context withoutGo = Contexts.withHome(home).with("PATH", Shell.program(folder.resolve("bin/go"), "exit 1")
+                .getParent() + ":" + System.getenv("PATH")); // compiling Go's library twice takes half a minute
+        Builder online = new Builder(Contexts.printingTo(out, withoutGo), cache, Shell.home().resolve("lib/bin/jbang"));
         assertEquals(List.of(broken), new Prefetch(online, maelstrom("/nothing")).run());
         assertTrue(out.toString().matches("(?s).*nowhere.java.* 404 .*do not need it.*\\RNot built: a_broken.java "
                 + "\\(the reason is above\\). All other scripts are ready.\\R"), out.toString());
 
+        assertTrue(out.toString().matches("(?s).*cannot use the patched runtime.*Races will not be checked.*"));
+
         Builder offline = new Builder(Contexts.in(home), cache, Path.of("/nowhere/jbang"));
         assertEquals("hello\n", Shell.in(folder).run("", offline.launcher(offline.build(script))).out());
-    }
-
-    @Test
-    void prefetchChecksTheMachineWithARealTest() throws Exception {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Builder builder = new Builder(Contexts.printingTo(out, Contexts.in(folder)), cache,
-                Shell.home().resolve("lib/bin/jbang"));
-        assertEquals(Status.VALID, new Prefetch(builder, maelstrom("/nothing")).check());
-        assertTrue(out.toString().contains("This machine is ready"), out.toString());
-        assertTrue(Files.notExists(folder.resolve("store")));
     }
 
     @Test

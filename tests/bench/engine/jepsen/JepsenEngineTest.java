@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -47,6 +48,7 @@ class JepsenEngineTest {
                 Stream.of(more)).toArray(String[]::new);
     }
 
+    @Tag("slow")
     @Test
     void twoRunsAtOnceInOneFolderReadTheirOwnFigures() throws Exception {
         Path meet = folder.resolve("meet");
@@ -63,6 +65,7 @@ class JepsenEngineTest {
     }
 
     /** Its command takes the Java of the PATH; Homebrew, for example, puts none there. */
+    @Tag("slow")
     @Test
     void aReleaseIsStartedWithTheJavaThatWasFound() throws IOException {
         maelstrom("exit 255");
@@ -82,6 +85,7 @@ class JepsenEngineTest {
         assertTrue(result.out().contains("headless true, test"), result.out());
     }
 
+    @Tag("slow")
     @Test
     void itIsTheDefaultOnlyWithTheProgramsThatItCalls() throws IOException {
         maelstrom("exit 0");
@@ -110,6 +114,7 @@ class JepsenEngineTest {
                 .contains("Engine: jepsen");
     }
 
+    @Tag("slow")
     @Test
     void aSignalLeavesNothingBehind() throws Exception {
         Path pid = folder.resolve("pid");

@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ class ProcessParityCheckTest {
                 "1", "--time-limit", "1", "--bin", name + ".java"), Stream.of(options)).toArray(String[]::new));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             early   | Files.readString(Path.of("beside.txt")); | | it logs: Exception in thread .*NoSuchFileException
@@ -52,6 +54,7 @@ class ProcessParityCheckTest {
     }
 
     /** The sleep stands for a busy machine. */
+    @Tag("slow")
     @Test
     void aSlowProcessThatFailsLikeTheSimulationDoesNotDiffer() throws IOException {
         Shell.Result run = judge("unready", "Maelstrom.serve(node -> { node.sleep(2_000); throw null; });", "",
@@ -60,6 +63,7 @@ class ProcessParityCheckTest {
     }
 
     /** The rate makes the official run long. */
+    @Tag("slow")
     @Test
     void aFailureBeforeTheOfficialRunIsCheckedToo() throws IOException {
         Shell.Result run = judge("before", "",
@@ -78,6 +82,7 @@ class ProcessParityCheckTest {
         assertEquals(0, run.status(), run.out() + run.err());
     }
 
+    @Tag("slow")
     @Test
     void withoutAnEngineTheTestGoesOnWithProcesses() throws IOException {
         Shell.Result run = judge("other", "",

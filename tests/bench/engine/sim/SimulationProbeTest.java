@@ -16,6 +16,7 @@ import bench.program.go.GoBuildInfo;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Programs in any language live in virtual time: runs are quick, can be repeated exactly, and made small. */
 @Order(1)
+@Tag("slow")
 class SimulationProbeTest {
 
     private static final List<String> IN_A_CUT = List.of("-w", "broadcast", "--node-count", "5", "--time-limit", "5",
@@ -126,6 +128,7 @@ class SimulationProbeTest {
         return Files.readString(folder.resolve("store/latest/journal.jsonl"));
     }
 
+    @Tag("go")
     @ParameterizedTest
     @EnumSource
     void aSeedRepeatsARunAndAnotherSeedIsAnotherRun(Language language) throws IOException {
@@ -250,6 +253,7 @@ class SimulationProbeTest {
     }
 
     /** People install their nodes with go install, which links them statically. */
+    @Tag("go")
     @Test
     void aProgramThatGoHasBuiltIsBuiltAgainUntilItsSourceChanges() throws IOException {
         Shell.assumeThereIs("go");
@@ -281,6 +285,7 @@ class SimulationProbeTest {
     }
 
     /** A clock inside Go runs one goroutine at a time, and this one would never let another do its part. */
+    @Tag("go")
     @Test
     void aLoopMayWaitForAnotherGoroutine() throws IOException {
         Shell.assumeThereIs("go");
@@ -292,6 +297,7 @@ class SimulationProbeTest {
     }
 
     /** Neither a clock inside nor the library lets this node get the message that would end its loop. */
+    @Tag("go")
     @Test
     void theLineOfALoopInGoIsNamedAfterOneTrialOfEachKind() throws IOException {
         Shell.assumeThereIs("go");
@@ -322,6 +328,7 @@ class SimulationProbeTest {
         assertEquals(3, Files.readAllLines(starts).size(), "two trials, and the run in real time");
     }
 
+    @Tag("go")
     @Test
     void aMistakeInGoIsShownWithTheFileAsSeenFromHere() throws IOException {
         Shell.assumeThereIs("go");
@@ -331,6 +338,7 @@ class SimulationProbeTest {
     }
 
     /** One source for all levels, and a value of the linker that says which; or several programs in one folder. */
+    @Tag("go")
     @Test
     void aProgramThatGoHasBuiltIsBuiltAgainWithItsFlagsAndWithoutItsNeighbours() throws IOException {
         Shell.assumeThereIs("go");
@@ -577,6 +585,7 @@ class SimulationProbeTest {
         assertTrue(result.out().contains("has connected to another program"), result::out);
     }
 
+    @Tag("go")
     @Test
     void aProgramThatLooksForDataRacesIsLeftToRealTime() {
         Shell.assumeThereIs("go");

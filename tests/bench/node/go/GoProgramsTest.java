@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Programs in Go live in virtual time without a C compiler, on Linux and on macOS. */
+@Tag("slow")
+@Tag("go")
 class GoProgramsTest {
 
     private static final List<String> ECHO = List.of("-w", "echo", "--node-count", "1", "--time-limit", "10", "--rate",

@@ -14,10 +14,13 @@ import bench.node.stack.StackListener;
 import bench.node.stack.ThreadState;
 import bench.program.Program;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The patched Go runtime reports who writes a line and where goroutines wait, without changing the run. */
+@Tag("slow")
+@Tag("go")
 class GoTraceTest implements StackListener {
 
     private static final Path SOURCE = Shell.home().resolve("tests/programs/stacks.go");

@@ -8,6 +8,7 @@ import bench.node.go.GoOverlay;
 import bench.node.go.PatchedGoBuild;
 import bench.program.Program;
 import bench.program.go.GoSideEffects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A simulator's clock fits into each Go that is at hand, for Linux and for macOS. */
+@Tag("slow")
+@Tag("go")
 class PatchedGoBuildTest {
 
     /** More of them, separated as in PATH: folders with bin/go. */

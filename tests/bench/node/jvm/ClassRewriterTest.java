@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.node.NodeFailure;
 import bench.node.jvm.Purity;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,6 +104,7 @@ class ClassRewriterTest {
         assertTrue(failure.reason().contains("at script.java:3"), failure.reason());
     }
 
+    @Tag("slow")
     @Test
     void heavyWorkThatEndsPasses() throws IOException {
         compile("", "if (acks++ == 0) { double sum = 0; for (long i = 0; i < 200_000_000; i++) { sum += i; } }")

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.node.jvm.InJvmEligibility;
 import bench.node.jvm.JavaOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ class InJvmEligibilityTest {
 
     private final Path folder = WORKPLACE.folder();
 
+    @Tag("slow")
     @Test
     void whatOnlyAProcessCanDoWorksOnSim() throws IOException {
         Shell.assumeThereIs("cc");

@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import java.lang.management.ManagementFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -28,6 +29,7 @@ class ReloadTest {
     @TempDir
     private Path folder;
 
+    @Tag("slow")
     @Test
     void nothingStaysOfOldVersions() throws IOException {
         runVersions(WARM_UP);

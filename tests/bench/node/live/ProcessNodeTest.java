@@ -109,6 +109,7 @@ class ProcessNodeTest {
         return Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().startsWith(id));
     }
 
+    @Tag("slow")
     @Test
     void aPauseStopsAWrapperAndTheProgramBelowIt() throws Exception {
         start("echo $$ >&2; sh -c 'echo $$ >&2; read line; exit'; exit $?");

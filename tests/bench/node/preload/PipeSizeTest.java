@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * has many pipes. Here a start script resizes them, which needs no privileges and leaves other processes alone.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "programs are simulated on Linux only")
+@Tag("slow")
 class PipeSizeTest {
 
     private static final int PAGE_BYTES = 4096;

@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The preloaded library works with any compiler, and where it cannot do all of its job, the bench says why. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "programs are simulated on Linux only")
+@Tag("slow")
 class ShimCompilersTest {
 
     private static final List<String> COMPILERS = List.of("cc", "gcc", "clang", "x86_64-linux-gnu-gcc",

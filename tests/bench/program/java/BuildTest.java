@@ -13,6 +13,7 @@ import bench.program.discover.WatchedFiles;
 import bench.program.java.Build;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +124,7 @@ class BuildTest {
         assertTrue(last.matches("and \\d+ more errors, which may come from these"), message);
     }
 
+    @Tag("slow")
     @Test
     void whatOnlyJBangCanBuildJBangBuilds() throws IOException {
         Files.writeString(folder.resolve("word.txt"), "from a file");
@@ -152,6 +154,7 @@ class BuildTest {
     }
 
     /** The first one builds while JBang waits for a file. */
+    @Tag("slow")
     @Test
     void ofTwoCommandsAtOnceOneBuildsAndTheOtherSaysThatItWaits() throws Exception {
         Path go = folder.resolve("go");
@@ -224,6 +227,7 @@ class BuildTest {
     }
 
     /** An edited script starts from the same archive, and a damaged one is made anew. */
+    @Tag("slow")
     @Test
     void theLauncherStartsANodeFromAnywhereWithAnArchiveOfItsLibraries(@TempDir Path elsewhere) throws IOException {
         copyArchives();
@@ -243,6 +247,7 @@ class BuildTest {
         assertFalse(Arrays.equals(damaged, Files.readAllBytes(archive())));
     }
 
+    @Tag("slow")
     @Test
     void whateverBecomesOfTheArchiveNothingOfItReachesStdout() throws IOException {
         copyArchives();
@@ -259,6 +264,7 @@ class BuildTest {
         assertAnswersInit(launcher, folder);
     }
 
+    @Tag("slow")
     @Test
     void aNodeThatDoesNotStartHasNoArchiveAndTheNextOneTriesAgain() throws IOException {
         Path copy = copyOfEcho();
@@ -277,6 +283,7 @@ class BuildTest {
         assertTrue(Files.readString(builder.launcher(builder.build(copy))).contains("SharedArchiveFile"));
     }
 
+    @Tag("slow")
     @Test
     void aNodeThatOutlivesItsInputAndChattersIsNoObstacle() throws IOException {
         Path copy = copyOfEcho();
@@ -314,6 +321,7 @@ class BuildTest {
         assertFalse(build.jar().startsWith(folder));
     }
 
+    @Tag("slow")
     @Test
     void aFullDiskIsTheReasonGivenAndNothingHalfDoneIsTrustedLater() throws IOException {
         builder.build(script); // so that JBang's answer is cached
@@ -341,6 +349,7 @@ class BuildTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void whatAnotherJdkHasBuiltIsBuiltAnew() throws IOException {
         Build build = builder.build(script);

@@ -7,6 +7,7 @@ import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.java.Build;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class DirectivesTest {
     }
 
     /** JBang drops what follows slashes with blanks around them. */
+    @Tag("slow")
     @Test
     void aDirectiveCanHaveAComment() throws IOException {
         for (String name : List.of("A", "B", "C", "D", "lib/E")) {
@@ -49,6 +51,7 @@ class DirectivesTest {
         assertEquals("node", builder.build(script).mainClass());
     }
 
+    @Tag("slow")
     @Test
     void theLinePreviewAllowsPreviewFeatures() throws IOException {
         Build build = builder.build(write("node.java", """
@@ -59,6 +62,7 @@ class DirectivesTest {
         assertEquals("true\n", Shell.in(folder).run("", builder.launcher(build)).out());
     }
 
+    @Tag("slow")
     @Test
     void theLineMainNamesTheMainClass() throws IOException {
         String classes = """
@@ -73,6 +77,7 @@ class DirectivesTest {
         assertTrue(e.getMessage().endsWith("there is no class Third, which the line //MAIN names"), e.getMessage());
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"pom.xml mvn package", "build.gradle.kts gradle installDist"})
     void aFileOfAProjectIsBuiltByThatProject(String tool) throws IOException {
@@ -93,6 +98,7 @@ class DirectivesTest {
                 bin);
     }
 
+    @Tag("slow")
     @Test
     void anAliasOfJBangIsItsScriptWithItsArguments() throws IOException {
         write(".jbang/jbang-catalog.json", """

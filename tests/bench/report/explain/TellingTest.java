@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The file tests/stories.txt has small runs, and what is told of them. This writes the answers anew, to be read in the
+ * The file stories.txt has small runs, and what is told of them. This writes the answers anew, to be read in the
  * diff:
  *
  * <pre>REWRITE=1 lib/bin/jbang tests/AllTests.java TellingTest</pre>
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class TellingTest {
 
-    private static final CasesFile FILE = CasesFile.named("stories.txt");
+    private static final CasesFile FILE = CasesFile.named("bench/report/explain/stories.txt");
     private static final Pattern QUESTION =
             Pattern.compile("(faults|trace|clues|history)(?: (lost))? ->");
     private static final Pattern MESSAGE = Pattern.compile("(?:@(\\S+) )?(\\S+) ([>x]) (\\S+) (\\{.*)");

@@ -1,3 +1,5 @@
+//DEPS org.seleniumhq.selenium:selenium-chrome-driver:4.38.0
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +16,7 @@ import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -26,6 +29,7 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
 /** What a user sees and does in a report, in a real browser. */
+@Tag("slow")
 class ReportBrowserTest {
 
     private static final String HOSTILE = "</script><img src=x onerror=document.title='taken'>\u2028\u0007";

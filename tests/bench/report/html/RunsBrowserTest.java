@@ -1,3 +1,5 @@
+//DEPS org.seleniumhq.selenium:selenium-chrome-driver:4.38.0
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +11,7 @@ import bench.report.html.StoreServer;
 import bench.scenario.CommandReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -19,6 +22,7 @@ import org.openqa.selenium.logging.LogType;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What a user sees and does on the page of all runs, in a real browser. */
+@Tag("slow")
 class RunsBrowserTest {
 
     private static final String HOSTILE = "</script><img src=x onerror=document.title='taken'>";

@@ -6,6 +6,7 @@ import module java.base;
 import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.SourceExcerpt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -50,6 +51,8 @@ class RunBudgetTest {
         assertFails(run("challenge " + level, "java", mode), hint, comment);
     }
 
+    @Tag("slow")
+    @Tag("go")
     @ParameterizedTest
     @EnabledOnOs(OS.LINUX)
     @CsvSource(delimiter = '|', textBlock = """
@@ -67,6 +70,7 @@ class RunBudgetTest {
         assertFails(run("challenge " + level, extension, mode), hint, comment);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             chatty | --node-count 5 --time-limit 5 --rate 10

@@ -9,6 +9,7 @@ import bench.search.exhaustive.Exhaustive;
 import bench.search.exhaustive.ExhaustiveResult;
 import bench.search.pool.SimulationPool;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -215,7 +216,8 @@ class ExhaustiveTest {
         return String.join(", ", text.lines().filter(line -> line.contains("->")).toList());
     }
 
-    /** tests/EveryRun.java goes further. */
+    /** tests/tools/EveryRun.java goes further. */
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("six")
     void noSingleMessageMakesAScriptFail(KeptScenario scenario) {

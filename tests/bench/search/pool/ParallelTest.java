@@ -3,10 +3,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** GNU parallel spreads the parts of an experiment over machines: here over this one, by an ssh server of its own. */
+@Tag("slow")
 class ParallelTest {
 
     private static final Path SSHD = Path.of("/usr/sbin/sshd");

@@ -13,12 +13,14 @@ import bench.verify.BatchTest;
 import bench.verify.TestSpec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A worker keeps its process, unless something of a script would outlive its test. */
+@Tag("slow")
 class WorkerTest {
 
     private static final String ENDLESS_STREAM = "Stream.generate(() -> 1).anyMatch(n -> n == 0);";
@@ -31,8 +33,12 @@ class WorkerTest {
 
     @BeforeEach
     void createWorker() {
-        Context context = Contexts.in(folder).with(Context.JAVA_OPTIONS, "-Dbench.patience=3");
-        worker = new Worker(context, command -> {
+        worker = workerIn(Contexts.of(Shell.in(folder), OutputStream.nullOutputStream(),
+                OutputStream.nullOutputStream(), 1, Context.NodeLimits.DEFAULT));
+    }
+
+    private Worker workerIn(Context context) {
+        return new Worker(context.with(Context.JAVA_OPTIONS, "-Dbench.patience=3"), command -> {
             started.add(Children.start(command));
             return started.getLast();
         }, Worker.Purpose.TESTS, _ -> { });
@@ -58,6 +64,7 @@ class WorkerTest {
 
     @Test
     void versionsShareTheProcessButNoProperty() throws Exception {
+        worker = workerIn(Contexts.in(folder)); // without a jar, as in an IDE
         String bug = "if (!Boolean.getBoolean(\"fixed\")) { return new EchoOk(\"wrong\"); }";
         assertEquals(Status.VALID, test("//JAVA_OPTIONS -Dfixed=true", bug));
         assertEquals(Status.REFUSED, test("", "does not compile"));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import module java.base;
 import bench.base.shell.Arguments;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Data races in Go nodes. All tests share one race build of tests/programs/races.go, and no other class makes one. */
+@Tag("slow")
+@Tag("go")
 class RaceSearchTest {
 
     private static final Path NODE = Shell.home().resolve("tests/programs/races.go");

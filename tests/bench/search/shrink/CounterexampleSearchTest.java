@@ -20,6 +20,7 @@ import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmPlan;
 import bench.search.swarm.SwarmSearch;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,7 @@ class CounterexampleSearchTest {
         return Specimen.in("broken");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("buggy")
     void onlyTheBuggyNodeFails(Specimen buggy) {
@@ -101,6 +103,7 @@ class CounterexampleSearchTest {
         assertTrue(shrunk > 0 || failures.getFirst().result().cause().ending() == Status.UNKNOWN);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("rarelyFailing")
     void onlyTheBuggyNodeFailsWhatASearchFound(Specimen buggy) {

@@ -5,6 +5,7 @@ import module java.base;
 import bench.history.Journal;
 import bench.run.TestOptions;
 import bench.search.shrink.Shrinker;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ class ShrinkerTest {
         return Specimen.in("broken");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("broken")
     void shrinksToAFifth(Specimen broken) {

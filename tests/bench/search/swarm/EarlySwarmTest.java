@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import module java.base;
 import bench.base.Context;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Randomized runs come before an official run that takes long, and run beside each other. */
+@Tag("slow")
 class EarlySwarmTest {
 
     /** Echoes, as long as no other node has the lock in this file. Maelstrom never starts another one. */

@@ -11,6 +11,7 @@ import bench.search.pool.SimulationPool;
 import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +91,7 @@ class SwarmSearchTest {
     }
 
     /** The topology comes late only under stress, and no scenario says when, if it has no operation. */
+    @Tag("slow")
     @Test
     void aRunThatBreaksBeforeItsFirstOperationIsShownAsItIs() throws IOException {
         Python.assumeSimulated();
@@ -111,6 +113,7 @@ class SwarmSearchTest {
     }
 
     /** Each reply has half a megabyte that nobody reads, so that a few runs use up the work of the search. */
+    @Tag("slow")
     @Test
     void aNodeThatSendsMuchGetsFewerRunsAndTheSameOnAnyNumberOfCores(@TempDir Path folder) throws Exception {
         Scripts scripts = Scripts.compile("bulky", """

@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.program.ShellWords;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Under stress, goroutines stall before locks and in maps. That shows the races of a program in Go. */
+@Tag("slow")
+@Tag("go")
 class RaceDiagnosisTest {
 
     @RegisterExtension

@@ -2,8 +2,8 @@
 //JAVA 25+
 //DEPS org.junit.jupiter:junit-jupiter:6.1.3
 //DEPS org.seleniumhq.selenium:selenium-chrome-driver:4.38.0
-//SOURCES support/Chromium.java
-//SOURCES support/MissingTool.java
+//SOURCES ../support/Chromium.java
+//SOURCES ../support/MissingTool.java
 
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
@@ -11,7 +11,7 @@ import org.openqa.selenium.OutputType;
 import org.openqa.selenium.chrome.ChromeDriver;
 
 // Makes the README's picture of a report, lib/docs/report.png: a broadcast that is sent once meets a partition.
-// Run it from the repository's folder: lib/bin/jbang tests/ReportPicture.java
+// Run it from the repository's folder: lib/bin/jbang tests/tools/ReportPicture.java
 
 static final Path PICTURE = Path.of("lib/docs/report.png");
 

@@ -1,10 +1,11 @@
 #!/bin/sh
 # Looks for mistakes, and prints each with its file and line: in shell scripts with shellcheck, in lib/ with javac's
-# warnings, and with Checkstyle in the Java files that are newer than the commit `old`. It follows each file through
-# the history, commit by commit, so an older file stays out however often it moves, and there is no list to keep.
+# warnings, in tools and benchmarks with javac, and with Checkstyle in the Java files that are newer than the commit
+# `old`. It follows each file through the history, commit by commit, so an older file stays out however often it moves,
+# and there is no list to keep.
 set -eu
-cd "$(dirname "$0")/.."
-# shellcheck source=SCRIPTDIR/../lib/bin/common.sh
+cd "$(dirname "$0")/../.."
+# shellcheck source=SCRIPTDIR/../../lib/bin/common.sh
 . lib/bin/common.sh
 
 old=cb090b7
@@ -20,8 +21,8 @@ trap 'rm -rf "$work"' EXIT
 mkdir "$work/lib"
 mistakes=0
 
-shellcheck --external-sources --format gcc .ci/run lib/bin/common.sh lib/bin/jbang lib/bin/maelstrom tests/*.sh ||
-  mistakes=1
+shellcheck --external-sources --format gcc .ci/run lib/bin/common.sh lib/bin/jbang lib/bin/maelstrom \
+  tests/tools/*.sh || mistakes=1
 
 libraries=$(lib/bin/jbang --quiet info classpath --deps-only lib/bench/Bench.java)
 find_jdk # there is one now: JBang has run
@@ -41,6 +42,17 @@ compile examples lib/examples/*.java
 compile records lib/records/*.java
 compile app lib/bin/*.java
 
+# No test runs the tools and benchmarks, so each is compiled here as it is when somebody runs it.
+set --
+for program in tests/tools/*.java tests/benchmarks/*.java; do
+  if grep -q '^///usr/bin/env jbang' "$program"; then
+    lib/bin/jbang --quiet build --compile-option=-J-XX:TieredStopAtLevel=1 "$program" || mistakes=1
+  else
+    set -- "$@" "$program"
+  fi
+done
+lib/bin/jbang --quiet tests/tools/Run.java --compile "$@" || mistakes=1
+
 if ! git cat-file -e "$old" 2>/dev/null; then
   echo "lint: Checkstyle is left out, because this clone has no commit $old (git fetch --unshallow gets it)" >&2
   exit "$mistakes"
@@ -57,7 +69,7 @@ fi
   END { for (file in new) if (file !~ /^tests\/released\//) print file }' >"$work/new"
 if [ -s "$work/new" ]; then
   tr '\n' '\0' <"$work/new" | xargs -0 lib/bin/jbang --quiet run --main com.puppycrawl.tools.checkstyle.Main \
-    "$checkstyle" -c tests/checkstyle.xml >"$work/found" || mistakes=1
+    "$checkstyle" -c tests/tools/checkstyle.xml >"$work/found" || mistakes=1
   sed "/^Starting audit/d; /^Audit done/d; s|$PWD/||" "$work/found"
 fi
 exit "$mistakes"

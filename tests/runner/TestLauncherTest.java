@@ -7,6 +7,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import module java.base;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -41,6 +42,12 @@ class TestLauncherTest {
             assertEquals(3, 1 + 1);
         }
 
+        @Tag("slow")
+        @Test
+        void takesLong() {
+            assertEquals(4, 2 + 2);
+        }
+
         @Test
         void needsTool() {
             Shell.assumeThereIs("sh", "no-such-tool");
@@ -58,7 +65,7 @@ class TestLauncherTest {
     }
 
     private int launch(String methods, boolean requiresTools) {
-        return new TestLauncher(new PrintStream(printed, true), requiresTools).run(
+        return new TestLauncher(new PrintStream(printed, true), requiresTools, 0).run(
                 LauncherDiscoveryRequestBuilder.request().selectors(selectClass(Sample.class))
                         .configurationParameter(SAMPLE, "true"),
                 Stream.of(methods.split(" ")).map("TestLauncherTest#"::concat).toList());
@@ -77,6 +84,21 @@ class TestLauncherTest {
     void theStatusSaysWhetherTheNamedTestsWereChecked(String methods, boolean requiresTools, int status, String text) {
         assertEquals(status, launch(methods, requiresTools), printed::toString);
         assertTrue(printed.toString().contains(text), printed::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''    | passes           | Left out: 4 slow test methods. To run them: lib/bin/jbang
+            slow  | takesLong        | 1 passed, 0 failed
+            --all | passes takesLong | 2 passed, 0 failed
+            """)
+    void aTestIsInTheShortPartUnlessItIsTaggedAsSlow(String part, String ran, String lastLine) {
+        new TestLauncher(new PrintStream(printed, true), false, 3).run(LauncherDiscoveryRequestBuilder.request()
+                        .selectors(selectMethod(Sample.class, "passes"), selectMethod(Sample.class, "takesLong"))
+                        .configurationParameter(SAMPLE, "true"), part.isEmpty() ? List.of() : List.of(part));
+        assertEquals(List.of(ran.split(" ")), Pattern.compile("✓ .*: (\\w+)").matcher(printed.toString()).results()
+                .map(line -> line.group(1)).sorted().toList());
+        assertTrue(printed.toString().lines().toList().getLast().startsWith(lastLine), printed::toString);
     }
 
     @Test

@@ -3,7 +3,7 @@
 # touch of BusyBox, which lack most of GNU's extensions. The arguments name test classes; without any, it runs those
 # that depend most on such things.
 set -eu
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
 # No account has this number, so nothing on the machine belongs to it, and no account has to be created.
 user=54321

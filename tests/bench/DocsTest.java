@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -32,6 +33,18 @@ class DocsTest {
                 .filter(line -> !line.isEmpty() && !line.matches("//( .*|DESCRIPTION.*)?")).toList();
         String shown = JAVA.matcher(Files.readString(README)).results().findFirst().orElseThrow().group(1);
         assertEquals(script, shown.lines().filter(line -> !line.isEmpty()).toList());
+    }
+
+    @Test
+    void theReadmesFirstCommandGoesFromTheLauncherToAVerdict() throws IOException {
+        for (String name : List.of("lib", "broadcast.java")) {
+            Files.createSymbolicLink(WORKPLACE.folder().resolve(name), Shell.home().resolve(name));
+        }
+        String command = Files.readAllLines(README).stream().filter(line -> line.startsWith("    ")).findFirst()
+                .orElseThrow();
+        Shell.Result result = Shell.in(WORKPLACE.folder()).run("", "sh", "-c", command + " --engine sim");
+        assertEquals(0, result.status(), result::toString);
+        assertTrue(result.out().contains("Everything looks good!"), result::toString);
     }
 
     @Test
@@ -95,6 +108,7 @@ class DocsTest {
         return found;
     }
 
+    @Tag("slow")
     @Test
     void everyWrongTurnOfTheWorkshopFailsWithAnExplanation() throws IOException {
         Set<String> commands =
@@ -160,7 +174,7 @@ class DocsTest {
 
     private static List<Path> pages() throws IOException {
         try (Stream<Path> lib = Files.walk(Shell.home().resolve("lib"))) {
-            return Stream.concat(Stream.of(README, Shell.home().resolve("tests/agreement.md")),
+            return Stream.concat(Stream.of(README, Shell.home().resolve("tests/differential/agreement.md")),
                     lib.filter(file -> file.toString().endsWith(".md"))).toList();
         }
     }

@@ -1,54 +1,12 @@
-///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS org.junit.jupiter:junit-jupiter:6.1.3
-//DEPS tools.jackson.core:jackson-databind:3.2.4
-//DEPS info.picocli:picocli:4.7.7
-//DEPS org.fressian:fressian:0.6.6
-//DEPS io.github.java-diff-utils:java-diff-utils:4.18
-//DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //DEPS org.pitest:pitest-command-line:1.30.2
 //DEPS org.pitest:pitest-junit5-plugin:1.2.3
-//SOURCES mutants/*.java
-//SOURCES bench/check/*Test.java
-//SOURCES differential/*.java
-//SOURCES lib/ConversationsTest.java
-//SOURCES lib/Helper*Test.java
-//SOURCES lib/ReplicaTest.java
-//SOURCES lib/RhythmTest.java
-//SOURCES scripts/BroadcastRecordTest.java
-//SOURCES scripts/BroadcastTest.java
-//SOURCES scripts/CounterRecordTest.java
-//SOURCES scripts/CounterScriptTest.java
-//SOURCES scripts/KafkaTest.java
-//SOURCES scripts/RecordsTest.java
-//SOURCES scripts/TxnTest.java
-//SOURCES support/BroadcastPromise.java
-//SOURCES support/CasesFile.java
-//SOURCES support/Command.java
-//SOURCES support/CounterPromise.java
-//SOURCES support/HandHeldNode.java
-//SOURCES support/Histories.java
-//SOURCES support/HistoryBuilder.java
-//SOURCES support/ScriptPromise.java
-//SOURCES support/Scripts.java
-//SOURCES support/Explainer.java
-//SOURCES support/Shell.java
-//SOURCES support/MissingTool.java
-//SOURCES support/Specimen.java
-//SOURCES support/Talker.java
-//SOURCES support/TestSwitch.java
-//SOURCES ../lib/Maelstrom.java
-//SOURCES ../lib/Replica.java
-//SOURCES ../lib/Rhythm.java
-//SOURCES ../lib/bench/*.java
-//SOURCES ../lib/bench/**/*.java
 //RUNTIME_OPTIONS -XX:+UseSerialGC
 
 // Finds out how many small bugs the bench would notice. PIT puts bugs into the compiled scripts, one at a time; such a
 // changed script is called a mutant. The commands of devbox.json, and their variants under faults, should convict it
 // within 50 seeds. Whoever survives shows a gap in the checks, or a line that makes no difference.
 //
-//     lib/bin/jbang tests/Mutants.java [seeds, 50 by default] [only these targets: echo, Replica, bench.check.Set ...]
+//     lib/bin/jbang tests/tools/Run.java Mutants [seeds, 50 by default] [targets: echo, Replica, bench.check.Set ...]
 //
 // A target such as 3c mutates a correct node of that level, and lets only the level judge the mutants.
 //
@@ -67,14 +25,14 @@ void main(String... args) throws Exception {
     Map<String, ScriptMutation> targets = new LinkedHashMap<>();
     targets.put("echo", script("echo", store));
     targets.put("unique_ids", script("unique_ids", store));
-    targets.put("broadcast", script("broadcast", store, "BroadcastTest"));
-    targets.put("counter", script("counter", store, "CounterScriptTest"));
-    targets.put("kafka", script("kafka", store, "KafkaTest"));
-    targets.put("txn", script("txn", store, "TxnTest"));
-    targets.put("records/broadcast", record("broadcast", store, "RecordsTest", "BroadcastRecordTest"));
-    targets.put("records/counter", record("counter", store, "CounterRecordTest", "RecordsTest"));
-    targets.put("records/kafka", record("kafka", store, "RecordsTest"));
-    targets.put("records/txn", record("txn", store, "RecordsTest"));
+    targets.put("broadcast", script("broadcast", store, BroadcastTest.class));
+    targets.put("counter", script("counter", store, CounterScriptTest.class));
+    targets.put("kafka", script("kafka", store, KafkaTest.class));
+    targets.put("txn", script("txn", store, TxnTest.class));
+    targets.put("records/broadcast", record("broadcast", store, RecordsTest.class, BroadcastRecordTest.class));
+    targets.put("records/counter", record("counter", store, CounterRecordTest.class, RecordsTest.class));
+    targets.put("records/kafka", record("kafka", store, RecordsTest.class));
+    targets.put("records/txn", record("txn", store, RecordsTest.class));
     targets.put("3b", atLevel("3b", "lib/examples/flooding", store));
     targets.put("3c", atLevel("3c", "lib/examples/retry", store));
     targets.put("4", atLevel("4", "counter", store));
@@ -98,8 +56,8 @@ void main(String... args) throws Exception {
     System.exit(tallies.stream().allMatch(tally -> tally.complaints().isEmpty()) ? 0 : 1);
 }
 
-ScriptMutation script(String name, Path store, String... tests) {
-    return new ScriptMutation(name, List.of(file(name)), List.of(tests), store);
+ScriptMutation script(String name, Path store, Class<?>... tests) {
+    return new ScriptMutation(name, List.of(file(name)), names(tests), store);
 }
 
 /** Mutates a correct node, to see what a level lets through. */
@@ -109,8 +67,12 @@ ScriptMutation atLevel(String level, String script, Path store) {
 }
 
 /** The records have the same names as the scripts at the top. */
-ScriptMutation record(String name, Path store, String... tests) {
-    return new ScriptMutation(name, List.of(file("lib/records/" + name)), List.of(tests), store.resolve("records"));
+ScriptMutation record(String name, Path store, Class<?>... tests) {
+    return new ScriptMutation(name, List.of(file("lib/records/" + name)), names(tests), store.resolve("records"));
+}
+
+List<String> names(Class<?>... tests) {
+    return Stream.of(tests).map(Class::getName).toList();
 }
 
 Path file(String script) {

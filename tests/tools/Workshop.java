@@ -2,7 +2,7 @@ import module java.base;
 
 // Takes the workshop with an unpacked release or a clone, on any system and with only a JDK:
 //
-//     java tests/Workshop.java FOLDER
+//     java tests/tools/Workshop.java FOLDER
 //
 // It prints a checksum of each level's history. These must be the same on all systems.
 

@@ -1,9 +1,9 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
-//SOURCES TestProject.java
+//SOURCES ../runner/TestProject.java
 
 // Writes project files with which an IDE compiles the bench and its tests, and runs a single test:
-//   lib/bin/jbang tests/Ide.java
+//   lib/bin/jbang tests/tools/Ide.java
 // Git ignores them. Run it again after adding a library, or a folder of tests.
 
 static final String ECLIPSE_PROJECT = """
@@ -96,7 +96,7 @@ final TestProject project = TestProject.find();
 
 void main() throws IOException, InterruptedException {
     Set<Path> jars = new LinkedHashSet<>(project.libraries("lib/bench/Bench.java"));
-    jars.addAll(project.libraries("tests/AllTests.java"));
+    jars.addAll(project.librariesOf(project.testClasses().values()));
     List<Path> roots = project.sourceRoots().stream().map(project.home()::relativize).toList();
     List<String> options = TestProject.jvmOptions().stream().map(this::quoted).toList();
     writeEclipseProject(roots, jars); // VS Code reads it, too

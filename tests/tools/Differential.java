@@ -1,27 +1,9 @@
-///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS org.junit.jupiter:junit-jupiter:6.1.3
-//DEPS tools.jackson.core:jackson-databind:3.2.4
-//DEPS info.picocli:picocli:4.7.7
-//DEPS org.junit.platform:junit-platform-launcher:6.1.3
-//DEPS org.fressian:fressian:0.6.6
-//DEPS io.github.java-diff-utils:java-diff-utils:4.18
-//SOURCES differential/*.java
-//SOURCES support/Histories.java
-//SOURCES support/HistoryBuilder.java
-//SOURCES support/Scripts.java
-//SOURCES support/Explainer.java
-//SOURCES support/Shell.java
-//SOURCES support/MissingTool.java
-//SOURCES ../lib/Maelstrom.java
-//SOURCES ../lib/bench/*.java
-//SOURCES ../lib/bench/**/*.java
 //RUNTIME_OPTIONS -XX:+UseSerialGC
 
 // Has random histories judged by Maelstrom's own checkers and by the bench's, and shows those of which they say
 // different things.
 //
-//     lib/bin/jbang tests/Differential.java CLASSPATH [histories, 1,000 by default] [first seed] [workloads ...]
+//     lib/bin/jbang tests/tools/Run.java Differential CLASSPATH [histories, or 1,000] [first seed] [workloads ...]
 //
 // CLASSPATH is that of Maelstrom 0.2.4, such as lib/maelstrom.jar in its folder.
 //

@@ -46,8 +46,9 @@ final class Coverage {
                 "--classfiles", "classes", "--sourcefiles", project.home().resolve("lib"),
                 "--html", ".", "--xml", "jacoco.xml", "--csv", "jacoco.csv");
         List<String> csv = Files.readAllLines(folder.resolve("jacoco.csv"));
-        IO.println("Coverage of the bench: %d %% of lines, %d %% of branches. Report: %s"
-                .formatted(percent(csv, "LINE"), percent(csv, "BRANCH"), folder.resolve("index.html").toUri()));
+        IO.println("Coverage of the bench: %d %% of lines (%d), %d %% of branches. Report: %s".formatted(
+                percent(csv, "LINE"), sum(csv, "LINE_COVERED"), percent(csv, "BRANCH"),
+                folder.resolve("index.html").toUri()));
     }
 
     private static int percent(List<String> csv, String counter) {

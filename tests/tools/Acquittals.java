@@ -1,15 +1,3 @@
-///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS org.junit.jupiter:junit-jupiter:6.1.3
-//DEPS tools.jackson.core:jackson-databind:3.2.4
-//DEPS info.picocli:picocli:4.7.7
-//DEPS org.junit.platform:junit-platform-launcher:6.1.3
-//DEPS org.fressian:fressian:0.6.6
-//DEPS io.github.java-diff-utils:java-diff-utils:4.18
-//SOURCES NodeAtLevel.java ../support/Contexts.java ../support/Scripts.java ../support/Shell.java
-//SOURCES ../support/Explainer.java
-//SOURCES ../support/MissingTool.java ../BenchBuild.java
-//SOURCES ../../lib/Maelstrom.java ../../lib/bench/*.java ../../lib/bench/**/*.java
 //RUNTIME_OPTIONS -Djdk.virtualThreadScheduler.parallelism=1 -Djdk.trackAllThreads=false -XX:+UseSerialGC
 
 import bench.program.ShellWords;
@@ -23,7 +11,7 @@ import bench.search.swarm.SwarmSearch;
 // Gives right nodes a whole search, and then more randomized runs up to the given number. None may
 // fail. For each that does, this prints the command that repeats it, and ends with 1.
 //
-//     lib/bin/jbang tests/benchmarks/Acquittals.java [runs, 1000 by default] [folders and files ...]
+//     lib/bin/jbang tests/tools/Run.java Acquittals [runs, 1000 by default] [folders and files ...]
 
 void main(String... args) throws Exception {
     int runs = args.length > 0 ? Integer.parseInt(args[0]) : 1_000;

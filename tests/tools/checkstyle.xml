@@ -1,7 +1,7 @@
 <?xml version="1.0"?>
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN"
     "https://checkstyle.org/dtds/configuration_1_3.dtd">
-<!-- The rules of tests/lint.sh for Java. Each of them finds mistakes; none of them is about taste. -->
+<!-- The rules of tests/tools/lint.sh for Java. Each of them finds mistakes; none of them is about taste. -->
 <module name="Checker">
   <property name="charset" value="UTF-8"/>
   <module name="FileTabCharacter"/>

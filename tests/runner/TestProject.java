@@ -32,15 +32,35 @@ record TestProject(Path home) {
         }
     }
 
-    /** Tests are in the unnamed package, so each folder with a test is a source root. */
+    /** Tests are in the unnamed package, so each folder with a test is a source root, and so is what they share. */
     List<Path> sourceRoots() throws IOException {
-        return testClasses().values().stream().map(Path::getParent).distinct().sorted().toList();
+        return Stream.concat(testClasses().values().stream().map(Path::getParent),
+                Stream.of(home.resolve("tests/support"))).distinct().sorted().toList();
+    }
+
+    /** The words behind one of JBang's directives in a file, such as the artifacts of its {@code //DEPS} lines. */
+    static List<String> directive(String name, Path file) throws IOException {
+        return Files.readAllLines(file).stream().takeWhile(line -> line.startsWith("//"))
+                .filter(line -> line.startsWith("//" + name + " "))
+                .flatMap(line -> Stream.of(line.split(" +")).skip(1)).toList();
+    }
+
+    /** The jars that all tests have, and those of the {@code //DEPS} lines in these files. */
+    List<Path> librariesOf(Collection<Path> files) throws IOException, InterruptedException {
+        List<String> options = new ArrayList<>();
+        for (Path file : files) {
+            directive("DEPS", file).forEach(artifact -> options.add("--deps=" + artifact));
+        }
+        return libraries("tests/AllTests.java", options.stream().distinct().toArray(String[]::new));
     }
 
     /** The jars that a script depends on, or those of a Maven artifact. JBang downloads what is missing. */
-    List<Path> libraries(String scriptOrArtifact) throws IOException, InterruptedException {
-        Process jbang = new ProcessBuilder(home.resolve("lib/bin/jbang").toString(), "info", "classpath", "--deps-only",
-                scriptOrArtifact).directory(home.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    List<Path> libraries(String scriptOrArtifact, String... options) throws IOException, InterruptedException {
+        List<String> command = Stream.of(
+                List.of(home.resolve("lib/bin/jbang").toString(), "info", "classpath", "--deps-only"),
+                List.of(options), List.of(scriptOrArtifact)).flatMap(List::stream).toList();
+        Process jbang = new ProcessBuilder(command).directory(home.toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT).start();
         String classpath = jbang.inputReader().readAllAsString().strip();
         if (jbang.waitFor() != 0 || classpath.isEmpty()) {
             throw new IOException("JBang cannot fetch the libraries of " + scriptOrArtifact);

@@ -10,8 +10,8 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /**
- * Runs the tests that {@code tests/AllTests.java} has compiled: all, or those of the named classes, methods and
- * tags.
+ * Runs the tests that {@code tests/AllTests.java} has compiled: the short part, or those of the named classes,
+ * methods and tags.
  *
  * <p>Four classes run at a time, because half of them mostly wait for processes; the tests of a class run one by one.
  */
@@ -37,10 +37,13 @@ final class TestLauncher {
 
     private final PrintStream out;
     private final boolean requiresTools;
+    private final int uncompiledMethods;
 
-    TestLauncher(PrintStream out, boolean requiresTools) {
+    /** @param uncompiledMethods the number of slow test methods in classes that were not compiled */
+    TestLauncher(PrintStream out, boolean requiresTools, int uncompiledMethods) {
         this.out = out;
         this.requiresTools = requiresTools;
+        this.uncompiledMethods = uncompiledMethods;
     }
 
     /** @param names see {@link TestSelection} */
@@ -61,7 +64,8 @@ final class TestLauncher {
             Runtime.getRuntime().halt(FAILED);
         });
         Runtime.getRuntime().addShutdownHook(earlyEnd);
-        int status = new TestLauncher(System.out, TestSwitch.REQUIRE_TOOLS.isOn()).run(tests, List.of(names));
+        int status = new TestLauncher(System.out, TestSwitch.REQUIRE_TOOLS.isOn(),
+                Integer.getInteger(TestPart.UNCOMPILED_PROPERTY, 0)).run(tests, List.of(names));
         if (TestSwitch.REWRITE.isOn()) {
             IO.println("With REWRITE=1, expected results were written, not checked. Read the diff.");
         }
@@ -81,7 +85,12 @@ final class TestLauncher {
         SummaryGeneratingListener results = new SummaryGeneratingListener();
         SkippedTests skipped = new SkippedTests();
         launcher.execute(plan, results, skipped, new TestProgress(out), new SilenceWatchdog(out, MAX_SILENCE));
-        return summarize(results.getSummary(), skipped);
+        int status = summarize(results.getSummary(), skipped);
+        if (names.isEmpty()) {
+            out.printf("Left out: %d slow test methods. To run them: lib/bin/jbang tests/AllTests.java %s%n",
+                    selection.leftOut() + uncompiledMethods, TestPart.SLOW);
+        }
+        return status;
     }
 
     private int summarize(TestExecutionSummary summary, SkippedTests skipped) {

@@ -1,19 +1,3 @@
-///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS org.junit.jupiter:junit-jupiter:6.1.3
-//DEPS tools.jackson.core:jackson-databind:3.2.4
-//DEPS info.picocli:picocli:4.7.7
-//DEPS org.junit.platform:junit-platform-launcher:6.1.3
-//DEPS org.fressian:fressian:0.6.6
-//DEPS io.github.java-diff-utils:java-diff-utils:4.18
-//SOURCES support/KeptScenario.java
-//SOURCES support/Scripts.java
-//SOURCES support/Explainer.java
-//SOURCES support/Shell.java
-//SOURCES support/MissingTool.java
-//SOURCES ../lib/Maelstrom.java
-//SOURCES ../lib/bench/*.java
-//SOURCES ../lib/bench/**/*.java
 //RUNTIME_OPTIONS -Djdk.virtualThreadScheduler.parallelism=1 -Djdk.trackAllThreads=false -XX:+UseSerialGC
 
 import bench.search.exhaustive.Exhaustive;
@@ -23,7 +7,7 @@ import bench.search.pool.SimulationPool;
 // Plays every run of the scenarios in tests/exhaustive in which messages are lost or late, up to the bound that each
 // names in its head, and prints a table. The command in a scenario's head plays one alone.
 //
-//     lib/bin/jbang tests/EveryRun.java [only scenarios whose name begins so]
+//     lib/bin/jbang tests/tools/Run.java EveryRun [only scenarios whose name begins so]
 
 static final Pattern BOUND = Pattern.compile("--bound ([0-9]+)");
 

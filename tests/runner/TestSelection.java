@@ -6,11 +6,15 @@ import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
-/** Selects tests by the names {@code Class}, {@code Class#method} and {@code tag}. No names select all tests. */
+/**
+ * Selects tests by the names {@code Class}, {@code Class#method}, {@code tag} and {@code --all}. No names select the
+ * short part, which is every test without the tag {@code slow}.
+ */
 final class TestSelection implements PostDiscoveryFilter {
 
     private final List<String> names;
     private final Set<String> discovered = new HashSet<>();
+    private int leftOut;
 
     TestSelection(List<String> names) {
         this.names = names;
@@ -18,14 +22,23 @@ final class TestSelection implements PostDiscoveryFilter {
 
     @Override
     public FilterResult apply(TestDescriptor test) {
-        Set<String> own = new HashSet<>();
+        Set<String> own = new HashSet<>(Set.of(TestPart.ALL));
         test.getTags().forEach(tag -> own.add(tag.getName()));
         if (test.getSource().orElse(null) instanceof MethodSource method) {
             own.add(className(method));
             own.add(className(method) + "#" + method.getMethodName());
         }
         discovered.addAll(own);
-        return FilterResult.includedIf(names.isEmpty() || names.stream().anyMatch(own::contains));
+        boolean isSelected = names.isEmpty() ? !own.contains(TestPart.SLOW) : names.stream().anyMatch(own::contains);
+        if (!isSelected && test.getSource().orElse(null) instanceof MethodSource) {
+            leftOut++;
+        }
+        return FilterResult.includedIf(isSelected);
+    }
+
+    /** After discovery, the number of test methods that were not selected. */
+    int leftOut() {
+        return leftOut;
     }
 
     /** After discovery, the names that selected no test. */

@@ -1,15 +1,3 @@
-///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-//DEPS org.junit.jupiter:junit-jupiter:6.1.3
-//DEPS tools.jackson.core:jackson-databind:3.2.4
-//DEPS info.picocli:picocli:4.7.7
-//DEPS org.junit.platform:junit-platform-launcher:6.1.3
-//DEPS org.fressian:fressian:0.6.6
-//DEPS io.github.java-diff-utils:java-diff-utils:4.18
-//SOURCES NodeAtLevel.java ../support/Contexts.java ../support/Scripts.java ../support/Shell.java
-//SOURCES ../support/Explainer.java
-//SOURCES ../support/MissingTool.java ../BenchBuild.java
-//SOURCES ../../lib/Maelstrom.java ../../lib/bench/*.java ../../lib/bench/**/*.java
 //RUNTIME_OPTIONS -Djdk.virtualThreadScheduler.parallelism=1 -Djdk.trackAllThreads=false -XX:+UseSerialGC
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 
@@ -24,7 +12,7 @@ import bench.search.swarm.SwarmSearch;
 // How soon wrong nodes are convicted that may pass the official test of their level: processor seconds and runs until
 // the first conviction, in the runs that follow a valid one and in official runs. Each try has other seeds.
 //
-//     lib/bin/jbang tests/benchmarks/Convictions.java [tries, 5 by default] [folders and files ...]
+//     lib/bin/jbang tests/tools/Run.java Convictions [tries, 5 by default] [folders and files ...]
 
 static final double LIMIT_SECONDS = 4;
 

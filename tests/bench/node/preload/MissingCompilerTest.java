@@ -1,0 +1,23 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import module java.base;
+import bench.program.NotSimulatableException;
+import bench.node.preload.ShimBuild;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A clone on a machine without a C compiler cannot have the preloaded library, and says what to install. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "programs are simulated on Linux only")
+class MissingCompilerTest {
+
+    @Test
+    void theReasonNamesTheCompiler(@TempDir Path folder) {
+        ShimBuild build = new ShimBuild(Contexts.withEnvironment(Map.of("PATH", folder.toString())),
+                Contexts.cache(folder.resolve("cache")));
+        assertEquals("needs a C compiler once, to run in virtual time: install gcc",
+                assertThrows(NotSimulatableException.class, build::library).getMessage());
+    }
+}

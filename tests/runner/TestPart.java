@@ -1,0 +1,62 @@
+import module java.base;
+
+/**
+ * Decides which test classes must be compiled for the arguments of {@code AllTests.java}.
+ *
+ * <p>A slow class may name further libraries in {@code //DEPS} lines. It is then compiled only for the slow part or by
+ * its name, so that the short part downloads nothing that it does not use.
+ *
+ * @param classes the file of each test class, by the name of the class
+ * @param names   tags, {@code --all}, classes, and methods as {@code Class#method}
+ */
+record TestPart(Map<String, Path> classes, List<String> names) {
+
+    static final String SLOW = "slow";
+    static final String ALL = "--all";
+
+    /** The system property that takes {@link #uncompiledMethods} to the tests' JVM. */
+    static final String UNCOMPILED_PROPERTY = "tests.uncompiled";
+
+    private static final Set<String> GROUPS = Set.of(ALL, SLOW, "quick", "go");
+    private static final Pattern SLOW_CLASS = Pattern.compile("(?m)^@Tag\\(\"slow\"\\)");
+    private static final Pattern TEST_METHOD = Pattern.compile("(?m)^ +@(Parameterized|Repeated)?Test\\b");
+
+    boolean hasSlowPart() {
+        return names.contains(SLOW) || names.contains(ALL);
+    }
+
+    List<String> unknownClasses() {
+        return namedClasses().filter(name -> !classes.containsKey(name)).toList();
+    }
+
+    List<Path> sources() throws IOException {
+        Set<Path> sources = new TreeSet<>(namedClasses().map(classes::get).toList());
+        if (names.isEmpty() || names.stream().anyMatch(GROUPS::contains)) {
+            for (Path file : classes.values()) {
+                if (hasSlowPart() || !isSlowWithLibraries(file)) {
+                    sources.add(file);
+                }
+            }
+        }
+        return List.copyOf(sources);
+    }
+
+    /** The number of test methods in the classes that are not among the {@link #sources}. */
+    long uncompiledMethods() throws IOException {
+        Set<Path> uncompiled = new HashSet<>(classes.values());
+        sources().forEach(uncompiled::remove);
+        long count = 0;
+        for (Path file : uncompiled) {
+            count += TEST_METHOD.matcher(Files.readString(file)).results().count();
+        }
+        return count;
+    }
+
+    private Stream<String> namedClasses() {
+        return names.stream().filter(name -> !GROUPS.contains(name)).map(name -> name.replaceFirst("(?<=.)#.*", ""));
+    }
+
+    private static boolean isSlowWithLibraries(Path file) throws IOException {
+        return !TestProject.directive("DEPS", file).isEmpty() && SLOW_CLASS.matcher(Files.readString(file)).find();
+    }
+}
