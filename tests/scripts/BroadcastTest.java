@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.testkit.SentMessage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What broadcast.java promises beyond the challenges. */
@@ -18,6 +19,7 @@ class BroadcastTest extends BroadcastPromise {
     }
 
     /** 540 ms leave 60 ms of fly.io's limit to a busy machine. */
+    @Tag("slow")
     @Test
     void challenge3dTakesFewMessagesAndLittleTime() {
         assertValid("broadcast", 2 * SEEDS, "-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 "
@@ -34,6 +36,7 @@ class BroadcastTest extends BroadcastPromise {
         assertCostDoesNotGrow("broadcast", "-w broadcast --node-count 5 --rate 20 --latency 100");
     }
 
+    @Tag("slow")
     @Test
     void challenge3dTakesFewBytes() {
         double bytes = bytesPerOperation("broadcast",

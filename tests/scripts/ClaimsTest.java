@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
 import bench.history.format.Edn;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the opening comments of the solutions say about cost and failure, where no test of a single script has it. */
@@ -20,11 +21,13 @@ class ClaimsTest extends ScriptPromise {
                 .map(op -> op.isOk() ? Edn.write(op.value()) : op.type().label()).toList();
     }
 
+    @Tag("slow")
     @Test
     void idsTakeNoMessages() {
         assertEquals(0, bytesPerOperation("unique_ids", "-w unique-ids --node-count 3 --time-limit 2"));
     }
 
+    @Tag("slow")
     @Test
     void theDefaultBatchMeetsTheLimitsOf3e() throws IOException {
         assertFewMessages("3e", "2.2", "240");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.history.History;
 import bench.history.Op;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -76,6 +77,7 @@ class CounterScriptTest extends CounterPromise {
     }
 
     /** An add that was acknowledged before a read begins is in it, also if its node was killed in the meantime. */
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"--node-count 3 --nemesis partition", "--node-count 3 --latency 20 --nemesis kill",
         "--node-count 5 --latency 10 --nemesis kill,partition",

@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.testkit.ClusterBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +59,7 @@ class KafkaTest extends ScriptPromise {
         assertTrue(follower.takeLog().size() >= 3, "each failed attempt is logged");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"3 --nemesis partition", "5 --nemesis partition", "3 --nemesis pause",
         "5 --nemesis pause,partition", "5 --nemesis loss,duplicate,reorder"})

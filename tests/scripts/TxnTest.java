@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.testkit.Cluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +57,7 @@ class TxnTest extends ScriptPromise {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"2 --nemesis partition", "3 --nemesis partition", "5 --nemesis partition",
         "3 --nemesis pause", "5 --nemesis pause,partition", "5 --nemesis loss,duplicate,reorder"})

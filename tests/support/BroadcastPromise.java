@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import module java.base;
 import bench.history.Op;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,6 +17,7 @@ abstract class BroadcastPromise extends ScriptPromise {
     }
 
     /** A killed node loses what only it had; of all else, every node that is there in the end has the same. */
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"2, kill", "3, 'kill,loss'", "5, 'kill,partition'", "9, 'kill,partition,loss,reorder'"})
     void afterKillsAllHaveTheSameInTheEnd(int nodes, String faults) {

@@ -1,3 +1,4 @@
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -8,6 +9,7 @@ abstract class CounterPromise extends ScriptPromise {
         super(file);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"--node-count 3 --nemesis partition", "--node-count 3 --latency 100 --nemesis loss",
         "--node-count 5 --latency 100 --nemesis loss,duplicate,reorder", "--node-count 3 --nemesis pause",

@@ -12,6 +12,7 @@ import bench.check.elle.RwRegister;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Keyword;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,6 +39,7 @@ class ElleOracleTest {
         compare(new RwRegister(List.of(model)), model, false, false);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"serializable", "strict-serializable"})
     void listsThatAreReadToTheEndAreRefusedExactlyIfTheyDoNotFit(String model) {

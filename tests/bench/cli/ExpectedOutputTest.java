@@ -41,8 +41,8 @@ class ExpectedOutputTest {
     private static final String WITH_PROCESSES = " # with processes";
 
     /** The files that take long. Those that need other tools are in the slow part, too. */
-    private static final Set<String> SLOW = Set.of("build", "compare", "devbox", "directives", "jepsen", "launchers",
-            "seeds", "why");
+    private static final Set<String> SLOW = Set.of("build", "compare", "devbox", "directives", "handlers", "jepsen",
+            "launchers", "seeds", "why");
 
     /** A command's first line, its other lines, and what it is expected to print. */
     private static final Pattern COMMANDS = Pattern.compile("(?m)^\\$ (.*)((?:\n> .*)*)\n((?s:.*?))(?=^\\$ |\\z)");

@@ -72,6 +72,7 @@ class ClockBackTest {
         assertTrue(result.out().contains("1.500          clock-back n0 by 1000 ms"), result.out());
     }
 
+    @Tag("slow")
     @Test
     void theNemesisFindsIdsThatRepeatAndTheShrunkScenarioKeepsTheFault() {
         List<String> test = List.of("test", "-w", "unique-ids", "--bin", programInC(), "--node-count", "1",

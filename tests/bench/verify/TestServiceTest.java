@@ -52,6 +52,7 @@ class TestServiceTest {
         assertEquals(2, ((TestEvent.Searched) events.getLast()).result().runs());
     }
 
+    @Tag("slow")
     @Test
     void aTestWithoutAListenerPrintsNothing() throws Exception {
         TestSpec loud = throwing().withFlags(Set.of(RunFlag.LOG_STDERR, RunFlag.LOG_NET_SEND));

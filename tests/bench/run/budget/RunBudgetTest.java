@@ -38,6 +38,7 @@ class RunBudgetTest {
         assertTrue(source.code().get(source.line() - source.firstLine()).endsWith(comment), result::out);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             3b | storm    | Forward only new values  | forwards

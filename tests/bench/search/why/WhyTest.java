@@ -10,6 +10,7 @@ import bench.run.result.Reason;
 import bench.scenario.Steps;
 import bench.search.pool.SimulationPool;
 import bench.search.why.NoReturn;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -134,6 +135,7 @@ class WhyTest {
                 .collect(Collectors.joining());
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("planted")
     void thePlantedStepIsNamed(Planted planted) {
