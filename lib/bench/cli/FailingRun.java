@@ -7,7 +7,6 @@ import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.FindingPrinter;
 import bench.cli.print.ProgressPrinter;
 import bench.cli.print.WhyPrinter;
-import bench.engine.Engines;
 import bench.report.RunReport;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
@@ -16,10 +15,9 @@ import bench.scenario.Scenario;
 import bench.search.RecordedRun;
 import bench.search.shrink.ShrinkResult;
 import bench.verify.Investigation;
-import bench.verify.SearchResult;
+import bench.verify.TestPlan;
 import bench.verify.TestResult;
-import bench.verify.TestRuns;
-import bench.verify.TestService.Prepared;
+import bench.verify.TestService;
 import bench.verify.TestSpec;
 import bench.verify.WhyText;
 
@@ -31,15 +29,13 @@ public final class FailingRun {
 
     private final Context context;
     private final TestSpec spec;
-    private final TestRuns runs;
     private final Investigation investigation;
     private final CounterexamplePrinter printer;
 
-    public FailingRun(Engines engines, Prepared test) {
-        this.context = engines.context();
+    public FailingRun(TestService service, TestPlan test) {
+        this.context = service.engines().context();
         this.spec = test.spec();
-        this.runs = new TestRuns(engines, test, new ProgressPrinter(context));
-        this.investigation = new Investigation(runs);
+        this.investigation = service.investigate(test, new ProgressPrinter(context));
         this.printer = new CounterexamplePrinter(context);
     }
 
@@ -53,7 +49,7 @@ public final class FailingRun {
         }
         RunReport report = investigation.explain(smallest(run));
         Scenario scenario = showScenario(report, cause);
-        if (runs.isRace(report)) {
+        if (investigation.isRace(report)) {
             printer.race();
         }
         keep(scenario, folder.resolve(SHRUNK));
@@ -68,7 +64,7 @@ public final class FailingRun {
 
     /** Stores a run that has failed for this reason, and shows its scenario. */
     public void store(Reason reason) throws IOException, InterruptedException {
-        RunReport report = runs.explain(runs.simulate(spec.options()));
+        RunReport report = investigation.replay(spec.options());
         store(report, showScenario(report, reason), FAILING);
         new FindingPrinter(context.out()).print(report.findings());
     }
@@ -78,22 +74,22 @@ public final class FailingRun {
         RecordedRun run = investigation.record();
         Reason cause = run.result().cause();
         WhyPrinter.replayed(context.out(), spec.options(), cause);
-        TestResult result = runs.withoutRun();
+        Optional<RunReport> shown = Optional.empty();
         if (!cause.isValid() && (cause.isOnlyLimits() || spec.options().isQuietRun())) { // no schedule is to blame
             new FindingPrinter(context.out()).printAllSteps(investigation.explain(spec.options()).findings());
         } else if (!cause.isValid()) {
             boolean isScenario = spec.options().hasPlan();
             TestOptions small = isScenario ? run.scenario() : smallest(run);
-            RunReport report = runs.explain(runs.simulate(small));
+            RunReport report = investigation.replay(small);
             Scenario scenario = isScenario ? new Scenario("", small, spec.args(), "") : showScenario(report, cause);
             Investigation.DecisiveStep step = investigation.findDecisiveStep(small, run.result());
             WhyPrinter.print(context.out(), step.answer(), step.steps());
             WhyText.write(report.folder(), step.answer(), step.steps());
             store(report, scenario, SHRUNK);
             new FindingPrinter(context.out()).printAllSteps(report.findings());
-            result = runs.resultOf(report);
+            shown = Optional.of(report);
         }
-        return runs.finish(result.withEnding(cause.ending()), SearchResult.empty(spec.options().seed(), 0));
+        return investigation.result(cause.ending(), shown);
     }
 
     private TestOptions smallest(RecordedRun run) {
@@ -111,7 +107,7 @@ public final class FailingRun {
     private void store(RunReport report, Scenario scenario, String name) throws IOException {
         Path folder = report.folder();
         keep(scenario, folder.resolve(name));
-        runs.store(report);
+        investigation.store(report);
         context.out().println("Report      " + context.shown(folder.resolve("report.html")));
     }
 

@@ -32,7 +32,7 @@ public record PrintedTest(TestService service, TestSpec spec, Arguments why, Opt
                 new CounterexamplePrinter(context).expectation(verdict, result.run().orElseThrow().reason()));
         if (spec.shrinkTime().isPresent() && !result.isValid()) {
             printer.printFailure();
-            new FailingRun(service.engines(), printer.test().withOptions(result.run().orElseThrow().test()))
+            new FailingRun(service, printer.plan().withOptions(result.run().orElseThrow().test()))
                     .shrink(result.store().orElseThrow());
         } else {
             printer.printCommands(result, why);

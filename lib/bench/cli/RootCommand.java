@@ -6,7 +6,7 @@ import bench.base.os.CommandLauncher;
 import bench.cli.print.ActivityPrinter;
 import bench.engine.Engines;
 import bench.search.pool.SeedPool;
-import bench.search.seeds.Variants;
+import bench.search.seeds.Series;
 import bench.verify.TestService;
 
 /** What the command {@code maelstrom} provides to its subcommands. */
@@ -23,7 +23,7 @@ public abstract class RootCommand {
     }
 
     /** Workers for many runs of a program. Only their stderr is shown. */
-    public SeedPool seedPool(String bin, List<String> args, Variants runs) {
+    public SeedPool seedPool(String bin, List<String> args, Series runs) {
         return new SeedPool(context, launcher, output -> {
             if (output.isStderr()) {
                 context.err().writeBytes(output.bytes());

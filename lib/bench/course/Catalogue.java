@@ -9,6 +9,7 @@ import bench.base.shell.Arguments;
 import bench.base.text.Misspelling;
 import bench.check.Requirement;
 import bench.program.BuildException;
+import bench.program.Program;
 import bench.program.ShellWords;
 import bench.run.TestOption;
 import bench.run.TestOptions;
@@ -97,10 +98,15 @@ public final class Catalogue {
             return TestSpec.of(bin, test()).withLevel(level);
         }
 
-        /** The test of a file on the bench's own engines, with the arguments that it gets at this level. */
-        public TestSpec benchSpec(Context context, String file, long seed) throws IOException {
-            return spec(file).withSeed(seed).avoidingUpstream()
-                    .withArgs(argsFor(context.home(), context.resolve(file)));
+        /** The test of a program on the bench's own engines, with the arguments that it gets at this level. */
+        public TestSpec benchSpec(Context context, String bin, long seed) throws IOException {
+            return spec(bin).withSeed(seed).avoidingUpstream().withArgs(argsFor(context, bin));
+        }
+
+        /** The arguments at this level of what {@code --bin} names. In a command, the last word is the program. */
+        public List<String> argsFor(Context context, String bin) throws IOException {
+            String file = Program.isCommand(bin, context) ? bin.substring(bin.lastIndexOf(' ') + 1) : bin;
+            return argsFor(context.home(), context.resolve(file));
         }
 
         /** The arguments of a program at this level. Those in the official command are meant for our script. */

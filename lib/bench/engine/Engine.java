@@ -29,11 +29,6 @@ public interface Engine {
         return true;
     }
 
-    /** Whether its verdict comes from other checkers than the bench's, so that it can confirm a simulated search. */
-    default boolean hasOwnCheckers() {
-        return false;
-    }
-
     /** Why it runs these nodes in a weaker or slower way than the bench prefers. It must not refuse them. */
     default List<Finding> fallbacks(Request request) {
         return List.of();

@@ -10,6 +10,7 @@ import bench.report.explain.FindingText;
 import bench.report.explain.source.SourceLocator;
 import bench.run.TestOption;
 import bench.run.TestOptions;
+import bench.verify.TestPlan;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
 
@@ -72,7 +73,7 @@ public final class ClusterBuilder {
     private ClusterRun build(Context context, TestSpec spec) {
         try {
             TestService service = new TestService(context);
-            TestService.Prepared test = service.prepare(spec);
+            TestPlan test = service.prepare(spec);
             test.engine().fallbacks(test.request())
                     .forEach(fallback -> context.out().println(FindingText.of(fallback).asNote()));
             SimEngine sim = service.engines().sim();

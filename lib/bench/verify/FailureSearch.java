@@ -21,7 +21,6 @@ import bench.search.shrink.CounterexampleSearch;
 import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
-import bench.verify.TestService.SearchRole;
 import bench.verify.TestSpec.Policy;
 
 /**
@@ -32,7 +31,6 @@ final class FailureSearch {
 
     private final TestRuns runs;
     private final TestSpec spec;
-    private final SearchRole role;
     private final SimEngine engine;
     private final int cores;
     private final Optional<FailureMemory> memory;
@@ -43,83 +41,104 @@ final class FailureSearch {
     private final Request request;
     private final Supplier<SwarmSearch> swarm;
 
-    private int played;
-    private boolean hasOfficialRun;
+    private SearchResult found;
+    private Optional<RaceCheck> races = Optional.empty();
+    /** The replay of the remembered run, if it still fails. */
+    private Optional<RecordedRun> replayed = Optional.empty();
+    private boolean hasFailedEarly;
     /** Whether a replay of the remembered failure had no verdict. */
     private boolean isUndecided;
 
     FailureSearch(TestRuns runs, int cores) throws IOException {
         this.runs = runs;
         this.spec = runs.test.spec();
-        this.role = runs.test.search();
         this.engine = runs.engines.sim();
         this.cores = cores;
-        this.memory = role == SearchRole.NONE || spec.policy() == Policy.STATELESS ? Optional.empty()
+        this.memory = !runs.test.has(Step.Kind.REMEMBERED_RUN) ? Optional.empty()
                 : Optional.of(FailureMemory.of(runs.context, spec, runs.test.request(), runs::notice));
         this.remembered = memory.isPresent() ? memory.get().recall() : Optional.empty();
         Optional<TestOptions> like = remembered.flatMap(FailureMemory.Failure::run).filter(this::isLikeOfficial);
-        this.isOfficialRemembered = like.isPresent() && role == SearchRole.DECIDES && spec.policy() != Policy.REPEAT;
+        this.isOfficialRemembered = like.isPresent() && runs.test.steps().stream().map(Step::kind)
+                .dropWhile(kind -> kind != Step.Kind.REMEMBERED_RUN).anyMatch(Step.Kind.EARLY_RUNS::equals);
         this.request = isOfficialRemembered ? runs.test.request().withSeed(like.get().seed()) : runs.test.request();
         this.swarm = new Lazy<>(() -> new SwarmSearch(request.options(),
                 RunsPerWorkload.of(request.options(), engine.player(request)), CostModel.of(engine, request)));
+        this.found = SearchResult.empty(seed(), 0);
     }
 
     private boolean isLikeOfficial(TestOptions run) {
         return run.identity().equals(spec.options().identity());
     }
 
-    /** Skips the seeds whose run may lack a real partition: a test with requirements would have to repeat it. */
+    long seed() {
+        return request.options().seed();
+    }
+
     long officialSeed() {
-        TestOptions test = request.options();
-        boolean isFree = !isOfficialRemembered && !test.required().isEmpty() && test.get(TestOption.NODE_COUNT) > 1;
-        while (isFree && TestRun.beginsWithEmptyPartition(test)) {
+        return isOfficialRemembered ? seed() : withRealPartition(request.options()).seed();
+    }
+
+    /** Skips the seeds whose run may lack a real partition: a test with requirements would have to repeat it. */
+    static TestOptions withRealPartition(TestOptions official) {
+        boolean needsOne = !official.required().isEmpty() && official.get(TestOption.NODE_COUNT) > 1;
+        TestOptions test = official;
+        while (needsOne && TestRun.beginsWithEmptyPartition(test)) {
             test = test.withSeed(test.seed() + 1);
         }
-        return test.seed();
+        return test;
     }
 
-    /** Replays the remembered run, unless the seed of the search is given. Then makes the early randomized runs. */
-    SearchResult beforeOfficialRun() throws InterruptedException {
-        if (role == SearchRole.NONE || isOfficialRemembered) {
-            return nothing();
+    void replayRemembered() {
+        if (!isOfficialRemembered) {
+            replayed = remembered.flatMap(FailureMemory.Failure::run).flatMap(this::replay);
+            replayed.ifPresent(_ -> engine.fallbacks(request).forEach(runs::notice));
         }
-        SearchResult replayed = spec.policy() == Policy.REPEAT ? nothing() : withRememberedRun(nothing());
-        if (replayed.showsBug() || role == SearchRole.ADVISES || swarm.get().plan().earlyRuns() == 0) {
-            return replayed;
-        }
-        return randomizedRuns(true).showsBug() ? randomizedRuns(false) : nothing();
     }
 
-    /** Makes the other randomized runs if the official run is valid, and otherwise remembers that. */
-    SearchResult afterOfficialRun(TestResult official) throws IOException, InterruptedException {
-        hasOfficialRun = true;
-        if (role == SearchRole.NONE) {
-            return nothing();
-        } else if (!official.isValid()) {
+    void playEarlyRuns() throws InterruptedException {
+        if (!isOfficialRemembered && swarm.get().plan().earlyRuns() > 0) {
+            SearchResult early = randomizedRuns(true);
+            hasFailedEarly = early.hasWrongAnswer();
+            found = hasFailedEarly ? randomizedRuns(false) : SearchResult.empty(seed(), early.runs());
+        }
+    }
+
+    void playAll() throws InterruptedException {
+        races = runs.test.step(Step.Kind.RACE_CHECK) // its build goes on beside the runs
+                .map(_ -> new RaceCheck(runs, request, spec.policy() != Policy.QUICK));
+        found = randomizedRuns(false);
+    }
+
+    void checkRaces() throws IOException, InterruptedException {
+        found = races.orElseThrow().addTo(found, cores);
+    }
+
+    boolean hasWrongAnswer() {
+        return found.hasWrongAnswer() || replayed.filter(run -> !run.result().cause().isOnlyLimits()).isPresent();
+    }
+
+    /** What leads: a wrong answer, then the official run's failure, then an exceeded limit in another run. */
+    SearchResult conclude(TestResult official) {
+        if (!hasWrongAnswer() && !official.isValid()) {
             return afterFailure(official.run().orElseThrow());
-        }
-        Optional<RaceCheck> races = RaceCheck.begin(runs, request, spec.policy() != Policy.QUICK);
-        SearchResult found = randomizedRuns(false);
-        if (!found.showsBug() && races.isPresent()) {
-            found = races.get().addTo(found, cores);
-        }
-        if (!found.showsBug() && spec.policy() == Policy.REPEAT) {
-            found = withRememberedRun(found);
+        } else if (replayed.isPresent() && !found.hasWrongAnswer()) {
+            return found.withoutFailure().withRemembered(stillFails(), replayed);
         }
         return found.showsBug() || remembered.isEmpty() ? found
                 : found.withRemembered(settleMemory(), Optional.empty());
     }
 
     private SearchResult afterFailure(RunResult official) {
+        SearchResult rest = found.withoutFailure();
         boolean fails = official.ending().isFailure() && !official.gaveUp();
         if (needsShrinking(official)) {
-            return nothing().withFailure(RecordedRun.of(official.test(), engine.player(request)));
+            return rest.withFailure(RecordedRun.of(official.test(), engine.player(request)));
         } else if (isOfficialRemembered) {
-            return nothing().withRemembered(fails ? stillFails() : undecided(), Optional.empty());
+            return rest.withRemembered(fails ? stillFails() : undecided(), Optional.empty());
         } else if (fails) {
             memory.ifPresent(kept -> kept.keep(official.test(), official.test(), spec.args()));
         }
-        return nothing();
+        return rest;
     }
 
     /** No command could shrink a broken invariant later. And a proof of final reads alone gives no useful trace. */
@@ -140,10 +159,10 @@ final class FailureSearch {
     }
 
     /** Gives the verdict on a counterexample, and remembers it. Not so for stalls: an edit moves their lines. */
-    TestResult conclude(SearchResult found, Counterexample small, TestResult replayed) {
-        TestResult result = !replayed.isValid() ? replayed
-                : replayed.and(List.of(Finding.of(Code.VALID_REPLAY).with("cause", small.original().cause())));
-        if (!hasOfficialRun && found.remembered().isEmpty()) { // the official run includes this check
+    TestResult remember(Counterexample small, TestResult shown) {
+        TestResult result = !shown.isValid() ? shown
+                : shown.and(List.of(Finding.of(Code.VALID_REPLAY).with("cause", small.original().cause())));
+        if (hasFailedEarly) { // the official run includes this check
             result = runs.confirmed(result);
         }
         if (small.test().stallAt().isEmpty() && !result.run().orElseThrow().gaveUp()) {
@@ -152,17 +171,13 @@ final class FailureSearch {
         return result;
     }
 
-    private SearchResult nothing() {
-        return SearchResult.empty(request.options().seed(), played);
-    }
-
     /** Each call has a pool of its own, whose threads give their cores back when it ends. */
     private SearchResult randomizedRuns(boolean onlyEarly) throws InterruptedException {
         engine.fallbacks(request).forEach(runs::notice);
         SwarmSearch search = swarm.get();
         int count = spec.randomizedRuns().orElse(search.plan().size());
-        SearchProgress progress = (done, failures) -> runs.listener.on(new TestEvent.Searching(done, count, failures));
-        progress.update(played, 0);
+        SearchProgress progress = (done, _) -> runs.listener.on(new TestEvent.Searching(done));
+        progress.update(found.runs(), 0);
         SwarmResult result;
         try (SimulationPool pool = new SimulationPool(cores, () -> engine.player(request))) {
             result = onlyEarly ? search.playEarlyRuns(count, pool, progress)
@@ -170,18 +185,8 @@ final class FailureSearch {
                     : search.playPlan(pool, progress);
         }
         runs.listener.on(new TestEvent.Idle());
-        played = result.played();
-        return new SearchResult(request.options().seed(), played, Optional.of(result), Optional.empty(),
+        return new SearchResult(seed(), result.played(), Optional.of(result), Optional.empty(),
                 result.evidence().stream().toList(), Optional.empty(), result.failure().map(SwarmResult.Failure::run));
-    }
-
-    private SearchResult withRememberedRun(SearchResult soFar) {
-        Optional<RecordedRun> failure = remembered.flatMap(FailureMemory.Failure::run).flatMap(this::replay);
-        if (failure.isEmpty()) {
-            return soFar;
-        }
-        engine.fallbacks(request).forEach(runs::notice);
-        return soFar.withRemembered(stillFails(), failure);
     }
 
     /** Empty unless it fails. Once its bug is fixed, a short run may give the checkers too little to judge. */

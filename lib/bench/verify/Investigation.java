@@ -2,6 +2,7 @@ package bench.verify;
 
 import module java.base;
 import bench.base.io.TemporaryFolder;
+import bench.check.Status;
 import bench.engine.Engine;
 import bench.engine.sim.Player;
 import bench.report.RunReport;
@@ -11,18 +12,26 @@ import bench.scenario.Scenario;
 import bench.scenario.Steps;
 import bench.search.Deadline;
 import bench.search.RecordedRun;
+import bench.search.exhaustive.Exhaustive;
+import bench.search.exhaustive.ExhaustiveResult;
 import bench.search.pool.SimulationPool;
 import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.ShrinkResult;
 import bench.search.why.NoReturn;
 
 /** The steps with which a command looks into one failing run on the simulator. */
-public record Investigation(TestRuns runs) {
+public final class Investigation {
 
     private static final Duration DEFAULT_SHRINK_TIME = Duration.ofSeconds(30);
 
     /** The step of a run after which it is bound to fail. */
     public record DecisiveStep(NoReturn.Answer answer, Steps steps) { }
+
+    private final TestRuns runs;
+
+    Investigation(TestRuns runs) {
+        this.runs = runs;
+    }
 
     private Player player() {
         return runs.engines.sim().player(runs.test.request());
@@ -47,6 +56,33 @@ public record Investigation(TestRuns runs) {
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
             return runs.explain(runs.engines.sim().run(runs.test.request().withOptions(test), scratch.path(),
                     Engine.Observer.NONE));
+        }
+    }
+
+    /** Makes and explains a run, in a folder of the store. */
+    public RunReport replay(TestOptions test) throws IOException, InterruptedException {
+        return runs.explain(runs.simulate(test));
+    }
+
+    public RunReport store(RunReport replayed) throws IOException {
+        return runs.store(replayed);
+    }
+
+    public boolean isRace(RunReport report) {
+        return runs.isRace(report);
+    }
+
+    public TestResult result(Status ending, Optional<RunReport> shown) {
+        return runs.finish(shown.map(runs::resultOf).orElseGet(runs::withoutRun).withEnding(ending),
+                SearchResult.empty(runs.test.spec().options().seed(), 0));
+    }
+
+    /** Tries the runs of the scenario in which at most this many messages are lost or late. */
+    public ExhaustiveResult exhaust(int messages, Duration time, Consumer<ExhaustiveResult.Level> progress)
+            throws InterruptedException {
+        try (SimulationPool pool = new SimulationPool(runs.context.processors(), this::player)) {
+            return new Exhaustive(pool, runs.test.spec().options(), Deadline.in(time)::isOver, progress)
+                    .explore(messages);
         }
     }
 

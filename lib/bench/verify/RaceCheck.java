@@ -36,25 +36,16 @@ final class RaceCheck {
     private final PatchedGo program;
     private final BackgroundTask<RaceBuild.Binary> build;
 
-    private RaceCheck(TestRuns runs, Request request, PatchedGo program, boolean waitsForLibrary) {
+    /** @param waitsForLibrary whether to wait if Go's library has not been compiled for the race detector yet */
+    RaceCheck(TestRuns runs, Request request, boolean waitsForLibrary) {
         this.runs = runs;
         this.builder = runs.engines.builder();
         this.context = builder.context();
         this.engine = runs.engines.sim();
         this.request = request;
-        this.program = program;
+        this.program = (PatchedGo) engine.runtime(request);
         this.build = BackgroundTask.start(
                 () -> new RaceBuild(context, builder.cache()).build(program.source(), waitsForLibrary));
-    }
-
-    /**
-     * Starts the build. Empty unless the node runs with the patched Go runtime.
-     *
-     * @param waitsForLibrary whether to wait if Go's library has not been compiled for the race detector yet
-     */
-    static Optional<RaceCheck> begin(TestRuns runs, Request request, boolean waitsForLibrary) {
-        return runs.engines.sim().runtime(request) instanceof PatchedGo program
-                ? Optional.of(new RaceCheck(runs, request, program, waitsForLibrary)) : Optional.empty();
     }
 
     /** Makes the runs. A data race is a warning, unless it is on a map, or stalls at its lines cause a violation. */

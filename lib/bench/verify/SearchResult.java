@@ -34,12 +34,28 @@ public record SearchResult(long seed, int runs, Optional<SwarmResult> swarm, Opt
     }
 
     SearchResult withRaces(RaceResult found, List<Finding> more, Optional<RecordedRun> failingRun) {
-        return new SearchResult(seed, runs, swarm, Optional.of(found),
-                Stream.concat(evidence.stream(), more.stream()).toList(), remembered, failingRun);
+        SearchResult rest = more.stream().anyMatch(SearchResult::isError) ? withoutFailure() : this;
+        return new SearchResult(seed, runs, swarm, Optional.of(found), Stream.concat(rest.evidence.stream(),
+                more.stream()).toList(), remembered, failingRun.or(rest::failure));
+    }
+
+    /** Leaves out a failure that another one outranks. */
+    SearchResult withoutFailure() {
+        return new SearchResult(seed, runs, swarm, races, evidence.stream().filter(each -> !isError(each)).toList(),
+                remembered, Optional.empty());
+    }
+
+    private static boolean isError(Finding finding) {
+        return finding.severity() == Severity.ERROR;
+    }
+
+    /** Whether it shows a bug beyond an exceeded limit. */
+    boolean hasWrongAnswer() {
+        return showsBug() && failure.filter(run -> run.result().cause().isOnlyLimits()).isEmpty();
     }
 
     public Optional<Finding> error() {
-        return evidence.stream().filter(finding -> finding.severity() == Severity.ERROR).findFirst();
+        return evidence.stream().filter(SearchResult::isError).findFirst();
     }
 
     public boolean showsBug() {

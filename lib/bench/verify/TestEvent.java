@@ -9,7 +9,7 @@ import bench.report.explain.Explanations;
 /** How far a test has come, as a {@link TestListener} gets it. */
 public sealed interface TestEvent {
 
-    record Built(TestService.Prepared test) implements TestEvent { }
+    record Built(TestPlan plan) implements TestEvent { }
 
     /** An official run begins, or a quiet run that is shown. */
     record RunBegan(Engine engine, Engine.Request request) implements TestEvent { }
@@ -56,7 +56,7 @@ public sealed interface TestEvent {
 
     record Running(String phase, long seconds) implements Progress { }
 
-    record Searching(long runs, int maxRuns, int failures) implements Progress { }
+    record Searching(long runs) implements Progress { }
 
     record Shrinking(long operations, int runs) implements Progress { }
 

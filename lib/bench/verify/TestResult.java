@@ -163,6 +163,17 @@ public record TestResult(String test, String program, String engine, Status endi
         return ending == Status.VALID;
     }
 
+    /** Whether its run has no wrong answer, but too many messages or too much latency. */
+    boolean exceedsOnlyLimits() {
+        return run.filter(each -> each.cause().isOnlyLimits()).isPresent();
+    }
+
+    /** Whether a node has exited before it got any operation. */
+    public boolean hasFailedToStart() {
+        return run.filter(each -> each.operations() == 0).flatMap(RunResult::failure).flatMap(NodeFailure::exit)
+                .isPresent();
+    }
+
     public boolean ranOn(EngineKind kind) {
         return engine.equals(kind.toString());
     }

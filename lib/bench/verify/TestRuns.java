@@ -19,24 +19,23 @@ import bench.report.explain.source.SourceLocator;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.why.RaceDiagnosis;
-import bench.verify.TestService.Prepared;
-import bench.verify.TestService.SearchRole;
 
 /** Makes, explains and stores the runs of a test that a user gets to see. */
-public final class TestRuns {
+final class TestRuns {
 
     /** On two nodes, half of all partitions separate nothing. This many such runs in a row are one in a million. */
     private static final int MAX_INCONCLUSIVE_RUNS = 20;
 
     final Engines engines;
     final Context context;
-    final Prepared test;
+    final TestPlan test;
     final TestListener listener;
 
     private final long beginNanos = System.nanoTime();
     private final Set<Finding> fallbacks = new LinkedHashSet<>();
+    private final Queue<Finding> untilStarted = new ConcurrentLinkedQueue<>();
 
-    public TestRuns(Engines engines, Prepared test, TestListener listener) {
+    TestRuns(Engines engines, TestPlan test, TestListener listener) {
         this.engines = engines;
         this.context = engines.context();
         this.test = test;
@@ -50,14 +49,28 @@ public final class TestRuns {
         }
     }
 
+    /** A program that cannot start on any engine is not told that it lacks virtual time. */
+    void noticeOnceStarted(Finding fallback) {
+        if (fallback.is(Code.REAL_TIME) || fallback.is(Code.UPSTREAM_ALONE)) {
+            untilStarted.add(fallback);
+        } else {
+            notice(fallback);
+        }
+    }
+
+    private void nodesHaveStarted() {
+        while (untilStarted.poll() instanceof Finding fallback) {
+            notice(fallback);
+        }
+    }
+
     /** Makes the official run as often as the test asks, until one is not valid. */
-    TestResult official(Engine engine, long seed) throws IOException, InterruptedException {
-        boolean precedesUpstream = engine.isRepeatable() && test.engine().hasOwnCheckers();
-        int count = precedesUpstream ? 1 : test.spec().testCount();
+    TestResult official(Step step, long seed) throws IOException, InterruptedException {
+        int count = test.isConfirmedUpstream() && step.engine().isRepeatable() ? 1 : test.spec().testCount();
         for (int ran = 1; true; ran++) {
             // With a search, the last run has its seed.
             int offset = test.spec().policy().searches() ? count - ran : ran - 1;
-            TestResult result = conclusive(engine, seed + offset);
+            TestResult result = conclusive(step, seed + offset);
             if (ran == count || !result.isValid()) {
                 return result;
             }
@@ -69,11 +82,11 @@ public final class TestRuns {
      * Tries further seeds until a run has tested what its level is about, or has failed. A test without requirements
      * gets one run, as on upstream Maelstrom, and so does one whose simulated run was conclusive.
      */
-    private TestResult conclusive(Engine engine, long seed) throws IOException, InterruptedException {
+    private TestResult conclusive(Step step, long seed) throws IOException, InterruptedException {
         boolean getsOneRun = test.spec().options().required().isEmpty()
-                || engine.hasOwnCheckers() && test.search() == SearchRole.DECIDES;
+                || step.isUpstream() && test.isConfirmedUpstream();
         for (int runs = 1; true; runs++) {
-            TestResult result = single(engine, test.request().withSeed(seed + runs - 1));
+            TestResult result = single(step.engine(), test.request().withSeed(seed + runs - 1));
             if (getsOneRun || result.ending().isFailure() || result.findings().with(Finding.Kind.UNTESTED).isEmpty()) {
                 return result;
             } else if (runs == MAX_INCONCLUSIVE_RUNS) {
@@ -88,7 +101,7 @@ public final class TestRuns {
     /** Says where the engine falls short, and waits for a quiet machine if it must use real time. */
     private void announce(Engine engine, Request request) {
         List<Finding> weaker = engine.fallbacks(request);
-        weaker.forEach(this::notice);
+        weaker.forEach(this::noticeOnceStarted);
         if (weaker.stream().anyMatch(each -> each.is(Code.REAL_TIME))) {
             engines.beforeRealTime().run();
         }
@@ -101,7 +114,11 @@ public final class TestRuns {
         }
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers");
                 var _ = context.activities().begin("making the quiet run")) {
-            return explainWithoutReplay(engine.run(request, scratch.path(), Engine.Observer.NONE));
+            RunResult run = engine.run(request, scratch.path(), Engine.Observer.NONE);
+            if (run.operations() > 0) {
+                nodesHaveStarted();
+            }
+            return explainWithoutReplay(run);
         }
     }
 
@@ -113,7 +130,7 @@ public final class TestRuns {
         }
         try (ProcessParityCheck parity = beginParityCheck(request)) {
             RunResult run = run(engine, request, request.options().isQuietRun() ? Journal.NOBODY : parity.journal());
-            if (test.search() == SearchRole.NONE || run.failure().isPresent()) {
+            if (!test.has(Step.Kind.SEARCH) || run.failure().isPresent()) {
                 return show(engine, parity.confirm(run)).and(parity.gaps());
             }
             return confirmed(show(engine, run), parity); // this verdict is not final, so it need not wait
@@ -126,6 +143,9 @@ public final class TestRuns {
             @Override
             public void record(long nanos, Event event) {
                 also.record(nanos, event);
+                if (event instanceof Event.Operation) {
+                    nodesHaveStarted();
+                }
                 if (isLogged) {
                     listener.on(new TestEvent.Recorded(nanos, event));
                 }
@@ -142,6 +162,9 @@ public final class TestRuns {
             }
         });
         listener.on(new TestEvent.Idle());
+        if (run.ending().isJudged()) { // upstream Maelstrom tells no events
+            nodesHaveStarted();
+        }
         return run;
     }
 
@@ -153,12 +176,12 @@ public final class TestRuns {
     }
 
     /** Runs and checks a variant of the test on the simulator. */
-    public RunResult simulate(TestOptions options) throws IOException, InterruptedException {
+    RunResult simulate(TestOptions options) throws IOException, InterruptedException {
         return run(engines.sim(), test.request().withOptions(options), Journal.NOBODY);
     }
 
     /** Explains a simulated run, and replays it for the source lines. */
-    public RunReport explain(RunResult run) throws IOException {
+    RunReport explain(RunResult run) throws IOException {
         RunReport report = explainWithoutReplay(run);
         return report.with(new SourceLocator(engines.sim(), test.request().withOptions(run.test()))
                 .locate(report.findings(), run));
@@ -168,7 +191,7 @@ public final class TestRuns {
         return RunReport.of(run, test.request().program(), context);
     }
 
-    public RunReport store(RunReport report) throws IOException {
+    RunReport store(RunReport report) throws IOException {
         RunReport stored = report.storeResults();
         storePage(stored);
         return stored;
@@ -184,7 +207,7 @@ public final class TestRuns {
      * Whether a simulated failure needs goroutines that stall. A stale read of a store does not count: without stalls,
      * requests reach the store in another order, and it may answer with the newest value by chance.
      */
-    public boolean isRace(RunReport report) {
+    boolean isRace(RunReport report) {
         RunResult run = report.run();
         return run.test().stallAt().isEmpty() && !run.isRunaway()
                 && report.findings().errors().stream().noneMatch(error -> error.finding().has(RunExplainer.STALE_READ))
@@ -219,20 +242,19 @@ public final class TestRuns {
     }
 
     /** The result of a test that a simulated run decides. */
-    public TestResult resultOf(RunReport report) {
+    TestResult resultOf(RunReport report) {
         return TestResult.of(test.spec(), engines.sim(), report);
     }
 
     /** The result of a test as long as no run has been stored. */
-    public TestResult withoutRun() {
+    TestResult withoutRun() {
         return new TestResult(test.spec().name(), test.spec().bin(), engines.sim().name(), Status.VALID,
                 Explanations.NONE, Duration.ZERO);
     }
 
     /** Adds what belongs to the test as a whole. */
-    public TestResult finish(TestResult result, SearchResult search) {
+    TestResult finish(TestResult result, SearchResult search) {
         return result.and(List.copyOf(fallbacks)).finished(Duration.ofNanos(System.nanoTime() - beginNanos),
-                test.search() == SearchRole.NONE ? Optional.empty()
-                        : Optional.of(new TestResult.Search(search.seed(), search.runs())));
+                test.step(Step.Kind.SEARCH).map(_ -> new TestResult.Search(search.seed(), search.runs())));
     }
 }

@@ -21,6 +21,8 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
     public enum Policy {
         /** None. */
         ONCE,
+        /** None. A seed names the run, so once it has begun on the simulator it does not restart in real time. */
+        SEEDED,
         /** None, and a program that does not use the helper runs live, without timeouts and faults, for a debugger. */
         DEBUG,
         /** A remembered failure, and then a search, which does not wait for Go's first race build. */
@@ -33,7 +35,7 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
         STATELESS;
 
         public boolean searches() {
-            return this != ONCE && this != DEBUG;
+            return this != ONCE && this != SEEDED && this != DEBUG;
         }
     }
 

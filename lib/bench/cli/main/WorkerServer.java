@@ -10,16 +10,13 @@ import bench.base.term.Tty;
 import bench.check.Status;
 import bench.cli.print.ActivityPrinter;
 import bench.cli.watch.WatchJob;
-import bench.engine.Engine.Request;
 import bench.engine.EngineKind;
-import bench.engine.Engines;
-import bench.engine.sim.NodeRuntime;
+import bench.engine.SimEngine;
 import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.node.jvm.AbandonedThreads;
 import bench.program.BuildMemo;
 import bench.run.TestOptions;
-import bench.run.result.RunResult;
 import bench.search.pool.SeedPool;
 import bench.search.pool.SeedPool.SeedJob;
 import bench.search.pool.WorkerMessage;
@@ -32,11 +29,10 @@ import bench.search.pool.WorkerMessage.Spoiled;
 import bench.search.seeds.Tally;
 import bench.verify.BatchTest;
 import bench.verify.Breakdown;
+import bench.verify.Investigation;
 import bench.verify.TestListener;
-import bench.verify.TestRuns;
+import bench.verify.TestPlan;
 import bench.verify.TestService;
-import bench.verify.TestService.Prepared;
-import bench.verify.TestService.SearchRole;
 import bench.verify.TestSpec;
 
 /** The process behind a {@link Worker}: runs the jobs on stdin until it ends. A failure of the bench ends it, too. */
@@ -50,7 +46,7 @@ public final class WorkerServer {
     /** Null until the first seed. All seeds use that build, even if the source is edited meanwhile. */
     private LoadedProgram program;
 
-    private record LoadedProgram(Engines engines, Prepared test, Player player) {
+    private record LoadedProgram(Investigation investigation, Player player) {
     }
 
     public WorkerServer(Context process) {
@@ -118,24 +114,21 @@ public final class WorkerServer {
             program = load(job, test);
         }
         if (job.isToBeStored()) {
-            TestRuns runs = new TestRuns(program.engines, program.test.withOptions(test), TestListener.NONE);
-            return runs.store(runs.explain(runs.simulate(test))).folder().toString();
+            return program.investigation.store(program.investigation.replay(test)).folder().toString();
         }
-        RunResult run = program.player.play(test, Journal.NOBODY);
-        return Tally.of(job.run(), job.isVariant() ? run.asVariant() : run).toLine();
+        return Tally.of(job.run(), program.player.play(test, Journal.NOBODY), job.origin()).toLine();
     }
 
     private LoadedProgram load(SeedJob job, TestOptions test) throws IOException, InterruptedException {
-        Engines engines = new TestService(jobContext(Optional.empty())).engines();
-        Request request = Request.of(job.bin(), engines.builder(), job.args(), test);
-        Player player = engines.sim().player(request);
+        TestService service = new TestService(jobContext(Optional.empty()));
+        TestPlan plan = service.prepare(TestSpec.of(job.bin(), test).withArgs(job.args()).withEngine(EngineKind.SIM));
+        SimEngine sim = service.engines().sim();
+        Player player = sim.player(plan.request());
         String number = process.environment().get(SeedPool.WORKER_NUMBER);
-        if (number != null && !(engines.sim().runtime(request) instanceof NodeRuntime.SharedJvm)) {
+        if (number != null && !sim.sharesJvm(plan.request())) {
             CpuAffinity.stay(Integer.parseInt(number));
         }
-        TestSpec spec = TestSpec.of(job.bin(), test).withArgs(job.args()).withEngine(EngineKind.SIM);
-        return new LoadedProgram(engines, new Prepared(spec, request, engines.sim(), SearchRole.NONE, List.of()),
-                player);
+        return new LoadedProgram(service.investigate(plan, TestListener.NONE), player);
     }
 
     /** A context whose output becomes messages. */

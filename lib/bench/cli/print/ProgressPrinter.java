@@ -3,7 +3,6 @@ package bench.cli.print;
 import module java.base;
 import bench.base.Context;
 import bench.base.term.StatusLine;
-import bench.base.term.StatusLine.ProgressBar;
 import bench.base.term.TerminalStream;
 import bench.base.term.WaitNotice;
 import bench.base.text.Nouns;
@@ -20,10 +19,8 @@ public final class ProgressPrinter implements TestListener {
     private final TerminalStream out;
     private final StatusLine line;
     private OptionalLong nextLineNanos = OptionalLong.empty();
-    private Optional<Search> search = Optional.empty();
-
-    /** The notice stands in for the bar while no run ends, and in a pipe. */
-    private record Search(ProgressBar bar, WaitNotice notice) { }
+    /** Stands in for the status line while no run of a search ends, and in a pipe. */
+    private Optional<WaitNotice> search = Optional.empty();
 
     public ProgressPrinter(Context context) {
         this.context = context;
@@ -35,16 +32,19 @@ public final class ProgressPrinter implements TestListener {
     public void on(TestEvent event) {
         switch (event) {
             case TestEvent.Running running -> running(running);
-            case TestEvent.Searching(long runs, int maxRuns, int failures) -> search.ifPresentOrElse(begun -> {
-                begun.notice.postpone("searching with %d of %d randomized runs done".formatted(runs, maxRuns));
-                begun.bar.update(runs, failures);
-            }, () -> search = Optional.of(new Search(new ProgressBar(out, maxRuns, "runs"),
-                    WaitNotice.of(context.err(), "searching with randomized runs"))));
+            case TestEvent.Searching(long runs) -> searching(Nouns.count(runs, "randomized run"));
             case TestEvent.Shrinking(long operations, int runs) -> line.show(() ->
                     "Shrinking: %s, %s".formatted(Nouns.count(operations, "operation"), Nouns.count(runs, "run")));
             case TestEvent.Idle _ -> clear();
             default -> { }
         }
+    }
+
+    /** There is no total, because a node that sends much gets fewer runs than were planned. */
+    private void searching(String runs) {
+        search = search.or(() -> Optional.of(WaitNotice.of(context.err(), "searching with randomized runs")));
+        search.get().postpone("searching with " + runs + " done");
+        line.show(() -> "Searching: " + runs + " done");
     }
 
     private void running(TestEvent.Running running) {
@@ -63,7 +63,7 @@ public final class ProgressPrinter implements TestListener {
     }
 
     void clear() {
-        search.ifPresent(begun -> begun.notice.close());
+        search.ifPresent(WaitNotice::close);
         search = Optional.empty();
         nextLineNanos = OptionalLong.empty();
         line.clear();

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
+import bench.check.Status;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.program.ShellWords;
@@ -20,14 +21,22 @@ import bench.verify.TestSpec;
 /** Prints what the search of a test has found. */
 record SearchPrinter(Context context, TestSpec spec) {
 
-    void print(SearchResult result, boolean afterOfficialRun) {
+    /** @param official how the official run has ended, if it came first. A search follows only if it is about limits */
+    void print(SearchResult result, Optional<Status> official) {
         TerminalStream out = context.out();
+        boolean isOverLimits = official.filter(ending -> ending != Status.VALID).isPresent();
         if (result.swarm().isPresent()) {
-            out.println("Search      %s; --search-seed %d repeats it".formatted(
+            out.println("Search      %s%s; --search-seed %d repeats it".formatted(
+                    isOverLimits && !result.showsBug() ? "no wrong answer in " : "",
                     Nouns.count(result.runs(), "randomized run"), result.seed()));
-            result.error().ifPresentOrElse(error -> out.println(out.bad((afterOfficialRun
-                    ? "✗ Passed the official run, but not the search: " : "✗ Before the official run: ")
-                    + FindingText.of(error).label())), () -> passed(result.swarm().get(), afterOfficialRun));
+            if (result.error().isPresent()) {
+                out.println(out.bad((official.isEmpty() ? "✗ Before the official run: "
+                        : isOverLimits ? "✗ Fix this before the limits: "
+                        : "✗ Passed the official run, but not the search: ")
+                        + FindingText.of(result.error().get()).label()));
+            } else if (!isOverLimits && !result.swarm().get().showsBug()) {
+                passed(result.swarm().get(), official.isPresent());
+            }
         }
         RacePrinter races = new RacePrinter(context);
         boolean areHarmful = result.error().filter(error -> error.is(Code.HARMFUL_RACE)).isPresent();

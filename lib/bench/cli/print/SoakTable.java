@@ -2,6 +2,7 @@ package bench.cli.print;
 
 import module java.base;
 import bench.base.text.Nouns;
+import bench.course.LevelSoak;
 import bench.report.explain.FindingText;
 import bench.run.result.Reason;
 import bench.search.seeds.Tally;
@@ -30,8 +31,10 @@ public final class SoakTable {
 
     public SoakTable(Function<List<String>, Optional<Soak.Task>> tasks, List<Tally> totals) {
         this.tasks = tasks;
-        totals.forEach(total -> this.totals.put(tasks.apply(total.command()).map(Soak.Task::title)
-                .orElse(String.join(" ", total.command())), total));
+        for (Tally total : totals) {
+            this.totals.put(LevelSoak.parse(total.command()).map(LevelSoak::title)
+                    .filter(title -> !this.totals.containsKey(title)).orElse(String.join(" ", total.command())), total);
+        }
     }
 
     public void print(PrintStream out) {

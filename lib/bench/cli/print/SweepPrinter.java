@@ -65,10 +65,11 @@ public record SweepPrinter(Context context, boolean isShard) {
         tally.stricterChecks().forEach(note ->
                     out.println("Note        " + String.join(" ", FindingText.of(note).text())));
         boolean isScenario = tally.command().stream().anyMatch(word -> word.startsWith("--scenario"));
-        tally.failures().stream().map(Tally.Failure::seed).findFirst().ifPresent(seed -> out.println("Repeat      "
-                + ShellWords.join(new Arguments(tally.command()).startingWith("maelstrom").with(isScenario
-                        ? List.of("--seeds", seed + ".." + seed)
-                        : List.of("--engine", "sim", "--seed", Long.toString(seed))).all())));
+        tally.failures().stream().findFirst().ifPresent(first -> out.println("Repeat      " + (first.test() != null
+                ? first.test()
+                : ShellWords.join(new Arguments(tally.command()).startingWith("maelstrom").with(isScenario
+                        ? List.of("--seeds", first.seed() + ".." + first.seed())
+                        : List.of("--engine", "sim", "--seed", Long.toString(first.seed()))).all()))));
     }
 
     /** What the node that broke a stored run has logged at its end. */

@@ -25,12 +25,12 @@ import bench.run.TestOption;
 import bench.run.result.Judge;
 import bench.run.result.RunResult;
 import bench.verify.SearchResult;
+import bench.verify.Step;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
+import bench.verify.TestPlan;
 import bench.verify.TestResult;
 import bench.verify.TestService;
-import bench.verify.TestService.Prepared;
-import bench.verify.TestService.SearchRole;
 import bench.verify.TestSpec;
 
 /** Prints the events and the result of one test. */
@@ -41,10 +41,11 @@ public final class TestPrinter implements TestListener {
     private final String preface;
     private final ProgressPrinter progress;
 
-    private Prepared test;
+    private TestPlan test;
     private Journal journal = Journal.NOBODY;
     private int repetitions;
-    private boolean hasOfficialRun;
+    /** How the last official run has ended; empty before the first. */
+    private Optional<Status> official = Optional.empty();
     /** Present if no official run has begun since the search. */
     private Optional<SearchResult> search = Optional.empty();
     private boolean isInterrupted;
@@ -81,7 +82,7 @@ public final class TestPrinter implements TestListener {
     }
 
     /** The test that was printed, with its node as it was built then. */
-    public Prepared test() {
+    public TestPlan plan() {
         return test;
     }
 
@@ -112,7 +113,9 @@ public final class TestPrinter implements TestListener {
         if (result.ending() == Status.INVALID && !result.findings().trace().steps().isEmpty()) {
             commands.add("maelstrom " + (result.ranOn(EngineKind.SIM) ? "why" : "report") + " shows all steps");
         }
-        spec.level().ifPresent(level -> commands.add("maelstrom hint " + level + " gives a hint"));
+        if (!result.hasFailedToStart()) {
+            spec.level().ifPresent(level -> commands.add("maelstrom hint " + level + " gives a hint"));
+        }
         if (!result.isValid() && !commands.isEmpty()) {
             out.println("\nNext: " + String.join(", and ", commands) + ".");
         }
@@ -141,20 +144,21 @@ public final class TestPrinter implements TestListener {
         switch (event) {
             case TestEvent.Recorded(long nanos, Event recorded) -> journal.record(nanos, recorded);
             case TestEvent.Progress _ -> progress.on(event);
-            case TestEvent.Built built -> built(built.test());
+            case TestEvent.Built built -> built(built.plan());
             case TestEvent.RunBegan(Engine engine, Request request) -> runBegan(engine, request);
             case TestEvent.UpstreamOutput(byte[] bytes, boolean isError) ->
                     (isError ? context.err() : out).writeBytes(bytes);
             case TestEvent.RunEnded(RunReport report) -> {
                 new Summary(context).print(report);
                 pending = report.findings();
+                official = Optional.of(report.run().ending());
             }
             case TestEvent.ModelMatched(long requests) ->
                     out.println("Quiet run: the replies to " + Nouns.count(requests, "request") + " match the model");
             case TestEvent.Warned(Explanations warnings) -> new FindingPrinter(out).print(warnings);
             case TestEvent.Searched(SearchResult result) -> {
                 search = Optional.of(result);
-                new SearchPrinter(context, test.spec()).print(result, hasOfficialRun);
+                new SearchPrinter(context, test.spec()).print(result, official);
             }
             case TestEvent.Shrunk shrunk -> {
                 new SearchPrinter(context, test.spec()).print(shrunk);
@@ -165,9 +169,9 @@ public final class TestPrinter implements TestListener {
         }
     }
 
-    private void built(Prepared built) {
+    private void built(TestPlan built) {
         test = built;
-        hasOfficialRun = false;
+        official = Optional.empty();
         Request request = built.request();
         if (request.isLogged()) {
             journal = new JournalPrinter(out, request.has(RunFlag.LOG_STDERR), request.has(RunFlag.LOG_NET_SEND),
@@ -178,14 +182,13 @@ public final class TestPrinter implements TestListener {
 
     private void runBegan(Engine engine, Request request) {
         printFailure();
-        if (search.isPresent() && test.search() == SearchRole.DECIDES) {
+        if (search.isPresent() && test.step(Step.Kind.SEARCH).filter(Step::decides).isPresent()) {
             out.println();
         } else if (search.filter(SearchResult::showsBug).isPresent()) {
             out.println(out.doubtful(
                     "\n! Warning: the node fails in simulated runs. Upstream Maelstrom may still accept it.\n"));
         }
         search = Optional.empty();
-        hasOfficialRun = true;
         if (request.options().isQuietRun()) {
             out.println("Quiet run: no faults, and one request at a time");
         }
@@ -207,7 +210,7 @@ public final class TestPrinter implements TestListener {
         switch (restart) {
             case REPETITION -> {
                 repetitions++;
-                closingLine(Status.VALID, test.engine().hasOwnCheckers());
+                closingLine(Status.VALID, test.engine() instanceof JepsenEngine);
             }
             case INCONCLUSIVE -> out.println("\nThat run does not count, so here is another one.");
             case WITHOUT_FAULTS -> out.println("\nThe same run without faults shows the cause.");

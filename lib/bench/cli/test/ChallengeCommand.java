@@ -11,7 +11,6 @@ import bench.cli.options.Completions;
 import bench.cli.options.Validation;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
-import bench.program.Program;
 import bench.program.ShellWords;
 import bench.run.TestOption;
 import bench.run.TestOptions;
@@ -71,9 +70,8 @@ public final class ChallengeCommand extends Subcommand {
         String bin = Optional.ofNullable(flags.bin != null ? flags.bin : file).orElseThrow(() -> new UsageException(
                 "The script comes right after the level: maelstrom challenge %s my_script.java %s"
                         .formatted(challenge.level(), own.all().getFirst())));
-        Path script = context().resolve(Program.isCommand(bin, context()) ? bin.substring(bin.lastIndexOf(' ') + 1)
-                : bin);
-        Arguments official = challenge.optionsFor(context().home(), script).with(challenge.requireOption());
+        Arguments official = new Arguments(challenge.options()).withArgs(challenge.argsFor(context(), bin))
+                .with(challenge.requireOption());
         List<String> args = Stream.concat(flags.args.stream().skip(operands),
                 own.all().contains("--") ? Stream.empty() : official.args().stream()).toList();
         return new TestInput(flags, bin, own.after(official.all()).startingWith("--bin", bin), defaults, args);

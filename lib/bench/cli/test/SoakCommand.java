@@ -7,7 +7,6 @@ import static bench.base.UsageException.requireRange;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.UsageException;
 import bench.base.os.ShutdownHook;
 import bench.base.shell.Arguments;
 import bench.base.term.StatusLine.ProgressBar;
@@ -18,28 +17,28 @@ import bench.cli.options.Validation;
 import bench.cli.print.FindingPrinter;
 import bench.cli.print.SoakTable;
 import bench.course.Catalogue;
-import bench.engine.Engine.Request;
+import bench.course.LevelSoak;
 import bench.finding.Finding;
 import bench.net.nemesis.Faults;
-import bench.program.ShellWords;
-import bench.run.TestOptions;
 import bench.run.result.Reason;
-import bench.scenario.CommandReader;
 import bench.search.pool.SeedPool;
 import bench.search.seeds.Seeds;
+import bench.search.seeds.Series;
 import bench.search.seeds.Tally;
-import bench.search.seeds.Variants;
 import bench.search.soak.Ledger;
 import bench.search.soak.LedgerFile;
 import bench.search.soak.Soak;
+import bench.verify.TestPlan;
+import bench.verify.TestService;
+import bench.verify.TestSpec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code maelstrom soak}: runs challenges very often, under all conditions that they ask for, or more. */
 @Command(name = "soak", sortOptions = false,
-        description = "Simulates levels on many seeds, both as specified and with varied load. Faults and latencies "
-                + "stay those of the level, so a correct node has no violation.",
+        description = "Tests a level, and continues its search for as many runs as you ask. A correct node has no "
+                + "violation.",
         footer = {"",
             "--nemesis kill also kills nodes, which fly.io's levels never do: a node that keeps everything in",
             "memory then loses its data, even if it is correct for its level.",
@@ -60,7 +59,6 @@ import picocli.CommandLine.Parameters;
             "Start a new file after you change a script."})
 public final class SoakCommand extends Subcommand {
 
-    private static final String NEMESIS = "--nemesis";
     private static final String ALL = "all";
 
     @Parameters(paramLabel = "LEVEL", completionCandidates = Completions.OfLevels.class,
@@ -80,6 +78,10 @@ public final class SoakCommand extends Subcommand {
             + "such as kill,pause. The word all stands for every latency, and every fault but clock-back.")
     private String nemesis;
 
+    @Option(names = "--search-seed", paramLabel = "N", defaultValue = LevelSoak.DEFAULT_SEED,
+            description = "The seed of the search, as for challenge. Default: ${DEFAULT-VALUE}.")
+    private long searchSeed;
+
     @Option(names = "--shard", paramLabel = "PART", description = "Runs one shard, such as 3/16, and prints JSON "
             + "lines.")
     private String shard;
@@ -88,6 +90,7 @@ public final class SoakCommand extends Subcommand {
             + "runs. Runs that are already in FILE are not repeated: the same command continues an interrupted soak.")
     private Path out;
 
+    private final Map<List<String>, Soak.Task> tasks = new LinkedHashMap<>();
     private boolean isPrinted;
 
     @Override
@@ -99,12 +102,13 @@ public final class SoakCommand extends Subcommand {
         requireRange("--runs", runs, 1, Ledger.MOST_RUNS);
         Seeds all = new Seeds(1, runs, 1, 1);
         Seeds wanted = shard == null ? all : parsed("--shard", shard, all::shard);
-        List<Soak.Task> tasks = tasks();
+        List<LevelSoak> soaks = soaks();
         Ledger ledger = new Ledger();
         try (LedgerFile file = out == null ? null : LedgerFile.open(out, ledger::add, context().err()::println)) {
             SeedPool.Listener sink = file != null ? file::append
                     : shard != null ? piece -> context().out().println(piece.toLine()) : _ -> { };
-            return run(new Soak(tasks, wanted, ledger, sink));
+            prepare(soaks, ledger);
+            return run(new Soak(List.copyOf(tasks.values()), wanted, ledger, sink));
         }
     }
 
@@ -116,7 +120,7 @@ public final class SoakCommand extends Subcommand {
             print(bar, soFar, "\nInterrupted after " + soFar.ran() + " of " + soak.runs() + " runs.\n");
         })) {
             Soak.Result result =
-                    soak.run(task -> cli.seedPool(task.bin(), task.args(), task.variants()), bar::update);
+                    soak.run(task -> cli.seedPool(task.bin(), task.args(), task.series()), bar::update);
             print(bar, result, "");
             return Reason.worst(result.totals().stream().map(Tally::worst)).ending().status();
         }
@@ -128,69 +132,53 @@ public final class SoakCommand extends Subcommand {
         if (shard == null && !isPrinted) {
             isPrinted = true;
             PrintStream out = context().out();
-            new SoakTable(command -> task(context(), command), result.totals()).print(out);
+            new SoakTable(command -> Optional.ofNullable(tasks.get(command)).or(() -> task(context(), command)),
+                    result.totals()).print(out);
             out.printf("%nSpeed       %s in %.1f s, %.1f per second%n%s", Nouns.count(result.ran(), "run"),
                     result.seconds(), result.ran() / result.seconds(), end);
         }
     }
 
-    private List<Soak.Task> tasks() throws IOException {
-        if (!nemesis.equals(ALL)) {
-            faults(nemesis).forEach(fault -> requireOneOf(NEMESIS, fault,
-                    Stream.concat(Faults.NAMES.stream(), Stream.of(ALL)).toList()));
-        }
+    private List<LevelSoak> soaks() throws IOException {
+        Optional<String> faults = Optional.of(nemesis).filter(list -> !list.equals(ALL));
+        faults.stream().flatMap(list -> Stream.of(list.split(","))).map(String::strip).filter(fault -> !fault.isEmpty())
+                .forEach(fault -> requireOneOf("--nemesis", fault,
+                        Stream.concat(Faults.NAMES.stream(), Stream.of(ALL)).toList()));
         Validation test = new Validation(spec.root().subcommands().get("test").getCommandSpec(), context());
         Optional.ofNullable(bin).flatMap(program -> test.quotedOptions(program, new Arguments(List.of())))
                 .ifPresent(note -> context().err().println("Note: " + note));
-        List<Soak.Task> tasks = new ArrayList<>();
-        for (String level : !levels.isEmpty() ? levels
-                : Catalogue.challenges().stream().map(Catalogue.Challenge::level).toList()) {
-            List<String> command = new ArrayList<>(List.of("soak", Catalogue.require(level).name()));
-            if (!nemesis.equals(ALL)) {
-                command.addAll(List.of(NEMESIS, nemesis));
-            }
-            if (bin != null) {
-                command.addAll(List.of("--bin", bin));
-            }
-            tasks.add(task(context(), command).orElseThrow());
-        }
+        return (levels.isEmpty() ? Catalogue.challenges().stream() : levels.stream().map(Catalogue::require))
+                .map(level -> new LevelSoak(level, Optional.ofNullable(bin), faults,
+                        faults.map(_ -> Long.toString(searchSeed)))).toList();
+    }
+
+    /** Builds the nodes now; otherwise many processes would build them at once. */
+    private void prepare(List<LevelSoak> soaks, Ledger ledger) throws IOException {
+        TestService service = new TestService(cli.engines);
         Set<Finding> fallbacks = new LinkedHashSet<>();
-        for (Soak.Task task : tasks) { // builds it now; otherwise many processes would build it at once
-            Request request = Request.of(task.bin(), cli.engines.builder(), task.args(),
-                    task.variants().all().getFirst());
-            cli.engines.sim().refusalOfMany(request).ifPresent(why -> {
-                throw new UsageException(why);
-            });
-            fallbacks.addAll(cli.engines.sim().fallbacks(request));
+        for (LevelSoak asked : soaks) {
+            LevelSoak soak = ledger.has(asked.withoutSearch().command()) ? asked.withoutSearch() : asked;
+            if (!soak.equals(asked)) {
+                context().err().println(("Note: an earlier version began the soak of %s in %s, so it goes on with that "
+                        + "version's runs. A new file gets the level's search.").formatted(soak.title(), out));
+            }
+            TestPlan plan = service.prepare(soak.spec(context()));
+            tasks.put(soak.command(), new Soak.Task(soak.command(), plan.spec().bin(), plan.spec().args(),
+                    soak.series(service.series(plan))));
+            fallbacks.addAll(plan.engine().fallbacks(plan.request()));
         }
         new FindingPrinter(context().err()).printAlone(List.copyOf(fallbacks));
-        return tasks;
     }
 
-    private static SequencedSet<String> faults(String list) {
-        return Stream.of(list.split(",")).map(String::strip).filter(fault -> !fault.isEmpty())
-                .collect(Collectors.toCollection(LinkedHashSet::new));
-    }
-
-    /**
-     * What such a command soaks: {@code soak echo --nemesis kill --bin my_echo.java}. Without {@code --nemesis} it
-     * tries all faults, as earlier versions did.
-     */
+    /** The task behind a line of a soak. Empty for a search, whose runs are known only where the node is. */
     static Optional<Soak.Task> task(Context context, List<String> command) {
-        return command.size() < 2 ? Optional.empty() : Catalogue.named(command.get(1)).map(challenge -> {
-            Arguments words = new Arguments(command);
-            Path script = context.absoluteFolder().relativize(context.home().toAbsolutePath()
-                    .resolve(challenge.script()));
-            Optional<String> own = words.value("--bin");
-            Optional<SequencedSet<String>> more = words.value(NEMESIS).map(SoakCommand::faults);
-            Arguments test = new Arguments(challenge.options());
-            TestOptions level = CommandReader.parse(test.all());
-            more.ifPresent(faults -> faults.removeAll(level.nemesis()));
-            String title = challenge.level() + " " + challenge.name() + own.map(bin -> ", " + bin).orElse("")
-                    + more.map(faults -> faults.isEmpty() ? "" : ", with " + String.join(", ", faults))
-                            .orElse(", with all faults");
-            return new Soak.Task(command, title, own.orElse(ShellWords.join(List.of(script.toString()))), test.args(),
-                    more.map(faults -> Variants.asked(level, faults)).orElseGet(() -> Variants.of(level)));
+        return LevelSoak.parse(command).filter(soak -> soak.searchSeed().isEmpty()).map(soak -> {
+            try {
+                TestSpec test = soak.spec(context);
+                return new Soak.Task(command, test.bin(), test.args(), Series.of(soak.variants()));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         });
     }
 }

@@ -123,6 +123,7 @@ final class TestInput {
         TestSpec spec = TestSpec.of(bin, options).withArgs(nodeArgs).withTestCount(flags.testCount)
                 .withFlags(flags.output.flags());
         spec = flags.search.configure(spec, singleRun(simOnly), context);
+        spec = has(TestOption.SEED) && spec.policy() == Policy.ONCE ? spec.with(Policy.SEEDED) : spec;
         spec = flags.watch || has(TestOption.SEED) ? spec.avoidingUpstream() : spec;
         spec = flags.output.isNested() ? spec.thorough() : spec;
         return engine(spec, simOnly).map(spec::withEngine).orElse(spec);
@@ -131,8 +132,7 @@ final class TestInput {
     /** The engine that the options name or need. Which one {@code --debug} needs is known only after the build. */
     private Optional<EngineKind> engine(TestSpec spec, Optional<String> simOnly) {
         boolean needsLive = spec.flags().contains(RunFlag.LET_NODES_END);
-        boolean namesRun = has(TestOption.SEED) && !needsLive && spec.policy() != Policy.DEBUG;
-        if (flags.engine == null && simOnly.isEmpty() && !namesRun) {
+        if (flags.engine == null && simOnly.isEmpty()) {
             return needsLive ? Optional.of(EngineKind.LIVE) : Optional.empty();
         }
         EngineKind kind = flags.engine == null ? EngineKind.SIM : EngineKind.named(flags.engine);

@@ -25,9 +25,9 @@ import bench.program.Program;
 import bench.program.ShellWords;
 import bench.run.TestOption;
 import bench.scenario.Scenario;
+import bench.verify.TestPlan;
 import bench.verify.TestResult;
 import bench.verify.TestService;
-import bench.verify.TestService.Prepared;
 import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
 
@@ -86,7 +86,7 @@ final class TestInvocation {
         HuntOptions search = input.flags.search;
         TestSpec spec = grading.apply(spec(input.simOnly()));
         if (spec.policy() == Policy.DEBUG) {
-            Prepared test = service.prepare(spec);
+            TestPlan test = service.prepare(spec);
             if (!test.request().usesHelper()) {
                 String advice = search.aboutDebuggers(spec.options().settings().nodes().size());
                 return runOne(spec, notes + advice).ending().status();
@@ -102,7 +102,7 @@ final class TestInvocation {
             throw e;
         }
         if (isMany) {
-            Prepared test = service.prepare(spec);
+            TestPlan test = service.prepare(spec);
             announce(notes);
             return manyRuns(search, test).run().status();
         }
@@ -114,7 +114,7 @@ final class TestInvocation {
         HuntOptions search = input.flags.search;
         search.check(input.singleRun(Optional.of("why")));
         require(!input.flags.watch, "--watch cannot be combined with why");
-        Prepared test = service.prepare(spec(Optional.of("why")).withShrinkTime(search.shrinkTime()));
+        TestPlan test = service.prepare(spec(Optional.of("why")).withShrinkTime(search.shrinkTime()));
         if (awaitsDebugger(test)) {
             require(test.request().usesHelper(), "why --debug needs a script that uses the helper: other programs "
                     + "are debugged in real time, with maelstrom test --debug");
@@ -124,11 +124,11 @@ final class TestInvocation {
         require(search.exhaustive().isEmpty(),
                 "why explains one run: test --exhaustive finds it and keeps its scenario");
         ManyRuns many = manyRuns(search, test);
-        Optional<Prepared> failing = search.seeds().isPresent() ? many.firstFailure() : Optional.of(test);
+        Optional<TestPlan> failing = search.seeds().isPresent() ? many.sweep().failing() : Optional.of(test);
         if (failing.isEmpty()) {
             return Status.VALID.status();
         }
-        TestResult result = new FailingRun(cli.engines, failing.get()).explain();
+        TestResult result = new FailingRun(service, failing.get()).explain();
         input.flags.output.publish(context, result);
         return result.ending().status();
     }
@@ -165,9 +165,9 @@ final class TestInvocation {
     }
 
     /** Many runs are not printed one by one, so this prints what the first would say about fallbacks. */
-    private ManyRuns manyRuns(HuntOptions search, Prepared test) {
+    private ManyRuns manyRuns(HuntOptions search, TestPlan test) {
         new FindingPrinter(search.isShard() ? context.err() : context.out())
-                .printAlone(cli.engines.sim().fallbacks(test.request()));
+                .printAlone(test.engine().fallbacks(test.request()));
         return new ManyRuns(cli, test, search, argumentsOfOneRun().startingWith("test"));
     }
 
@@ -188,12 +188,12 @@ final class TestInvocation {
         }
     }
 
-    private boolean awaitsDebugger(Prepared test) {
+    private boolean awaitsDebugger(TestPlan test) {
         return test.spec().policy() == Policy.DEBUG && !context.isDebugged();
     }
 
     /** Starts the command again, in a JVM that waits for a debugger. */
-    private int debug(String command, Prepared test) throws IOException, InterruptedException {
+    private int debug(String command, TestPlan test) throws IOException, InterruptedException {
         require(test.engine().isRepeatable(), "--engine", test.engine().name(), "--debug needs --engine sim");
         cli.engines.sim().refusalInJvm(test.request()).ifPresent(why -> {
             throw new UsageException(why);

@@ -57,11 +57,6 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
         return false;
     }
 
-    @Override
-    public boolean hasOwnCheckers() {
-        return true;
-    }
-
     /** An installed Maelstrom is asked by running it: later versions have more faults. */
     @Override
     public Optional<String> refusal(Request request) {

@@ -3,13 +3,15 @@ package bench.search.pool;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.CommandLauncher;
+import bench.program.ShellWords;
 import bench.run.TestOptions;
+import bench.scenario.CommandWriter;
 import bench.search.seeds.Seeds;
+import bench.search.seeds.Series;
 import bench.search.seeds.Tally;
-import bench.search.seeds.Variants;
 
 /**
- * Workers that make the runs of a test and its variants. The simulator uses one core, so there is one process for
+ * Workers that make the runs of a {@link Series}. The simulator uses one core, so there is one process for
  * each core. Each takes the next piece of work as soon as it is free.
  */
 public final class SeedPool implements AutoCloseable {
@@ -22,9 +24,11 @@ public final class SeedPool implements AutoCloseable {
 
     private final String bin;
     private final List<String> args;
-    private final Variants variants;
+    private final Series series;
     private final List<Worker> workers;
     private volatile Throwable trouble;
+    /** The check that has failed the first run of the series; null if none has. */
+    private volatile Series.Run failedCheck;
 
     /** Is told what has ended, by all workers at the same time. */
     public interface Listener {
@@ -34,19 +38,18 @@ public final class SeedPool implements AutoCloseable {
     /**
      * One run. Its result is a {@link Tally}, or the folder of the stored run.
      *
-     * @param run       its number, which is not always its seed
-     * @param isVariant whether its test differs from the one that was asked for
+     * @param run its number, which is not always its seed
      */
-    public record SeedJob(String bin, List<String> args, long run, PortableOptions test, boolean isVariant,
+    public record SeedJob(String bin, List<String> args, long run, PortableOptions test, Series.Origin origin,
                           boolean isToBeStored) implements WorkerMessage.Job {
     }
 
     /** @param listener gets what the processes print */
     public SeedPool(Context context, CommandLauncher launcher, Consumer<WorkerMessage.Output> listener, String bin,
-                    List<String> args, Variants variants) {
+                    List<String> args, Series series) {
         this.bin = bin;
         this.args = args;
-        this.variants = variants;
+        this.series = series;
         this.workers = IntStream.range(0, context.processors())
                 .mapToObj(number -> context.with(WORKER_NUMBER, Integer.toString(number)))
                 .map(numbered -> new Worker(numbered, launcher, Worker.Purpose.SEEDS, listener)).toList();
@@ -80,7 +83,7 @@ public final class SeedPool implements AutoCloseable {
             for (Seeds piece = next(waiting); piece != null; piece = next(waiting)) {
                 List<Tally> runs = new ArrayList<>();
                 for (long run : piece.stream().toArray()) {
-                    runs.add(ask(worker, run, false).map(Tally::parse).orElse(Tally.ofBroken(run, PROCESS_ENDED)));
+                    runs.add(tally(worker, run));
                     ofRuns.hear(runs.getLast());
                 }
                 ofPieces.hear(Tally.sum(piece, runs));
@@ -90,23 +93,52 @@ public final class SeedPool implements AutoCloseable {
         }
     }
 
+    /** The first run of a series also stands for its checks. */
+    private Tally tally(Worker worker, long number) throws IOException, InterruptedException {
+        Tally own = play(worker, number, series.runs().apply(number));
+        if (number != series.first() || own.worst().ending().isFailure()) {
+            return own;
+        }
+        for (Series.Run check : series.checks()) {
+            Tally checked = play(worker, number, check);
+            if (checked.worst().ending().isFailure()) {
+                failedCheck = check;
+                return own.failedBy(checked.failures().getFirst().withTest(command(bin, args, check.test())));
+            }
+        }
+        return series.objection().map(own::failedBy).orElse(own);
+    }
+
+    private Tally play(Worker worker, long number, Series.Run run) throws IOException, InterruptedException {
+        return ask(worker, number, run, false).map(Tally::parse).orElse(Tally.ofBroken(number, PROCESS_ENDED));
+    }
+
+    /** The command line that repeats a run. */
+    public static String command(String bin, List<String> args, TestOptions test) {
+        return "maelstrom "
+                + ShellWords.join(CommandWriter.write(test, true, List.of("--bin", bin, "--engine", "sim"), args));
+    }
+
+    /** The run that the result with this number comes from. */
+    public Series.Run shown(long number) {
+        return number == series.first() && failedCheck != null ? failedCheck : series.runs().apply(number);
+    }
+
     private synchronized Seeds next(Iterator<Seeds> waiting) {
         return trouble == null && waiting.hasNext() ? waiting.next() : null;
     }
 
     /** Repeats a run and stores all its files, while no process works. Returns their folder, if it came to one. */
     public Optional<Path> store(long run) throws IOException, InterruptedException {
-        return ask(workers.getFirst(), run, true).map(Path::of);
+        return ask(workers.getFirst(), run, shown(run), true).map(Path::of);
     }
 
     /** Empty if the run has ended the process. */
-    private Optional<String> ask(Worker worker, long run, boolean isToBeStored)
+    private Optional<String> ask(Worker worker, long number, Series.Run run, boolean isToBeStored)
             throws IOException, InterruptedException {
-        TestOptions test = variants.test(run);
-        boolean isVariant = !test.equals(variants.requested(run));
         try {
-            return Optional.of(worker.run(
-                    new SeedJob(bin, args, run, PortableOptions.of(test), isVariant, isToBeStored), Worker.NO_TIMEOUT));
+            return Optional.of(worker.run(new SeedJob(bin, args, number, PortableOptions.of(run.test()), run.origin(),
+                    isToBeStored), Worker.NO_TIMEOUT));
         } catch (Worker.ExitException e) {
             if (e.wasReady) {
                 return Optional.empty();

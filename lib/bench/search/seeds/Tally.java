@@ -13,6 +13,7 @@ import bench.run.result.Reason;
 import bench.run.result.RunResult;
 import bench.run.result.StricterCheck;
 import bench.search.pool.SeedPool;
+import bench.search.swarm.SwarmSearch;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.JsonNode;
@@ -96,9 +97,11 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
     }
 
     /** What one run has shown. */
-    public static Tally of(long seed, RunResult run) {
-        Reason reason = run.reason();
-        String warning = reason.isValid() ? run.warning() : "";
+    public static Tally of(long seed, RunResult played, Series.Origin origin) {
+        RunResult run = origin == Series.Origin.REQUEST ? played : played.asVariant();
+        boolean saysNothing = origin == Series.Origin.SEARCH && !SwarmSearch.status(run).isFailure();
+        Reason reason = saysNothing ? Reason.valid() : run.reason();
+        String warning = !reason.isValid() ? "" : run.failure().isPresent() ? "the simulator gave up" : run.warning();
         return new Tally(List.of(), Seeds.only(seed), 1, reason.isValid() ? List.of() : List.of(new Failure(seed,
                 reason, null, cause(run))), Counts.of(run),
                 new TreeMap<>(warning.isEmpty() ? Map.of() : Map.of(seed, warning)));
@@ -118,6 +121,11 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
     public static Tally ofBroken(long seed, String cause) {
         return new Tally(List.of(), Seeds.only(seed), 1,
                 List.of(new Failure(seed, Reason.broken(), null, cause)), Counts.NONE, new TreeMap<>());
+    }
+
+    /** This run, failed by something that it stands for. */
+    public Tally failedBy(Failure failure) {
+        return new Tally(command, seeds, ran, List.of(failure), counts, new TreeMap<>());
     }
 
     /** The sum of runs, or of parts of an experiment: the runs of all these seeds, as far as they ran. */

@@ -77,6 +77,13 @@ public record Variants(List<TestOptions> all) {
             INTERVALS.stream().limit(level.nemesis().isEmpty() ? 1 : INTERVALS.size()).forEach(interval ->
                     all.add(shortRun(level, rate, interval)));
         });
+        all.addAll(withFaults(level, more));
+        return new Variants(List.copyOf(all));
+    }
+
+    /** Short runs of a level with each of these faults alone, and with all of them and those of the level. */
+    public static List<TestOptions> withFaults(TestOptions level, Set<String> more) {
+        List<TestOptions> all = new ArrayList<>(List.of(level));
         SequencedSet<String> together = new LinkedHashSet<>(more);
         together.addAll(level.nemesis());
         List<String> mixes = more.isEmpty() ? List.of()
@@ -87,7 +94,7 @@ public record Variants(List<TestOptions> all) {
             add(all, isSlow ? CLIENTS_ON_SLOW_LINKS : CLIENTS, stops ? null : level.availability(),
                     isSlow ? BOUNDED_LATENCIES : List.of(level.latency()), List.of(mix));
         }
-        return new Variants(List.copyOf(all));
+        return all.subList(1, all.size());
     }
 
     /** Asks everything that a script of this repository bears, whether or not the level does. */
@@ -124,9 +131,10 @@ public record Variants(List<TestOptions> all) {
         return challenge.stressed(TIME_LIMIT_SECONDS, rate, intervalSeconds).reset(TestOption.STRESS);
     }
 
-    /** The run that the user asked for: each seed of a sweep or a soak, but a scenario for all its mutations. */
-    public TestOptions requested(long run) {
-        return !all.getFirst().hasPlan() ? test(run) : all.getFirst();
+    /** The user has asked for each seed of a sweep or a soak, but for a scenario only as it is. */
+    public Series.Run run(long number) {
+        boolean isRequested = !all.getFirst().hasPlan() || test(number).equals(all.getFirst());
+        return new Series.Run(test(number), isRequested ? Series.Origin.REQUEST : Series.Origin.VARIANT);
     }
 
     public TestOptions test(long run) {

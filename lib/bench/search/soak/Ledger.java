@@ -41,6 +41,10 @@ public final class Ledger {
         accounts.put(piece.command(), account);
     }
 
+    public boolean has(List<String> command) {
+        return accounts.containsKey(command);
+    }
+
     /** The runs of a command that are still to be done, in pieces. */
     public List<Seeds> remaining(List<String> command, Seeds wanted) {
         BitSet ran = accounts.containsKey(command) ? accounts.get(command).ran : new BitSet();

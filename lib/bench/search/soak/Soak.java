@@ -3,13 +3,11 @@ package bench.search.soak;
 import module java.base;
 import bench.base.os.ShutdownHook;
 import bench.check.Status;
-import bench.program.ShellWords;
-import bench.scenario.CommandWriter;
 import bench.search.SearchProgress;
 import bench.search.pool.SeedPool;
 import bench.search.seeds.Seeds;
+import bench.search.seeds.Series;
 import bench.search.seeds.Tally;
-import bench.search.seeds.Variants;
 
 /** Does many runs of challenges on all cores, a piece at a time. */
 public final class Soak {
@@ -29,15 +27,13 @@ public final class Soak {
      * A challenge to soak, and the program that plays it, with the arguments of its nodes.
      *
      * @param command the words after {@code maelstrom} that soak it
-     * @param title   what a table calls it
      * @param bin     for {@code --bin}
      */
-    public record Task(List<String> command, String title, String bin, List<String> args, Variants variants) {
+    public record Task(List<String> command, String bin, List<String> args, Series series) {
 
         /** The command line that repeats one run. */
         public String repeat(long run) {
-            return "maelstrom " + ShellWords.join(CommandWriter.write(variants.test(run), true,
-                    List.of("--bin", bin, "--engine", "sim"), args));
+            return SeedPool.command(bin, args, series.runs().apply(run).test());
         }
     }
 
@@ -102,8 +98,8 @@ public final class Soak {
     /** The same with the names of the challenge and of its failing runs. */
     private static Tally named(Task task, Tally runs) {
         return new Tally(task.command(), runs.seeds(), runs.ran(), runs.failures().stream()
-                .map(failure -> failure.withTest(task.repeat(failure.seed()))).toList(),
-                runs.counts(), runs.warnings());
+                .map(failure -> failure.test() != null ? failure : failure.withTest(task.repeat(failure.seed())))
+                .toList(), runs.counts(), runs.warnings());
     }
 
     /** The result so far, after a signal. */

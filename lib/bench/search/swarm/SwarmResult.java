@@ -20,6 +20,10 @@ public record SwarmResult(int played, int unjudged, int givenUp, List<Failure> f
 
     /** @param number which run it was, from 1 */
     public record Failure(int number, RecordedRun run) {
+
+        boolean isOnlyLimits() {
+            return run.result().cause().isOnlyLimits();
+        }
     }
 
     public int valid() {
@@ -30,7 +34,7 @@ public record SwarmResult(int played, int unjudged, int givenUp, List<Failure> f
         return failure().isPresent() || shortIds.filter(IdEntropyEstimator::areProven).isPresent();
     }
 
-    /** The failure for which the node is to blame. The search has ended with it. */
+    /** The failure for which the node is to blame. */
     public Optional<Failure> failure() {
         return isChance || failures.isEmpty() ? Optional.empty() : Optional.of(failures.getLast());
     }

@@ -15,7 +15,9 @@ import bench.search.swarm.SwarmResult.Failure;
 /**
  * Looks for a failure that the official run of a test misses, in the runs of a {@link SwarmPlan}. Several run at a
  * time, but their results count in the order of the plan. So neither the number of cores nor the load changes what
- * the search finds. When it stops early, later runs may still be going on: closing their pool cancels them.
+ * the search finds. A run that only exceeds a limit counts if no later one has a wrong answer.
+ *
+ * <p>When it stops early, later runs may still be going on: closing their pool cancels them.
  */
 public final class SwarmSearch {
 
@@ -49,7 +51,7 @@ public final class SwarmSearch {
         return plan;
     }
 
-    /** Plays the rest of the plan, as far as its {@link WorkBudget} allows, or until a run shows a bug. */
+    /** Plays the rest of the plan, as far as its {@link WorkBudget} allows, or until a run has a wrong answer. */
     public SwarmResult playPlan(SimulationPool pool, SearchProgress progress) throws InterruptedException {
         return play(plan.size(), budget::allows, () -> false, pool, progress);
     }
@@ -59,7 +61,7 @@ public final class SwarmSearch {
         return play(count, test -> test.stress() && budget.allows(test), () -> false, pool, (_, _) -> { });
     }
 
-    /** Goes on until this many runs have ended in all, whatever they cost, or until one shows a bug. */
+    /** Goes on until this many runs have ended in all, whatever they cost, or until one has a wrong answer. */
     public SwarmResult playUntil(int count, SimulationPool pool, SearchProgress progress) throws InterruptedException {
         return play(count, _ -> true, () -> false, pool, progress);
     }
@@ -76,11 +78,13 @@ public final class SwarmSearch {
     /** @param allows whether the runs of a test still count. A thread may have begun one that no longer does */
     private SwarmResult play(int count, Predicate<TestOptions> allows, BooleanSupplier stops, SimulationPool pool,
                              SearchProgress progress) throws InterruptedException {
-        int end = soFar().showsBug() ? Math.min(count, 1) : count; // one run may still show ids that are too short
+        boolean hasShortIds = mix.shortIds().filter(IdEntropyEstimator::areProven).isPresent();
+        int end = hasShortIds ? Math.min(count, 1) : count; // one run may still show a duplicate
         Map<Integer, Future<Ended>> pending = new HashMap<>();
         Function<Integer, Future<Ended>> start = index ->
                 pool.submit(player -> allows.test(plan.test(index)) ? playOne(index, player) : null);
-        while (next < end && soFar().failure().isEmpty() && !stops.getAsBoolean()) {
+        while (next < end && soFar().failure().filter(run -> !run.isOnlyLimits()).isEmpty()
+                && !stops.getAsBoolean()) {
             int windowEnd = Math.min(end, next + WINDOW);
             if (windowEnd == plan.size() && pool.size() > 1) {
                 pending.computeIfAbsent(windowEnd - 1, start); // may be a long official run, which would end alone
@@ -91,7 +95,8 @@ public final class SwarmSearch {
             if (allows.test(test)) {
                 count(test, SimulationPool.await(run));
             }
-            progress.update(++next, failures.size());
+            next++;
+            progress.update(played, failures.size());
         }
         return soFar();
     }
@@ -101,7 +106,8 @@ public final class SwarmSearch {
         unjudged += ended.status() == Status.UNKNOWN ? 1 : 0;
         givenUp += ended.gaveUp() ? 1 : 0;
         budget.charge(test, ended.millis());
-        ended.run().ifPresent(run -> failures.add(new Failure(played, run)));
+        ended.run().map(run -> new Failure(played, run))
+                .filter(failure -> !failure.isOnlyLimits() || failures.isEmpty()).ifPresent(failures::add);
     }
 
     private SwarmResult soFar() {
@@ -122,7 +128,10 @@ public final class SwarmSearch {
      * no operation depends on another.
      */
     public static Status status(RunResult played, TestOptions official) {
-        RunResult run = played.inSearchOf(official);
+        return status(played.inSearchOf(official));
+    }
+
+    public static Status status(RunResult run) {
         boolean isLivelock = run.isRunaway() && run.test().get(TestOption.CHAOS); // only safety counts there
         return run.gaveUp() || isLivelock || run.hasNothingToJudge() ? Status.UNKNOWN : run.reason().ending();
     }

@@ -1,0 +1,82 @@
+package bench.course;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.shell.Arguments;
+import bench.course.Catalogue.Challenge;
+import bench.engine.EngineKind;
+import bench.program.ShellWords;
+import bench.run.TestOptions;
+import bench.scenario.CommandReader;
+import bench.search.seeds.Series;
+import bench.search.seeds.Variants;
+import bench.verify.SeriesPlanner;
+import bench.verify.TestSpec;
+
+/**
+ * The soak of one level. Its {@link #command} names it in JSON lines, where it must mean the same runs for ever.
+ *
+ * @param bin        empty for the solution in this repository
+ * @param faults     those to try besides the level's; empty for all faults and latencies
+ * @param searchSeed the seed of the level's search. Without one, the runs are fixed variants of the official run
+ */
+public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> faults, Optional<String> searchSeed) {
+
+    public static final String DEFAULT_SEED = "1";
+
+    /** Reads a {@link #command}. Empty if it names no level. */
+    public static Optional<LevelSoak> parse(List<String> command) {
+        Arguments words = new Arguments(command);
+        return command.stream().skip(1).findFirst().flatMap(Catalogue::named).map(level ->
+                new LevelSoak(level, words.value("--bin"), words.value("--nemesis"), words.value("--search-seed")));
+    }
+
+    /** Such as {@code soak echo --nemesis kill --bin my_echo.java --search-seed 1}. */
+    public List<String> command() {
+        List<String> words = new ArrayList<>(List.of("soak", level.name()));
+        faults.ifPresent(list -> words.addAll(List.of("--nemesis", list)));
+        bin.ifPresent(program -> words.addAll(List.of("--bin", program)));
+        searchSeed.ifPresent(seed -> words.addAll(List.of("--search-seed", seed)));
+        return words;
+    }
+
+    /** The same soak as versions up to 6 ran it. */
+    public LevelSoak withoutSearch() {
+        return new LevelSoak(level, bin, faults, Optional.empty());
+    }
+
+    /** What a table calls it. */
+    public String title() {
+        String more = furtherFaults().isEmpty() ? "" : ", with " + String.join(", ", furtherFaults());
+        return level.level() + " " + level.name() + bin.map(", "::concat).orElse("")
+                + (faults.isEmpty() ? ", with all faults" : more)
+                + searchSeed.filter(seed -> !seed.equals(DEFAULT_SEED)).map(", seed "::concat).orElse("");
+    }
+
+    /** The test of the level, as every other command has it. */
+    public TestSpec spec(Context context) throws IOException {
+        Path solution = context.absoluteFolder().relativize(context.home().toAbsolutePath().resolve(level.script()));
+        return level.benchSpec(context, bin.orElse(ShellWords.join(List.of(solution.toString()))),
+                Long.parseLong(searchSeed.orElse(DEFAULT_SEED))).withEngine(EngineKind.SIM);
+    }
+
+    public Series series(SeriesPlanner planner) throws IOException {
+        return searchSeed.isEmpty() ? planner.soak(variants())
+                : planner.search(Variants.withFaults(official(), furtherFaults()));
+    }
+
+    /** The runs of a soak without a search. They go beyond the level's conditions, where its requirements only warn. */
+    public Variants variants() {
+        return faults.isEmpty() ? Variants.of(official()) : Variants.asked(official(), furtherFaults());
+    }
+
+    private TestOptions official() {
+        return CommandReader.parse(level.options());
+    }
+
+    private SequencedSet<String> furtherFaults() {
+        return Stream.of(faults.orElse("").split(",")).map(String::strip)
+                .filter(fault -> !fault.isEmpty() && !official().nemesis().contains(fault))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+}

@@ -1,0 +1,119 @@
+package bench.verify;
+
+import static bench.verify.Step.Kind.EARLY_RUNS;
+import static bench.verify.Step.Kind.OFFICIAL_RUN;
+import static bench.verify.Step.Kind.QUIET_RUN;
+import static bench.verify.Step.Kind.RACE_CHECK;
+import static bench.verify.Step.Kind.REMEMBERED_RUN;
+import static bench.verify.Step.Kind.SEARCH;
+
+import module java.base;
+import bench.base.UsageException;
+import bench.engine.Engine;
+import bench.engine.Engine.Request;
+import bench.engine.EngineKind;
+import bench.engine.Engines;
+import bench.engine.jepsen.RealMaelstrom;
+import bench.engine.sim.NodeRuntime;
+import bench.finding.Code;
+import bench.finding.Finding;
+import bench.run.TestOptions;
+import bench.verify.TestSpec.Policy;
+
+/** Chooses the steps of a test, their engines, and whose verdict counts. */
+final class Planner {
+
+    private final Engines engines;
+    private final TestSpec spec;
+    private final Request request;
+    private final List<Finding> fallbacks = new ArrayList<>();
+
+    private Planner(Engines engines, TestSpec spec, Request request) {
+        this.engines = engines;
+        this.spec = spec;
+        this.request = request;
+    }
+
+    static TestPlan plan(Engines engines, TestSpec spec) throws IOException {
+        Request request = Request.of(spec.bin(), engines.builder(), spec.args(), spec.options()).with(spec.flags());
+        if (spec.policy() == Policy.DEBUG && !request.usesHelper()) {
+            return new TestPlan(spec, request.forDebugger(), List.of(new Step(OFFICIAL_RUN, engines.debugged(), true)),
+                    List.of());
+        }
+        boolean hasDefault = spec.engine().isEmpty() && needsSimulator(spec);
+        return new Planner(engines, hasDefault ? spec.withEngine(EngineKind.SIM) : spec, request).plan();
+    }
+
+    private TestPlan plan() throws IOException {
+        Engine engine = chooseEngine();
+        UsageException.require(!needsSimulator(spec) || engine.isRepeatable(),
+                "Scenarios, stress and shrinking need sim");
+        engine.refusal(request).ifPresent(why -> {
+            throw new UsageException(why);
+        });
+        Step official = new Step(OFFICIAL_RUN, engine, true);
+        boolean searches = searches(official);
+        // Upstream Maelstrom has the only say in a plain test, and where it was asked for by name.
+        boolean decides = !searches || !official.isUpstream() || spec.isGraded() && spec.engine().isEmpty();
+        List<Step> steps = new ArrayList<>(searches ? searchSteps(decides) : List.of(official));
+        boolean hasRequirements = !spec.options().required().isEmpty();
+        if ((searches || hasRequirements) && !isOneGivenRun() && spec.options().rate() > 0) {
+            Step quiet = new Step(QUIET_RUN, official.isUpstream() ? engines.quickest(request) : engine,
+                    decides && hasRequirements);
+            // A level begins with it, because its failures are the easiest to understand.
+            steps.add(spec.level().isPresent() ? 0 : steps.size(), quiet);
+        }
+        if (searches && official.isUpstream()) {
+            steps.add(official);
+        }
+        return new TestPlan(spec, request, List.copyOf(steps), List.copyOf(fallbacks));
+    }
+
+    /** The steps on the simulator. If they only warn, the official run is left to upstream Maelstrom. */
+    private List<Step> searchSteps(boolean decide) {
+        List<Step.Kind> kinds = new ArrayList<>(decide ? List.of(EARLY_RUNS, OFFICIAL_RUN, SEARCH) : List.of(SEARCH));
+        if (engines.sim().runtime(request) instanceof NodeRuntime.PatchedGo) {
+            kinds.add(RACE_CHECK);
+        }
+        if (spec.policy() != Policy.STATELESS) {
+            kinds.add(spec.policy() == Policy.REPEAT ? kinds.size() : 0, REMEMBERED_RUN);
+        }
+        return kinds.stream().map(kind -> new Step(kind, engines.sim(), decide)).toList();
+    }
+
+    private static boolean needsSimulator(TestSpec spec) {
+        return spec.options().hasPlan() || spec.options().stress() || spec.shrinkTime().isPresent();
+    }
+
+    private boolean isOneGivenRun() {
+        TestOptions test = spec.options();
+        return test.hasPlan() || test.stress() || test.isQuietRun() || spec.policy() == Policy.DEBUG;
+    }
+
+    /** By default upstream Maelstrom where it is installed, or else the quickest engine. */
+    private Engine chooseEngine() {
+        if (spec.engine().isPresent()) {
+            return engines.get(spec.engine().get());
+        }
+        boolean suitsUpstream = !spec.options().isQuietRun() && spec.options().without().isEmpty();
+        if (engines.maelstrom().isPresent() && suitsUpstream && !spec.avoidsUpstream()) {
+            Optional<String> missing = RealMaelstrom.needs(engines.context());
+            if (missing.isEmpty()) {
+                return engines.jepsen();
+            }
+            fallbacks.add(Finding.of(Code.BENCH_ALONE).with("reason", missing.get()));
+        }
+        return engines.quickest(request);
+    }
+
+    private boolean searches(Step official) {
+        if (!spec.policy().searches() || needsSimulator(spec) || isOneGivenRun()) {
+            return false;
+        } else if (!official.isUpstream()) {
+            return official.engine().isRepeatable();
+        }
+        Optional<String> whyNot = engines.sim().whyNotSimulated(request);
+        whyNot.ifPresent(why -> fallbacks.add(Finding.of(Code.UPSTREAM_ALONE).with("reason", why)));
+        return whyNot.isEmpty();
+    }
+}

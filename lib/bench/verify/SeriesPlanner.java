@@ -1,0 +1,82 @@
+package bench.verify;
+
+import module java.base;
+import bench.base.UsageException;
+import bench.check.Status;
+import bench.engine.CostModel;
+import bench.engine.SimEngine;
+import bench.engine.sim.Player;
+import bench.finding.Code;
+import bench.finding.Finding;
+import bench.program.ShellWords;
+import bench.run.TestOptions;
+import bench.run.result.Reason;
+import bench.search.seeds.Series;
+import bench.search.seeds.Series.Origin;
+import bench.search.seeds.Series.Run;
+import bench.search.seeds.SingleFaultMutations;
+import bench.search.seeds.Tally;
+import bench.search.seeds.Variants;
+import bench.search.swarm.IdEntropyEstimator;
+import bench.search.swarm.RunsPerWorkload;
+import bench.search.swarm.SwarmPlan;
+
+/** Continues a {@link TestPlan} in a {@link Series}. What the plan's quiet or official run fails, the series fails. */
+public record SeriesPlanner(SimEngine sim, TestPlan plan) {
+
+    /** The official run on each seed, or a scenario with another message lost or late for each. */
+    public Series seeds(long firstSeed) {
+        TestOptions test = plan.spec().options();
+        Variants variants = test.hasPlan() ? SingleFaultMutations.of(test, player()) : Variants.only(test);
+        return new Series(variants::run, firstSeed, quietRun().toList(), Optional.empty());
+    }
+
+    /** Runs that take the place of the plan's search. */
+    public Series soak(Variants variants) throws IOException {
+        requireManyRuns();
+        return new Series(variants::run, 1, checks(), Optional.empty());
+    }
+
+    /**
+     * The plan's own search without an end: run <i>n</i> is its <i>n</i>th.
+     *
+     * @param further tests that get every other run, if there are any
+     */
+    public Series search(List<TestOptions> further) throws IOException {
+        requireManyRuns();
+        TestOptions official = plan.spec().options();
+        RunsPerWorkload mix = RunsPerWorkload.of(official, player());
+        SwarmPlan swarm = SwarmPlan.of(official, mix, CostModel.of(sim, plan.request()));
+        LongFunction<Run> own = number -> new Run(swarm.run((int) number - 1), Origin.SEARCH);
+        LongFunction<Run> mixed = number -> number % 2 == 1 ? own.apply((number + 1) / 2)
+                : new Variants(further).run(number / 2);
+        return new Series(further.isEmpty() ? own : mixed, 1, checks(),
+                mix.shortIds().filter(IdEntropyEstimator::areProven).map(this::objection));
+    }
+
+    private Tally.Failure objection(IdEntropyEstimator ids) {
+        TestSpec spec = plan.spec();
+        return new Tally.Failure(1, new Reason(Status.INVALID, List.of(Finding.nameOf(Code.SHORT_IDS))),
+                "maelstrom " + ShellWords.join(List.of("challenge", spec.name(), "--bin", spec.bin())), ids.describe());
+    }
+
+    private void requireManyRuns() throws IOException {
+        sim.refusalOfMany(plan.request()).ifPresent(why -> {
+            throw new UsageException(why);
+        });
+    }
+
+    private List<Run> checks() {
+        Run official = new Run(FailureSearch.withRealPartition(plan.spec().options()), Origin.REQUEST);
+        return Stream.concat(quietRun(), Stream.of(official)).toList();
+    }
+
+    private Stream<Run> quietRun() {
+        return plan.step(Step.Kind.QUIET_RUN).filter(Step::decides).stream()
+                .map(_ -> new Run(plan.quietRun(), Origin.REQUEST));
+    }
+
+    private Player player() {
+        return sim.player(plan.request());
+    }
+}
