@@ -11,7 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.Context;
+import bench.finding.Finding;
 import bench.node.jvm.NodeConsole;
+import bench.report.explain.FindingText;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -93,6 +95,15 @@ class LayersTest {
                                 .or(assignableTo(IO.class)).or(simpleNameEndingWith("Printer")))
                 .orShould().callMethod(Context.class, "out").orShould().callMethod(Context.class, "err")
                 .check(CLASSES);
+    }
+
+    /** A decision reads the fields of a finding and its detail, which the compiler checks. */
+    @Test
+    void theTextValuesOfAFindingOnlyFillInItsSentences() {
+        noClasses().that(not(belongToAnyOf(FindingText.class))).should().accessTargetWhere(DescribedPredicate.describe(
+                "is Finding.textValues", access -> access.getTargetOwner().isEquivalentTo(Finding.class)
+                        && access.getName().equals("textValues")
+                        && !access.getOriginOwner().isEquivalentTo(Finding.class))).check(CLASSES);
     }
 
     /** NodeConsole is the exception, because it gives each script in this JVM a {@code System.out} of its own. */

@@ -18,12 +18,13 @@ record Explainer(RunExplainer stories) {
     }
 
     List<Explanation> tell(Map<String, Verdict> verdicts) {
-        return stories.findings(verdicts).stream().map(finding -> stories.explain(finding, false)).toList();
+        return stories.findings(verdicts).stream().map(stories::checkForStaleRead)
+                .map(finding -> stories.explain(finding, false)).toList();
     }
 
     /** The first violation, with its trace. */
     Explanation leading(Map<String, Verdict> verdicts) {
-        return stories.trace(stories.explain(stories.findings(verdicts).getFirst(), true));
+        return stories.trace(stories.explain(stories.checkForStaleRead(stories.findings(verdicts).getFirst()), true));
     }
 
     Explanation tell(NodeFailure broken, List<String> log) {

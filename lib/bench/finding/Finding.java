@@ -12,11 +12,12 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
  * @param operations those that prove it, by their positions in the history
  * @param messages   those that prove it, by their numbers in the journal
  * @param stack      the source lines that it points to, the most relevant first
- * @param facts      further values by name, which depend on the code. They are not stored
+ * @param detail     what else decisions need, which depends on the code. It is not stored
+ * @param textValues fill in the sentences of {@code findings.txt}, and nothing else may read them. They are not stored
  */
 public record Finding(String code, Kind kind, Severity severity, List<String> nodes, OptionalLong nanos,
                       List<Integer> operations, List<Long> messages, List<Frame> stack,
-                      @JsonIgnore Map<String, Object> facts) {
+                      @JsonIgnore Detail detail, @JsonIgnore Map<String, Object> textValues) {
 
     /** Errors, warnings, notes. Among equals, causes come before their effects, and all causes have one rank. */
     public static final Comparator<Finding> BY_RANK = Comparator.comparing(Finding::severity)
@@ -67,12 +68,13 @@ public record Finding(String code, Kind kind, Severity severity, List<String> no
     }
 
     public Finding {
-        facts = Objects.requireNonNullElse(facts, Map.of());
+        detail = Objects.requireNonNullElse(detail, Detail.Plain.NONE);
+        textValues = Objects.requireNonNullElse(textValues, Map.of());
     }
 
     public static Finding of(String code, Kind kind, Severity severity) {
         return new Finding(code, kind, severity, List.of(), OptionalLong.empty(), List.of(), List.of(), List.of(),
-                Map.of());
+                Detail.Plain.NONE, Map.of());
     }
 
     public static Finding of(Code code) {
@@ -93,7 +95,7 @@ public record Finding(String code, Kind kind, Severity severity, List<String> no
     }
 
     public Finding at(List<String> where, OptionalLong time) {
-        return new Finding(code, kind, severity, where, time, operations, messages, stack, facts);
+        return new Finding(code, kind, severity, where, time, operations, messages, stack, detail, textValues);
     }
 
     /** Counts a later occurrence of the same thing. The details stay those of the first. */
@@ -103,36 +105,37 @@ public record Finding(String code, Kind kind, Severity severity, List<String> no
     }
 
     public int count() {
-        return fact("count", Integer.class).orElse(1);
+        return (Integer) textValues.getOrDefault("count", 1);
     }
 
     public Finding provenBy(List<Integer> someOperations, List<Long> someMessages) {
-        return new Finding(code, kind, severity, nodes, nanos, someOperations, someMessages, stack, facts);
+        return new Finding(code, kind, severity, nodes, nanos, someOperations, someMessages, stack, detail, textValues);
     }
 
     public Finding withStack(List<Frame> lines) {
-        return new Finding(code, kind, severity, nodes, nanos, operations, messages, lines, facts);
+        return new Finding(code, kind, severity, nodes, nanos, operations, messages, lines, detail, textValues);
     }
 
     public Finding with(Severity other) {
-        return new Finding(code, kind, other, nodes, nanos, operations, messages, stack, facts);
+        return new Finding(code, kind, other, nodes, nanos, operations, messages, stack, detail, textValues);
     }
 
-    /** Adds a fact, unless its value is null, false or an empty string. */
+    public Finding with(Detail other) {
+        return new Finding(code, kind, severity, nodes, nanos, operations, messages, stack, other, textValues);
+    }
+
+    /** Adds a value for its sentences, unless it is null, false or an empty string. */
     public Finding with(String name, Object value) {
         if (value == null || value.equals(false) || value.equals("")) {
             return this;
         }
-        Map<String, Object> more = new HashMap<>(facts);
+        Map<String, Object> more = new HashMap<>(textValues);
         more.put(name, value);
-        return new Finding(code, kind, severity, nodes, nanos, operations, messages, stack, more);
+        return new Finding(code, kind, severity, nodes, nanos, operations, messages, stack, detail, more);
     }
 
-    public boolean has(String fact) {
-        return facts.containsKey(fact);
-    }
-
-    public <T> Optional<T> fact(String name, Class<T> type) {
-        return Optional.ofNullable(type.cast(facts.get(name)));
+    /** Empty if its detail is of another type. */
+    public <T extends Detail> Optional<T> detail(Class<T> type) {
+        return Optional.of(detail).filter(type::isInstance).map(type::cast);
     }
 }

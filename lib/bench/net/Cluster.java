@@ -2,6 +2,7 @@ package bench.net;
 
 import module java.base;
 import bench.finding.Code;
+import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.finding.Mistake;
 import bench.finding.Mistake.Type;
@@ -144,10 +145,11 @@ public final class Cluster {
                 nodes.get(id).ignore();
             }
             note(id, Event.State.DEAF, mistake.toString());
-            Finding finding = Finding.of(Code.DEAF_NODE).at(id, loop.now()).with("mistake", mistake)
-                    .with("line", abbreviate(line.text()));
-            warnings.accept(line.mistake() != null ? finding
-                    : finding.with("address", network.canonical(line.src()) == null ? line.src() : line.dest()));
+            boolean namesClient = line.mistake() == null
+                    && Message.isClient(network.canonical(line.src()) == null ? line.src() : line.dest());
+            warnings.accept(Finding.of(Code.DEAF_NODE).at(id, loop.now())
+                    .with(new Detail.Deafness(mistake, namesClient)).with("mistake", mistake)
+                    .with("line", abbreviate(line.text())));
         }
     }
 

@@ -1,6 +1,7 @@
 package bench.node;
 
 import module java.base;
+import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.finding.Mistake;
 import bench.net.Exit;
@@ -14,7 +15,7 @@ import bench.net.Exit;
  * @param loopingTurn  identifies the turn in which the node loops, if it does
  */
 public record NodeFailure(Kind kind, String node, Mistake mistake, boolean isUnproven, Optional<LaunchSpec> reader,
-                          Optional<Exit> exit, Optional<String> loopingTurn) {
+                          Optional<Exit> exit, Optional<String> loopingTurn) implements Detail {
 
     public enum Kind {
         /** The node ended by itself. */
@@ -71,7 +72,7 @@ public record NodeFailure(Kind kind, String node, Mistake mistake, boolean isUnp
     }
 
     public Finding toFinding() {
-        return Finding.of(Finding.nameOf(kind), Finding.Kind.BREAKDOWN, Finding.Severity.ERROR).with("failure", this)
+        return Finding.of(Finding.nameOf(kind), Finding.Kind.BREAKDOWN, Finding.Severity.ERROR).with(this)
                 .at(List.of(node), exit.stream().mapToLong(Exit::nanos).findFirst());
     }
 

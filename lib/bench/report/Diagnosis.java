@@ -2,8 +2,8 @@ package bench.report;
 
 import module java.base;
 import bench.check.Status;
-import bench.check.Violation;
 import bench.finding.Code;
+import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.finding.Finding.Kind;
 import bench.finding.Finding.Severity;
@@ -14,6 +14,7 @@ import bench.net.Message;
 import bench.node.NodeFailure;
 import bench.report.explain.RunExplainer;
 import bench.report.explain.Traffic;
+import bench.report.explain.ViolationDetail;
 import bench.run.result.FaultCoverage;
 import bench.run.result.Judge;
 import bench.run.result.RunResult;
@@ -34,6 +35,9 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         }
         all.addAll(run.findings(Kind.CAVEAT));
         all.sort(Finding.BY_RANK);
+        if (!all.isEmpty()) {
+            all.set(0, explainer.checkForStaleRead(all.getFirst()));
+        }
         if (run.upstream().isEmpty()) {
             run.test().newWorkload().upstreamCaveat(run.history()).ifPresent(all::add);
             if (!run.test().isQuietRun()) { // upstream has no such run, and its own may fail the node, too
@@ -93,13 +97,13 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         List<Finding> all = new ArrayList<>(explainer.run.log.all().stream().map(this::inContext).toList());
         Map<Mistake.Type, Finding> deafByMistake = new LinkedHashMap<>();
         run.findings(Kind.DEAF_NODE).forEach(deaf -> deafByMistake.merge(
-                deaf.fact("mistake", Mistake.class).orElseThrow().type(), deaf, Finding::again));
+                deaf.detail(Detail.Deafness.class).orElseThrow().mistake().type(), deaf, Finding::again));
         all.addAll(deafByMistake.values());
         all.addAll(run.findings(Kind.PROTOCOL));
         all.removeIf(each -> each.is(Code.MISSING_REPLY));
         // The first rpc that outlasted a client stands for all such calls, and for the late replies.
-        all.stream().filter(each -> each.has("client-timeout")).findFirst().ifPresent(first ->
-                all.removeIf(each -> each != first && (each.has("client-timeout") || each.is(Code.LATE_REPLY))));
+        all.stream().filter(this::outlastedClient).findFirst().ifPresent(first ->
+                all.removeIf(each -> each != first && (outlastedClient(each) || each.is(Code.LATE_REPLY))));
         all.sort(Comparator.comparingLong(Diagnosis::since));
         return all;
     }
@@ -108,7 +112,7 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
     private Finding inContext(Finding logged) {
         Workload workload = run.test().newWorkload();
         Finding finding = logged;
-        if (logged.fact("timeout", Long.class).orElse(0L) >= workload.timeoutMillis()) {
+        if (outlastedClient(logged)) {
             finding = finding.with("client-timeout", workload.timeoutMillis())
                     .with("better-timeout", workload.timeoutMillis() / 2);
         }
@@ -119,6 +123,11 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         }
         boolean hasFaults = run.history().ops().stream().anyMatch(op -> !op.isClient());
         return logged.is(Code.UNCAUGHT_TIMEOUT) && hasFaults ? finding.with(Severity.NOTE) : finding;
+    }
+
+    private boolean outlastedClient(Finding incident) {
+        return incident.detail() instanceof Detail.Timeout(long millis)
+                && millis >= run.test().newWorkload().timeoutMillis();
     }
 
     /** 0 if there was none. */
@@ -143,12 +152,14 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         return incident.kind().isCause() && incident.severity() != Severity.NOTE
                 && !violation.code().equals(Judge.LIMITS)
                 && since(incident) <= violation.nanos().orElse(Long.MAX_VALUE)
-                && (violation.has("failed") || !incident.has("handler") && !hasOnlyFailedItsRequest(incident));
+                && (violation.detail(ViolationDetail.class).orElseThrow().failed().isPresent()
+                        || incident.detail() != Detail.Plain.UNFIT_HANDLER && !hasOnlyFailedItsRequest(incident));
     }
 
     /** Whether an exception has ended a request, and the node lived on. Checkers allow for such an operation. */
     private boolean hasOnlyFailedItsRequest(Finding incident) {
-        return incident.kind() == Kind.EXCEPTION && !incident.has("ended-thread") && run.history().clientOps()
+        return incident.kind() == Kind.EXCEPTION && incident.detail() != Detail.Plain.ENDED_THREAD
+                && run.history().clientOps()
                 .filter(op -> op.error() != null && incident.nodes().getFirst().equals(explainer.run.nodeOf(op)))
                 .anyMatch(op -> op.time() == since(incident)
                         || run.history().invocationOf(op).time() == since(incident));
@@ -156,8 +167,8 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
 
     /** Whether an incident is the malformed reply that ended one of a violation's operations. */
     private static boolean quotes(Finding violation, Finding incident) {
-        return incident.kind() == Kind.PROTOCOL && violation.fact("violation", Violation.class).orElseThrow()
-                .operations().stream()
+        return incident.kind() == Kind.PROTOCOL && violation.detail(ViolationDetail.class).orElseThrow()
+                .violation().operations().stream()
                 .anyMatch(op -> op.time() == since(incident) && op.error() instanceof OpError.Malformed);
     }
 }

@@ -7,12 +7,14 @@ import bench.check.Status;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.format.EdnMap;
+import bench.node.NodeFailure;
 import bench.program.Program;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
 import bench.report.explain.RunExplainer;
 import bench.report.explain.SourceExcerpt;
+import bench.report.explain.ViolationDetail;
 import bench.report.explain.log.CrashExplainer;
 import bench.report.explain.log.LastWords;
 import bench.report.explain.source.SourceAnnotator;
@@ -54,11 +56,11 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
                                     Context context) {
         List<Explanation> rendered = new ArrayList<>();
         for (Finding finding : all) {
-            if (finding.has("violation")) {
+            if (finding.detail() instanceof ViolationDetail) {
                 rendered.add(explainer.explain(finding, rendered.isEmpty()));
-            } else if (finding.has("failure")) {
+            } else if (finding.detail() instanceof NodeFailure failure) {
                 Path log = Store.nodeLog(run.store().orElseThrow().folder(), finding.nodes().getFirst());
-                Explanation crash = CrashExplainer.tell(run.failure().orElseThrow(), explainer.run,
+                Explanation crash = CrashExplainer.tell(failure, explainer.run,
                         LastWords.of(HelperLine.withoutCodes(LastWords.end(log))));
                 rendered.add(Program.whyNotHere(program.get().file(), context)
                         .map(why -> crash.withHint(List.of(why))).orElse(crash));
@@ -77,13 +79,19 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
 
     /** A misuse is in the code, whatever happens. Other warnings than violations have their line, which is enough. */
     private static boolean needsTrace(Finding leading) {
-        return leading.has("violation")
+        return leading.detail() instanceof ViolationDetail
                 || leading.severity() == Finding.Severity.ERROR && leading.kind() != Finding.Kind.MISUSE;
     }
 
     /** Upstream Maelstrom leaves none if a test breaks. */
     public static boolean hasJournal(RunResult run) {
         return run.upstream().isEmpty() || !run.verdicts().isEmpty();
+    }
+
+    /** Whether a stale read of a store accounts for the failure. */
+    public boolean failsByStaleRead() {
+        return findings.errors().stream()
+                .anyMatch(error -> error.finding().detail() instanceof ViolationDetail found && found.isStaleRead());
     }
 
     public Path folder() {

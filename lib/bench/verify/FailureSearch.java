@@ -7,6 +7,7 @@ import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
 import bench.finding.Code;
+import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.history.Op;
 import bench.run.InvariantChecker;
@@ -199,7 +200,8 @@ final class FailureSearch {
      */
     private Finding settleMemory() {
         if (remembered.flatMap(FailureMemory.Failure::scenario).flatMap(this::replay).isPresent()) {
-            return Finding.of(Code.REMEMBERED_SCENARIO_FAILS).with("file", memory.orElseThrow().scenarioFile());
+            return Finding.of(Code.REMEMBERED_SCENARIO_FAILS)
+                    .with(new Detail.Remembered(memory.orElseThrow().scenarioFile()));
         } else if (isUndecided) {
             return undecided();
         }
@@ -208,10 +210,10 @@ final class FailureSearch {
     }
 
     private Finding stillFails() {
-        return Finding.of(Code.REMEMBERED_RUN_FAILS).with("file", memory.orElseThrow().commandFile());
+        return Finding.of(Code.REMEMBERED_RUN_FAILS).with(new Detail.Remembered(memory.orElseThrow().commandFile()));
     }
 
     private Finding undecided() {
-        return Finding.of(Code.REMEMBERED_RUN_UNDECIDED).with("file", memory.orElseThrow().folder());
+        return Finding.of(Code.REMEMBERED_RUN_UNDECIDED).with(new Detail.Remembered(memory.orElseThrow().folder()));
     }
 }

@@ -14,7 +14,6 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.report.RunReport;
 import bench.report.explain.Explanations;
-import bench.report.explain.RunExplainer;
 import bench.report.explain.source.SourceLocator;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -186,8 +185,7 @@ public final class TestRuns {
      */
     public boolean isRace(RunReport report) {
         RunResult run = report.run();
-        return run.test().stallAt().isEmpty() && !run.isRunaway()
-                && report.findings().errors().stream().noneMatch(error -> error.finding().has(RunExplainer.STALE_READ))
+        return run.test().stallAt().isEmpty() && !run.isRunaway() && !report.failsByStaleRead()
                 && RaceDiagnosis.isRace(engines.sim(), test.request().withOptions(run.test()));
     }
 

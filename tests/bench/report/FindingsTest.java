@@ -6,6 +6,7 @@ import module java.base;
 import bench.base.io.Paragraph;
 import bench.check.Anomaly;
 import bench.finding.Code;
+import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.finding.Finding.Kind;
 import bench.finding.Frame;
@@ -169,7 +170,8 @@ class FindingsTest {
                 """.lines().forEach(line -> log.record(0, new Event.Log("n0", line)));
         assertEquals(List.of(List.of(new Frame("/app/node.py", 9), new Frame("/app/node.py", 20)),
                 List.of(new Frame("/app/node.js", 31))), log.all().stream().map(Finding::stack).toList());
-        assertEquals(List.of(true, false), log.all().stream().map(each -> each.has("ended-thread")).toList());
+        assertEquals(List.of(Detail.Plain.ENDED_THREAD, Detail.Plain.NONE),
+                log.all().stream().map(Finding::detail).toList());
     }
 
     @Test

@@ -11,6 +11,7 @@ import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
 import bench.report.explain.SourceExcerpt;
+import bench.report.explain.ViolationDetail;
 import bench.report.explain.trace.TraceTable;
 
 /** Prints errors and warnings on one screen: the first with its trace, and a line for each further one. */
@@ -81,7 +82,7 @@ public record FindingPrinter(TerminalStream out) {
     /** The most important lines first. Beside a trace, the rule that a violation breaks is left to the report. */
     private static List<String> details(Explanation explanation) {
         List<String> lines = new ArrayList<>(explanation.lines());
-        if (explanation.trace().steps().isEmpty() || !explanation.finding().has("violation")) {
+        if (explanation.trace().steps().isEmpty() || !(explanation.finding().detail() instanceof ViolationDetail)) {
             lines.addAll(explanation.hint());
         }
         for (SourceExcerpt excerpt : explanation.sourceBesideTrace()) {

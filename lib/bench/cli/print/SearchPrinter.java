@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.finding.Code;
+import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.program.ShellWords;
 import bench.report.explain.FindingText;
@@ -57,7 +58,7 @@ record SearchPrinter(Context context, TestSpec spec) {
     private void remembered(Finding finding) {
         TerminalStream out = context.out();
         String label = FindingText.of(finding).label();
-        Optional<Path> file = finding.fact("file", Path.class).map(context::shown);
+        Optional<Path> file = finding.detail(Detail.Remembered.class).map(each -> context.shown(each.file()));
         if (finding.is(Code.REMEMBERED_RUN_FAILS)) {
             out.println(out.bad("✗ " + label + ": ") + file.orElseThrow());
         } else if (finding.is(Code.REMEMBERED_SCENARIO_FAILS)) {

@@ -2,6 +2,7 @@ package bench.engine.jepsen;
 
 import module java.base;
 import bench.finding.Code;
+import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.finding.Mistake;
 import bench.finding.Mistake.Type;
@@ -140,7 +141,8 @@ public final class JepsenJournal {
             if (nanos <= lastNanos) {
                 events.record(nanos + historyNanos,
                         new Event.NodeChange(deaf.node(), Event.State.DEAF, deaf.why().toString()));
-                findings.add(Finding.of(Code.DEAF_NODE).at(deaf.node(), nanos).with("mistake", deaf.why()));
+                findings.add(Finding.of(Code.DEAF_NODE).at(deaf.node(), nanos)
+                        .with(new Detail.Deafness(deaf.why(), false)).with("mistake", deaf.why()));
             }
         }
         return findings;

@@ -1,6 +1,7 @@
 package bench.report.explain;
 
 import module java.base;
+import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.history.format.Edn;
 import bench.history.format.EdnMap;
@@ -76,7 +77,7 @@ public final class ExplanationFile {
                 constant(map, "severity", Finding.Severity.ERROR), map.list("nodes", String.class),
                 map.get("nanos", Long.class).map(OptionalLong::of).orElse(OptionalLong.empty()),
                 map.list("operations", Long.class).stream().map(Long::intValue).toList(),
-                map.list("messages", Long.class), List.of(), Map.of());
+                map.list("messages", Long.class), List.of(), Detail.Plain.NONE, Map.of());
         return new Explanation(finding, map.get("label", String.class).orElse(text.get(isOldBreakdown ? 1 : 0)), text,
                 map.list("hint", String.class), map.get("value", String.class).orElse(""),
                 map.list("log", String.class), List.of(),

@@ -76,7 +76,7 @@ public final class FindingText {
             case "times" -> Nouns.times(finding.count());
             case "at" -> lines.isEmpty() ? "" : " at " + lines.getFirst();
             case "lines" -> Printable.text(String.join(" and ", lines));
-            default -> finding.facts().get(name);
+            default -> finding.textValues().get(name);
         };
     }
 

@@ -18,9 +18,6 @@ import bench.run.result.Judge;
 /** Explains the findings of a run with the checker's proof, a trace, and facts from the journal. It never guesses. */
 public final class RunExplainer {
 
-    /** The fact of a finding whose wrong number would have been right with the newest values of a store. */
-    public static final String STALE_READ = "stale-read";
-
     private static final Comparator<Violation> CAUSES_FIRST =
             Comparator.comparingInt(violation -> Anomaly.named(violation.anomaly()).rank());
 
@@ -48,22 +45,33 @@ public final class RunExplainer {
                 .filter(violation -> Collections.disjoint(Anomaly.named(violation.anomaly()).causes(), found))
                 .sorted(Comparator.comparingInt(this::rank)).toList();
         Violation slowest = explained.stream().filter(RunExplainer::isLatencyLimit).findFirst().orElse(null);
-        return explained.stream().map(violation -> finding(violation).with("workload", verdicts.get("workload"))
-                .with("slowest", violation == slowest)).toList();
+        Optional<Verdict> workload = Optional.ofNullable(verdicts.get("workload"));
+        return explained.stream().map(violation -> finding(violation, workload, violation == slowest)).toList();
     }
 
-    private Finding finding(Violation violation) {
+    private Finding finding(Violation violation, Optional<Verdict> workload, boolean isSlowest) {
         List<Op> proof = new ArrayList<>(violation.operations());
         if (Set.of("unseen", "lost-write").contains(violation.anomaly()) && proof.getFirst().isOk()) {
             MissedPoll.find(proof.getFirst(), run).ifPresent(proof::add);
         }
         Optional<Op> failed = proof.stream().reduce((_, last) -> last).filter(op -> op.error() != null);
         Finding.Kind kind = failed.filter(run::wasStuck).isPresent() ? Finding.Kind.HANG : Finding.Kind.VIOLATION;
-        return Finding.of(violation.anomaly(), kind, Finding.Severity.ERROR).with("violation", violation)
-                .with("failed", failed.orElse(null))
+        return Finding.of(violation.anomaly(), kind, Finding.Severity.ERROR)
+                .with(new ViolationDetail(violation, failed, workload, isSlowest, false))
                 .at(proof.stream().map(run::nodeOf).filter(Objects::nonNull).distinct().toList(),
                         proof.stream().mapToLong(Op::time).max())
                 .provenBy(proof.stream().map(Op::index).toList(), violation.messages());
+    }
+
+    /** Marks a wrong total that stale reads of a store account for. That takes a pass over the journal. */
+    public Finding checkForStaleRead(Finding finding) {
+        if (!(finding.detail() instanceof ViolationDetail detail) || !finding.code().equals("wrong-total")) {
+            return finding;
+        }
+        List<Object> readAndDue = detail.violation().values();
+        boolean isStale = readAndDue.getLast()
+                .equals((Long) readAndDue.getFirst() + Tracer.staleShortfall(run, finding));
+        return isStale ? finding.with(detail.asStaleRead()) : finding;
     }
 
     /**
@@ -72,19 +80,21 @@ public final class RunExplainer {
      * @param getsTrace whether a trace will show its operations
      */
     public Explanation explain(Finding finding, boolean getsTrace) {
-        Violation violation = finding.fact("violation", Violation.class).orElseThrow();
+        ViolationDetail detail = finding.detail(ViolationDetail.class).orElseThrow();
+        Violation violation = detail.violation();
         Anomaly anomaly = Anomaly.named(violation.anomaly());
         Explanation proof = new Explanation(finding, anomaly.noun(),
                 violation.proof().lines(run.clients(getsTrace && run.isKnown)), anomaly.hint());
-        return UnsupportedOpNote.in(run.isKnown ? withFacts(proof, violation) : proof, violation, run.history)
+        return UnsupportedOpNote.in(run.isKnown ? withFacts(proof, detail) : proof, detail, run.history)
                 .and(violation.others().lines());
     }
 
-    private Explanation withFacts(Explanation proof, Violation violation) {
+    private Explanation withFacts(Explanation proof, ViolationDetail detail) {
+        Violation violation = detail.violation();
         Finding finding = proof.finding();
         List<String> facts = new ArrayList<>(Traffic.behind(violation, run));
-        finding.fact("failed", Op.class).flatMap(this::whyNoReply).ifPresent(facts::add);
-        if (!finding.has("failed") && !finding.operations().isEmpty()) {
+        detail.failed().flatMap(this::whyNoReply).ifPresent(facts::add);
+        if (detail.failed().isEmpty() && !finding.operations().isEmpty()) {
             boolean needsOthers = finding.nodes().size() > 1 || violation.operations().getLast().isFinal()
                     || Anomaly.named(finding.code()).showsAtEnd();
             run.silence().filter(_ -> needsOthers).ifPresent(facts::add);
@@ -92,8 +102,8 @@ public final class RunExplainer {
                     .ifPresent(value -> facts.add(value.proof().lines(run.clients(false)).getFirst()));
         }
         Explanation explained = proof.and(facts);
-        if (finding.has("slowest") && finding.has("workload")) {
-            return ValueRoute.ofSlowest(explained, finding.fact("workload", Verdict.class).orElseThrow(), run);
+        if (detail.isSlowest() && detail.workload().isPresent()) {
+            return ValueRoute.ofSlowest(explained, detail.workload().get(), run);
         }
         return violation.anomaly().equals("lost") ? ValueRoute.ofLost(explained, violation, run) : explained;
     }
@@ -121,13 +131,10 @@ public final class RunExplainer {
     /** Adds the steps that led to a finding of any kind. */
     public Explanation trace(Explanation explanation) {
         Finding finding = explanation.finding();
-        Tracer tracer = new Tracer(run, finding);
-        Explanation traced = explanation.with(tracer.trace());
-        List<Object> readAndDue = finding.fact("violation", Violation.class).map(Violation::values).orElse(List.of());
-        boolean isStale = finding.code().equals("wrong-total")
-                && readAndDue.getLast().equals((Long) readAndDue.getFirst() + tracer.staleShortfall());
-        return !isStale ? traced : traced.with(finding.with(STALE_READ, true))
-                .and(List.of("The store answered with stale data, which accounts for the difference."));
+        Explanation traced = explanation.with(new Tracer(run, finding).trace());
+        return finding.detail() instanceof ViolationDetail detail && detail.isStaleRead()
+                ? traced.and(List.of("The store answered with stale data, which accounts for the difference."))
+                : traced;
     }
 
     /**

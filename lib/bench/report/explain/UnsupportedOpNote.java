@@ -17,8 +17,9 @@ final class UnsupportedOpNote {
     }
 
     /** The same story, with what is right in front. */
-    static Explanation in(Explanation told, Violation violation, History history) {
-        Verdict workload = told.finding().fact("workload", Verdict.class).orElse(null);
+    static Explanation in(Explanation told, ViolationDetail detail, History history) {
+        Violation violation = detail.violation();
+        Verdict workload = detail.workload().orElse(null);
         List<String> succeeded = history.clientOps().filter(Op::isOk).map(Op::f).distinct().sorted().toList();
         if (!violation.anomaly().equals("never-succeeded") || workload == null || workload.valid() != Status.VALID
                 || succeeded.isEmpty()) {

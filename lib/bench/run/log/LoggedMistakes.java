@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.io.Paragraph;
 import bench.check.Phrases;
 import bench.finding.Code;
+import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
@@ -118,8 +119,8 @@ public final class LoggedMistakes implements Journal {
             note(text.group("mistake"), Finding.of(Code.MISUSE).at(node, nanos).with("place", line.place())
                     .with("mistake", text.group("mistake")).with("advice", text.group("advice"))).add(line.place());
         } else if (line.code().equals("handler")) {
-            note(line.place(), Finding.of(Code.UNHANDLED_MESSAGE).at(node, nanos).with("handler", line.sentence()))
-                    .add(line.place());
+            note(line.place(), Finding.of(Code.UNHANDLED_MESSAGE).at(node, nanos).with(Detail.Plain.UNFIT_HANDLER)
+                    .with("handler", line.sentence())).add(line.place());
         } else {
             noteFailure(nanos, node, line);
         }
@@ -147,8 +148,9 @@ public final class LoggedMistakes implements Journal {
         if (line.code().equals("uncaught-error") && uncaught.size() < MAX_UNCAUGHT) {
             uncaught.putIfAbsent(exception, line);
         }
-        Finding finding = origin(exception, 0).map(timeout -> Finding.of(Code.UNCAUGHT_TIMEOUT)
-                .with("timeout", Long.valueOf(timeout.arguments().getLast()))).orElseGet(() -> thrown(exception));
+        Finding finding = origin(exception, 0).map(timeout -> Long.valueOf(timeout.arguments().getLast()))
+                .map(ms -> Finding.of(Code.UNCAUGHT_TIMEOUT).with(new Detail.Timeout(ms)).with("timeout", ms))
+                .orElseGet(() -> thrown(exception));
         note(line.place() + finding.code(), finding.at(node, nanos).with("place", line.place())
                 .with("exception", exception).with("task", text.group("task"))).add(line.place());
     }
@@ -195,8 +197,9 @@ public final class LoggedMistakes implements Journal {
     public List<Finding> all() {
         return mistakes.keySet().stream().map(key -> {
             String trace = String.join("\n", stacks.get(key));
-            return mistakes.get(key).withStack(SourceLocation.stackIn(trace))
-                    .with("ended-thread", THREAD_ENDS.matcher(trace).find());
+            Finding mistake = mistakes.get(key).withStack(SourceLocation.stackIn(trace));
+            return THREAD_ENDS.matcher(trace).find()
+                    ? mistake.with(Detail.Plain.ENDED_THREAD).with("ended-thread", true) : mistake;
         }).toList();
     }
 

@@ -2,11 +2,10 @@ package bench.search.shrink;
 
 import module java.base;
 import bench.check.Phrases;
+import bench.finding.Detail;
 import bench.finding.Finding;
-import bench.finding.Mistake;
 import bench.history.Op;
 import bench.history.OpError;
-import bench.net.Message;
 import bench.node.NodeFailure;
 import bench.run.log.LoggedMistakes;
 import bench.run.result.RunResult;
@@ -45,8 +44,8 @@ record Symptoms(Set<Object> mistakes, Set<String> consequences, Optional<NodeFai
 
     /** Clients are numbered as they appear, so the same one has another name in a smaller run. */
     private static Object deafness(Finding deaf) {
-        return deaf.fact("address", String.class).filter(Message::isClient).isPresent() ? "client"
-                : deaf.fact("mistake", Mistake.class).orElseThrow();
+        Detail.Deafness why = deaf.detail(Detail.Deafness.class).orElseThrow();
+        return why.namesClient() ? "client" : why.mistake();
     }
 
     private static Optional<String> handlerError(Op op) {

@@ -15,7 +15,7 @@ import bench.net.Message;
 import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
-import bench.report.explain.RunExplainer;
+import bench.report.explain.ViolationDetail;
 import bench.report.explain.Traffic;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.TraceTable;
@@ -140,6 +140,6 @@ class TraceTest {
     @ParameterizedTest
     @CsvSource({"counter_read_stale,true", "counter_that_does_not_try_again,false"})
     void aStaleReadIsBlamedOnlyIfItAccountsForTheError(String script, boolean isStale) {
-        assertEquals(isStale, explain(script).finding().has(RunExplainer.STALE_READ));
+        assertEquals(isStale, explain(script).finding().detail(ViolationDetail.class).orElseThrow().isStaleRead());
     }
 }

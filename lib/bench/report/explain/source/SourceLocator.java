@@ -25,6 +25,7 @@ import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.log.CrashExplainer;
+import bench.report.explain.ViolationDetail;
 import bench.report.explain.trace.Trace;
 import bench.run.result.RunResult;
 
@@ -65,7 +66,8 @@ public record SourceLocator(SimEngine engine, Request request) {
 
     private static List<Explanation> withDeadlock(SourceAnnotator annotator, Explanation leading) {
         Explanation annotated = annotator.annotate(leading);
-        return annotator.deadlock().filter(_ -> leading.finding().has("violation")).map(line -> List.of(
+        boolean isViolation = leading.finding().detail() instanceof ViolationDetail;
+        return annotator.deadlock().filter(_ -> isViolation).map(line -> List.of(
                 FindingText.of(Finding.of(Code.DEADLOCK).with(leading.finding().severity()).with("wait", line.text()))
                         .withSource(List.of(line)).with(annotated.trace()),
                 leading.with(Trace.NONE))).orElse(List.of(annotated));

@@ -43,8 +43,7 @@ public final class Tracer {
     }
 
     public Tracer(Run run, Finding finding) {
-        this.proof = finding.operations().stream().map(run.history.ops()::get).map(run.history::invocationOf)
-                .distinct().toList();
+        this.proof = proofOf(run, finding);
         this.timeline = new Timeline(run::replay, new HashSet<>(proof));
         this.slice = new Slice(timeline, finding, proof, Anomaly.named(finding.code()).showsAtEnd());
         this.text = new StepText(run.nodes());
@@ -52,8 +51,15 @@ public final class Tracer {
         chosen.addAll(anchors);
     }
 
+    private static List<Op> proofOf(Run run, Finding finding) {
+        return finding.operations().stream().map(run.history.ops()::get).map(run.history::invocationOf).distinct()
+                .toList();
+    }
+
     /** By how much the numbers that stores gave to the operations of the proof were below the newest ones. */
-    public long staleShortfall() {
+    public static long staleShortfall(Run run, Finding finding) {
+        List<Op> proof = proofOf(run, finding);
+        Timeline timeline = new Timeline(run::replay, new HashSet<>(proof));
         return proof.stream().flatMap(op -> timeline.stores.shortfalls.getOrDefault(op, Map.of()).values().stream())
                 .reduce(0L, Long::sum);
     }

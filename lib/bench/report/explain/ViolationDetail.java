@@ -1,0 +1,24 @@
+package bench.report.explain;
+
+import module java.base;
+import bench.check.Verdict;
+import bench.check.Violation;
+import bench.finding.Detail;
+import bench.history.Op;
+
+/**
+ * The detail of a finding that a checker has made.
+ *
+ * @param failed      the last operation of the proof, if it ended with an error
+ * @param workload    the verdict of the workload's own checker, if it is among those that the violation came with
+ * @param isSlowest   whether this is the first exceeded limit on latency, which shows the route of the slowest value
+ * @param isStaleRead whether a wrong number would have been right with the newest values of a store. Only the leading
+ *                    finding of a run is examined for that
+ */
+public record ViolationDetail(Violation violation, Optional<Op> failed, Optional<Verdict> workload, boolean isSlowest,
+                              boolean isStaleRead) implements Detail {
+
+    ViolationDetail asStaleRead() {
+        return new ViolationDetail(violation, failed, workload, isSlowest, true);
+    }
+}
