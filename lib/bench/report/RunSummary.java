@@ -94,17 +94,24 @@ public final class RunSummary {
     }
 
     /**
-     * The messages for each operation in the run before, of the same test and script. Empty if there is none, or if
-     * either run gave wrong answers, because a node that loses values needs few messages.
+     * The messages for each operation in the last run of an earlier command, with the same test, script and engine.
+     * Empty if there is none, or if either run gave wrong answers, because a node that loses values needs few messages.
+     *
+     * @param commandBegan runs since then are other steps of the command that has made this run
      */
-    public Optional<Double> messagesBefore(EdnMap results) {
+    public Optional<Double> messagesBefore(EdnMap results, LocalDateTime commandBegan) {
         // The command of a scenario names only its file, so there are no options to compare.
         if (subject.isEmpty() || !subject.get().options().has(TestOption.WORKLOAD) || !isCorrect(results)) {
             return Optional.empty();
         }
-        return run.before().stream().limit(MAX_BEFORE).map(RunSummary::new)
-                .filter(other -> other.subject.equals(subject)).map(RunSummary::results).filter(RunSummary::isCorrect)
+        return run.before(NAME.format(commandBegan)).stream().limit(MAX_BEFORE).map(RunSummary::new)
+                .filter(other -> other.subject.equals(subject) && other.engine().equals(engine()))
+                .map(RunSummary::results).filter(RunSummary::isCorrect)
                 .findFirst().map(before -> Figures.of(before).msgsPerOp());
+    }
+
+    private Optional<String> engine() {
+        return command.map(StoredCommand::engine);
     }
 
     private static boolean isCorrect(EdnMap results) {
@@ -138,7 +145,7 @@ public final class RunSummary {
                 "test", subject.isPresent() ? describe(command.orElseThrow()) : null,
                 "file", subject.map(each -> each.script().toString()).orElse(null),
                 "script", subject.map(each -> shown(each.script(), store.getParent())).orElse(null),
-                "engine", command.map(StoredCommand::engine).orElse(null),
+                "engine", engine().orElse(null),
                 "verdict", verdict,
                 "story", read(ExplanationFile.NAME,
                         () -> story(ExplanationFile.read(run.folder()).errors(), results), null),

@@ -37,9 +37,10 @@ public record StoredRun(Path folder) {
                 : allIn(store).stream().filter(run -> run.name().matches("\\d{8}T.*") && run.isComplete()).findFirst();
     }
 
-    /** The runs of the same workload that began before this one, newest first. */
-    List<StoredRun> before() {
-        return newestFirst(folders(folder.getParent()).filter(other -> other.compareTo(folder) < 0));
+    /** The runs of the same workload that began before the time in this name of a run, newest first. */
+    List<StoredRun> before(String name) {
+        Path limit = folder.resolveSibling(name);
+        return newestFirst(folders(folder.getParent()).filter(other -> other.compareTo(limit) < 0));
     }
 
     private static List<StoredRun> newestFirst(Stream<Path> folders) {

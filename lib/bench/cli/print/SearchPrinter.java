@@ -71,7 +71,7 @@ record SearchPrinter(Context context, TestSpec spec) {
         }
     }
 
-    void print(TestEvent.Shrunk event) {
+    void print(TestEvent.Shrunk event, LocalDateTime commandBegan) {
         CounterexamplePrinter printer = new CounterexamplePrinter(context);
         Counterexample small = event.counterexample();
         RunResult original = small.original();
@@ -80,7 +80,7 @@ record SearchPrinter(Context context, TestSpec spec) {
         if (!isRepeated) {
             printer.notRepeated(original.cause(), "different");
         }
-        new Summary(context).print(event.replay());
+        new Summary(context).print(event.replay(), commandBegan);
         if (original.cause().isOnlyLimits() && !original.test().limits().equals(spec.options().limits())) {
             printer.metrics(original, spec.options().limits());
         }

@@ -37,23 +37,27 @@ public final class Summary {
         this.out = context.out();
     }
 
-    /** Prints a run, without the closing line and its errors: those come last, where they stay on the screen. */
-    public void print(RunReport report) {
+    /**
+     * Prints a run, without the closing line and its errors: those come last, where they stay on the screen.
+     *
+     * @param commandBegan the run is compared only with one that began before this time
+     */
+    public void print(RunReport report, LocalDateTime commandBegan) {
         RunResult run = report.run();
         if (run.upstream().isPresent()) {
-            addToUpstream(report, run.upstream().get());
+            addToUpstream(report, run.upstream().get(), commandBegan);
             return;
         }
         out.println("\n" + (run.isRunaway() ? out.bad("✗ The nodes never come to rest") : verdict(run.reason())));
         findings(report);
         if (run.failure().isEmpty() && !run.test().isQuietRun()) {
-            figures(run, run.verdicts(), report);
+            figures(run, run.verdicts(), report, commandBegan);
         }
         notesAndFiles(report);
     }
 
     /** Prints what the bench adds to upstream Maelstrom's output. */
-    private void addToUpstream(RunReport report, RunResult.Upstream upstream) {
+    private void addToUpstream(RunReport report, RunResult.Upstream upstream, LocalDateTime commandBegan) {
         if (upstream.ending() == Status.REFUSED) {
             out.println("The installed Maelstrom refuses this test; --engine sim has all faults.");
         }
@@ -66,7 +70,7 @@ public final class Summary {
         if (RunReport.hasJournal(report.run())) {
             findings(report);
             Optional.ofNullable(Figures.of(upstream.results()).msgsPerOp())
-                    .ifPresent(perOperation -> messages(perOperation, "", report));
+                    .ifPresent(perOperation -> messages(perOperation, "", report, commandBegan));
             notesAndFiles(report);
         } else if (upstream.ending() == Status.BROKEN) {
             broken(report.findings(), report.folder());
@@ -149,12 +153,14 @@ public final class Summary {
         };
     }
 
-    private void figures(RunResult outcome, Map<String, Verdict> verdicts, RunReport report) {
+    private void figures(RunResult outcome, Map<String, Verdict> verdicts, RunReport report,
+                         LocalDateTime commandBegan) {
         figure("Operations", List.of(Figures.OperationCounts.of(verdicts.get(Judge.STATS).fields()).describe()));
         long operations = outcome.history().invocations().count();
         Verdict limits = verdicts.get(Judge.LIMITS);
         if (operations > 0) {
-            messages(outcome.stats().serverMessagesPerOp(operations), limit(limits, Judge.MSGS_PER_OP, ""), report);
+            messages(outcome.stats().serverMessagesPerOp(operations), limit(limits, Judge.MSGS_PER_OP, ""), report,
+                    commandBegan);
         }
         Map<?, ?> latencies = Judge.stableLatencies(verdicts.get("workload"));
         if (!latencies.isEmpty()) {
@@ -165,8 +171,8 @@ public final class Summary {
     }
 
     /** Prints the messages for each operation, and what they were before the last change; and their bytes. */
-    private void messages(double perOperation, String limit, RunReport report) {
-        String before = new RunSummary(new StoredRun(report.folder())).messagesBefore(report.results())
+    private void messages(double perOperation, String limit, RunReport report, LocalDateTime commandBegan) {
+        String before = new RunSummary(new StoredRun(report.folder())).messagesBefore(report.results(), commandBegan)
                 .filter(figure -> figure + perOperation > 0)
                 .map(figure -> " (before: " + Figures.digits(figure) + ")").orElse("");
         figure("Messages", Stream.concat(Stream.of(Figures.digits(perOperation)

@@ -40,6 +40,8 @@ public final class TestPrinter implements TestListener {
     private final TerminalStream out;
     private final String preface;
     private final ProgressPrinter progress;
+    /** Not the time of the last build, because a test that restarts is built again. */
+    private final LocalDateTime began = LocalDateTime.now();
 
     private Prepared test;
     private Journal journal = Journal.NOBODY;
@@ -146,7 +148,7 @@ public final class TestPrinter implements TestListener {
             case TestEvent.UpstreamOutput(byte[] bytes, boolean isError) ->
                     (isError ? context.err() : out).writeBytes(bytes);
             case TestEvent.RunEnded(RunReport report) -> {
-                new Summary(context).print(report);
+                new Summary(context).print(report, began);
                 pending = report.findings();
             }
             case TestEvent.ModelMatched(long requests) ->
@@ -157,7 +159,7 @@ public final class TestPrinter implements TestListener {
                 new SearchPrinter(context, test.spec()).print(result, hasOfficialRun);
             }
             case TestEvent.Shrunk shrunk -> {
-                new SearchPrinter(context, test.spec()).print(shrunk);
+                new SearchPrinter(context, test.spec()).print(shrunk, began);
                 pending = shrunk.replay().findings();
             }
             case TestEvent.Noticed(Finding finding) -> new FindingPrinter(out).printAlone(FindingText.of(finding));
