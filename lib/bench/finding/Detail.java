@@ -11,8 +11,8 @@ public interface Detail {
     /** The details that have no values. */
     enum Plain implements Detail {
         NONE,
-        /** The helper has logged that a handler does not fit a message. */
-        UNFIT_HANDLER,
+        /** The helper has logged that a handler returned no reply to a client, or replaced an earlier one. */
+        HANDLER_WARNING,
         /** An exception has ended a thread of the node. */
         ENDED_THREAD
     }

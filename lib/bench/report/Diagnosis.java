@@ -153,7 +153,7 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
                 && !violation.code().equals(Judge.LIMITS)
                 && since(incident) <= violation.nanos().orElse(Long.MAX_VALUE)
                 && (violation.detail(ViolationDetail.class).orElseThrow().failed().isPresent()
-                        || incident.detail() != Detail.Plain.UNFIT_HANDLER && !hasOnlyFailedItsRequest(incident));
+                        || incident.detail() != Detail.Plain.HANDLER_WARNING && !hasOnlyFailedItsRequest(incident));
     }
 
     /** Whether an exception has ended a request, and the node lived on. Checkers allow for such an operation. */

@@ -119,7 +119,7 @@ public final class LoggedMistakes implements Journal {
             note(text.group("mistake"), Finding.of(Code.MISUSE).at(node, nanos).with("place", line.place())
                     .with("mistake", text.group("mistake")).with("advice", text.group("advice"))).add(line.place());
         } else if (line.code().equals("handler")) {
-            note(line.place(), Finding.of(Code.UNHANDLED_MESSAGE).at(node, nanos).with(Detail.Plain.UNFIT_HANDLER)
+            note(line.place(), Finding.of(Code.UNHANDLED_MESSAGE).at(node, nanos).with(Detail.Plain.HANDLER_WARNING)
                     .with("handler", line.sentence())).add(line.place());
         } else {
             noteFailure(nanos, node, line);
