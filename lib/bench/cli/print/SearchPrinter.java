@@ -6,6 +6,7 @@ import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.check.Status;
 import bench.finding.Code;
+import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.program.ShellWords;
 import bench.report.explain.FindingText;
@@ -66,7 +67,7 @@ record SearchPrinter(Context context, TestSpec spec) {
     private void remembered(Finding finding) {
         TerminalStream out = context.out();
         String label = FindingText.of(finding).label();
-        Optional<Path> file = finding.fact("file", Path.class).map(context::shown);
+        Optional<Path> file = finding.detail(Detail.Remembered.class).map(each -> context.shown(each.file()));
         if (finding.is(Code.REMEMBERED_RUN_FAILS)) {
             out.println(out.bad("✗ " + label + ": ") + file.orElseThrow());
         } else if (finding.is(Code.REMEMBERED_SCENARIO_FAILS)) {
@@ -79,7 +80,7 @@ record SearchPrinter(Context context, TestSpec spec) {
         }
     }
 
-    void print(TestEvent.Shrunk event) {
+    void print(TestEvent.Shrunk event, LocalDateTime commandBegan) {
         CounterexamplePrinter printer = new CounterexamplePrinter(context);
         Counterexample small = event.counterexample();
         RunResult original = small.original();
@@ -88,7 +89,7 @@ record SearchPrinter(Context context, TestSpec spec) {
         if (!isRepeated) {
             printer.notRepeated(original.cause(), "different");
         }
-        new Summary(context).print(event.replay());
+        new Summary(context).print(event.replay(), commandBegan);
         if (original.cause().isOnlyLimits() && !original.test().limits().equals(spec.options().limits())) {
             printer.metrics(original, spec.options().limits());
         }

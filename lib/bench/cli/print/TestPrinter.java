@@ -40,6 +40,8 @@ public final class TestPrinter implements TestListener {
     private final TerminalStream out;
     private final String preface;
     private final ProgressPrinter progress;
+    /** Not the time of the last build, because a test that restarts is built again. */
+    private final LocalDateTime began = LocalDateTime.now();
 
     private TestPlan test;
     private Journal journal = Journal.NOBODY;
@@ -149,7 +151,7 @@ public final class TestPrinter implements TestListener {
             case TestEvent.UpstreamOutput(byte[] bytes, boolean isError) ->
                     (isError ? context.err() : out).writeBytes(bytes);
             case TestEvent.RunEnded(RunReport report) -> {
-                new Summary(context).print(report);
+                new Summary(context).print(report, began);
                 pending = report.findings();
                 official = Optional.of(report.run().ending());
             }
@@ -161,7 +163,7 @@ public final class TestPrinter implements TestListener {
                 new SearchPrinter(context, test.spec()).print(result, official);
             }
             case TestEvent.Shrunk shrunk -> {
-                new SearchPrinter(context, test.spec()).print(shrunk);
+                new SearchPrinter(context, test.spec()).print(shrunk, began);
                 pending = shrunk.replay().findings();
             }
             case TestEvent.Noticed(Finding finding) -> new FindingPrinter(out).printAlone(FindingText.of(finding));
