@@ -309,7 +309,8 @@ class HelperProcessTest {
         Run run = run(echo.getBytes(StandardCharsets.UTF_8));
         assertEquals(List.of(), run.stdout());
         String init = run.stderr().lines().toList().getLast();
-        assertEquals(2, run((init + "\n" + echo).getBytes(StandardCharsets.UTF_8)).stdout().size());
+        String again = init + "\n" + message("{'type': 'echo', 'msg_id': 2, 'echo': 1}");
+        assertEquals(2, run(again.getBytes(StandardCharsets.UTF_8)).stdout().size());
     }
 
     @Test

@@ -3,8 +3,8 @@ import module java.base;
 /**
  * Decides which test classes must be compiled for the arguments of {@code AllTests.java}.
  *
- * <p>A slow class may name further libraries in {@code //DEPS} lines. It is then compiled only for the slow part or by
- * its name, so that the short part downloads nothing that it does not use.
+ * <p>A slow class may name further libraries in {@code //DEPS} lines. It is then compiled only if its name or one of
+ * its tags is given, so that the short part downloads nothing that it does not use.
  *
  * @param classes the file of each test class, by the name of the class
  * @param names   tags, {@code --all}, classes, and methods as {@code Class#method}
@@ -33,7 +33,7 @@ record TestPart(Map<String, Path> classes, List<String> names) {
         Set<Path> sources = new TreeSet<>(namedClasses().map(classes::get).toList());
         if (names.isEmpty() || names.stream().anyMatch(GROUPS::contains)) {
             for (Path file : classes.values()) {
-                if (hasSlowPart() || !isSlowWithLibraries(file)) {
+                if (hasSlowPart() || !isSlowWithLibraries(file) || hasNamedTag(file)) {
                     sources.add(file);
                 }
             }
@@ -54,6 +54,10 @@ record TestPart(Map<String, Path> classes, List<String> names) {
 
     private Stream<String> namedClasses() {
         return names.stream().filter(name -> !GROUPS.contains(name)).map(name -> name.replaceFirst("(?<=.)#.*", ""));
+    }
+
+    private boolean hasNamedTag(Path file) throws IOException {
+        return names.stream().map("@Tag(\"%s\")"::formatted).anyMatch(Files.readString(file)::contains);
     }
 
     private static boolean isSlowWithLibraries(Path file) throws IOException {

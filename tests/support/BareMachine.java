@@ -56,11 +56,16 @@ record BareMachine(Path folder) {
         return lib.resolve("bin/maelstrom");
     }
 
-    /** A small bench whose command takes the class Launcher from the real one, which saves compiling it twice. */
+    /** A small bench without the sources of the launcher, which saves compiling them twice. */
     Path smallBenchWithCompiledLauncher() throws IOException {
         Path maelstrom = smallBench();
-        Path bench = maelstrom.getParent().resolveSibling("bench");
-        Stream.of("launch", "base").map(bench::resolve).forEach(FileTree::delete);
+        Stream.of("launch", "base").map(maelstrom.getParent().resolveSibling("bench")::resolve)
+                .forEach(FileTree::delete);
+        return useCompiledLauncher(maelstrom);
+    }
+
+    /** Lets the command of a small bench take the class Launcher from the real bench. */
+    static Path useCompiledLauncher(Path maelstrom) throws IOException {
         String script = Files.readString(maelstrom);
         String fromSource = "\"$lib/bench/launch/Launcher.java\"";
         assertTrue(script.contains(fromSource), script);

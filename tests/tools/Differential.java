@@ -14,6 +14,10 @@
 static final int SHOWN = 3;
 
 void main(String... args) throws Exception {
+    if (args.length == 0) {
+        System.err.println("Give the class path of upstream Maelstrom, such as lib/maelstrom.jar in its folder");
+        System.exit(2);
+    }
     int histories = args.length > 1 ? Integer.parseInt(args[1]) : 1_000;
     long first = args.length > 2 ? Long.parseLong(args[2]) : 1;
     List<String> workloads = args.length > 3 ? List.of(args).subList(3, args.length) : RandomHistory.workloads();

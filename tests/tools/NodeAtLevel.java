@@ -44,6 +44,10 @@ record NodeAtLevel(Path file, Challenge challenge) {
                 }
             }
         }
+        if (nodes.isEmpty()) {
+            System.err.println("No node in " + String.join(", ", places) + " names its level, as in: // level: 3c");
+            System.exit(2);
+        }
         return nodes;
     }
 

@@ -18,14 +18,16 @@ void main(String... args) throws IOException, InterruptedException {
     String first = args.length > 0 ? args[0] : "";
     List<String> arguments = Stream.of(args).skip(1).toList();
     if (first.equals("--compile")) {
-        build(arguments.stream().map(file -> Path.of(file).toAbsolutePath()).toList());
+        for (String file : arguments) { // each alone, so that none can use the libraries of another
+            build(List.of(Path.of(file).toAbsolutePath()));
+        }
         return;
     }
     String name = first.replaceAll(".*/|\\.java$", "");
     SortedMap<String, Path> tools = tools();
     if (!tools.containsKey(name)) {
-        System.err.println((name.isEmpty() ? "Name a tool" : "There is no tool " + name) + ". The tools are "
-                + String.join(", ", tools.keySet()));
+        System.err.println((name.isEmpty() ? "Name a tool" : "This runs no tool " + name) + ". It runs "
+                + String.join(", ", tools.keySet()) + "; JBang runs the others by itself");
         System.exit(2);
     }
     Path file = tools.get(name);

@@ -19,8 +19,9 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Supp
                     Conduct conduct, BiConsumer<String, Mistake> abort) {
 
     private static final long INIT_TIMEOUT_MILLIS = 10_000;
-    /** On a busy machine a node that is still at work gets this much more time, until it has had its share. */
+    /** On a busy machine, a node that is still at work on init gets further seconds, up to a minute in all. */
     private static final long EXTENSION_MILLIS = 1_000;
+    private static final int MAX_EXTENSIONS = 50;
     private static final int NOT_SUPPORTED = 10;
     private static final Set<String> SETUP_REPLY_FIELDS = Set.of("type", "in_reply_to", "msg_id");
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -88,11 +89,11 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Supp
     private void ask(RpcClient client, String id, long timeoutMillis, ObjectNode request, Consumer<ObjectNode> next) {
         Question question = new Question(client, id, cluster.node(id), request.path("type").asString(), timeoutMillis,
                 next);
-        client.call(id, request, timeoutMillis, answer -> judge(question, answer));
+        client.call(id, request, timeoutMillis, answer -> judge(question, answer, 0));
         client.giveUpOnceDeaf(id, false);
     }
 
-    private void judge(Question asked, RpcClient.Answer answer) {
+    private void judge(Question asked, RpcClient.Answer answer, int extensions) {
         String type = asked.type;
         switch (answer) {
             case RpcClient.Reply(ObjectNode body) when body.path("type").asString("").equals(type + "_ok") ->
@@ -104,11 +105,12 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Supp
             case RpcClient.Silence _ when cluster.node(asked.id) != asked.node -> { } // it was killed in the meantime
             case RpcClient.Silence _ when asked.node.exit().isPresent() -> { } // which will end the test
             case RpcClient.Silence(boolean isExcused, _) when isExcused && !cluster.isDeaf(asked.id) -> // it was paused
-                    asked.client.await(asked.id, asked.timeoutMillis, later -> judge(asked, later));
+                    asked.client.await(asked.id, asked.timeoutMillis, later -> judge(asked, later, extensions));
             case RpcClient.Silence _ when cluster.isDeaf(asked.id) -> abort.accept(asked.id,
                     Type.DEAF_BEFORE_ANSWER.with(type));
-            case RpcClient.Silence _ when asked.node.isStarved(Duration.ofMillis(asked.timeoutMillis)) ->
-                    asked.client.await(asked.id, EXTENSION_MILLIS, later -> judge(asked, later));
+            case RpcClient.Silence _ when type.equals("init") && extensions < MAX_EXTENSIONS
+                    && asked.node.isStarved(Duration.ofMillis(INIT_TIMEOUT_MILLIS)) ->
+                    asked.client.await(asked.id, EXTENSION_MILLIS, later -> judge(asked, later, extensions + 1));
             case RpcClient.Silence _ -> abort.accept(asked.id, heardFrom(asked));
         }
     }

@@ -100,7 +100,7 @@ class LaunchersTest {
 
     @Test
     void theArchiveIsMadeAfterACommandAndAStoppedTrainingLeavesNothing() throws Exception {
-        Path maelstrom = machine.smallBench();
+        Path maelstrom = BareMachine.useCompiledLauncher(machine.smallBench());
         Files.writeString(maelstrom.resolve("../../bench/Bench.java").normalize(), """
                 import bench.launch.*;
                 Path path(String name) { return Path.of(System.getProperty("bench." + name)); }

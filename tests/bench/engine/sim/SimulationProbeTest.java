@@ -40,6 +40,7 @@ class SimulationProbeTest {
     @RegisterExtension
     static final Workplace WORKPLACE = new Workplace();
 
+    private static final Map<String, Boolean> WORKING = new ConcurrentHashMap<>();
     private static Path built;
 
     private final Path folder = WORKPLACE.folder();
@@ -84,7 +85,8 @@ class SimulationProbeTest {
     /** Whether it says its version. A rustc without a toolchain does not. */
     private static boolean works(String compiler) {
         String option = compiler.equals("go") ? " version" : " --version";
-        return Shell.in(built).run("", "sh", "-c", compiler + option).status() == 0;
+        return WORKING.computeIfAbsent(compiler,
+                _ -> Shell.in(built).run("", "sh", "-c", compiler + option).status() == 0);
     }
 
     private static void compile(List<String> command) {
@@ -587,13 +589,15 @@ class SimulationProbeTest {
 
     @Tag("go")
     @Test
-    void aProgramThatLooksForDataRacesIsLeftToRealTime() {
+    void aProgramThatLooksForDataRacesIsNotSimulated() throws IOException {
         Shell.assumeThereIs("go");
+        Files.writeString(folder.resolve("main.go"), "package main\n\nfunc main() {}\n"); // imports take long to build
         Shell.Result build = Shell.in(folder).with("CGO_ENABLED", "1")
-                .run("", "go", "build", "-race", "-o", "racing", source("gossip.go"));
+                .run("", "go", "build", "-race", "-o", "racing", "main.go");
         assertEquals(0, build.status(), build::err);
-        Shell.Result result = valid("./racing", brief(1));
-        assertTrue(result.out().contains("Note: racing looks for data races"), result::out);
+        Shell.Result refused = test("./racing", ECHO, "--engine", "sim");
+        assertEquals(254, refused.status(), refused::out);
+        assertTrue(refused.err().contains("racing looks for data races"), refused::err);
     }
 
     /** It counts on another thread to change a variable, and calls nothing while it waits for that. */
