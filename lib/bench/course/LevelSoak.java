@@ -57,7 +57,8 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
     public TestSpec spec(Context context) throws IOException {
         Path solution = context.absoluteFolder().relativize(context.home().toAbsolutePath().resolve(level.script()));
         return level.benchSpec(context, bin.orElse(ShellWords.join(List.of(solution.toString()))),
-                Long.parseLong(searchSeed.orElse(DEFAULT_SEED))).withEngine(EngineKind.SIM);
+                Long.parseLong(searchSeed.orElse(DEFAULT_SEED))).withEngine(EngineKind.SIM)
+                .with(TestSpec.Policy.STATELESS);
     }
 
     public Series series(SeriesPlanner planner) throws IOException {

@@ -56,7 +56,7 @@ class BlindSpotsTest {
     }
 
     @Test
-    void aSeedNeverFallsBackToRealTime() throws IOException {
+    void aSeedThatHasBegunOnTheSimulatorDoesNotRestartInRealTime() throws IOException {
         Shell.Result run = run("test -w echo --time-limit 3 --nodes n0 --seed 1", "loops");
         assertEquals(255, run.status(), run.out());
         assertFalse(run.out().contains("Engine: live"), run.out());

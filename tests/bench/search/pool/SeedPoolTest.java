@@ -10,6 +10,7 @@ import bench.run.result.Reason;
 import bench.search.pool.SeedPool;
 import bench.search.pool.WorkerMessage;
 import bench.search.seeds.Seeds;
+import bench.search.seeds.Series;
 import bench.search.seeds.Tally;
 import bench.search.seeds.Variants;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,7 @@ class SeedPoolTest {
         String program = Shell.program(folder.resolve("worker"), worker).toString();
         return new SeedPool(Contexts.of(Shell.in(folder), System.out, System.err, 2, Context.NodeLimits.DEFAULT),
                 command -> Children.start(command.command(program)), _ -> { }, "node", List.of(),
-                Variants.only(Scripts.parse(List.of("-w", "echo"), 1)));
+                Series.of(Variants.only(Scripts.parse(List.of("-w", "echo"), 1))));
     }
 
     /** Otherwise they still count as running, and the bench looks for them again when it ends. */
