@@ -1,5 +1,4 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -78,12 +77,11 @@ class CommandsAgreeTest {
         return result;
     }
 
-    /** The buggy nodes fail the quiet run, the official run, and a requirement, in this order. */
+    /** The buggy nodes fail the quiet run and the official run, in this order. */
     @ParameterizedTest
     @CsvSource(textBlock = """
             tests/broken/txn_blind_to_itself,    6a, 1
             tests/broken/ids_by_counting,        2,  1
-            lib/examples/leader,                 7c, 1
             tests/good/broadcast_every_5_s,      3c, 0
             tests/good/counter_stored_later,     4,  0
             """)
@@ -103,9 +101,9 @@ class CommandsAgreeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"broadcast_that_gives_up, 3c", "counter_created_twice, 4"})
+    @CsvSource({"lib/examples/leader, 7c", "tests/broken/counter_created_twice, 4"})
     void aSoakFindsWhatTheSearchFinds(String node, String level) throws IOException {
-        String file = copy("tests/broken/" + node, level);
+        String file = copy(node, level);
         String searched = run(1, "challenge %s %s --search-seed 2 --other-runs 400 --engine sim".formatted(level, file))
                 .out();
         Matcher found = Pattern.compile("(?s)Search +(\\d+) randomized.*(?:shrunk:|Repeat) +maelstrom (test .*?) --bin")
@@ -130,8 +128,11 @@ class CommandsAgreeTest {
 
     @Test
     void aUsersNodeDoesNotGetTheArgumentsOfOurSolution() throws IOException {
-        String out = run(1, "soak 3e " + copy("lib/examples/flooding", "3e") + " --runs 1").out();
-        assertFalse(out.contains(" -- "), out);
+        Path node = folder.resolve(copy("lib/examples/flooding", "3e"));
+        String source = Files.readString(node);
+        assertTrue(source.contains("void main() {"), source);
+        Files.writeString(node, source.replace("void main() {", "void main(String[] args) { assert args.length == 0;"));
+        run(0, "soak 3e " + node.getFileName() + " --runs 1");
     }
 
     @Test

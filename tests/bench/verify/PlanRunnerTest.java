@@ -46,7 +46,7 @@ class PlanRunnerTest {
     void aSeedRunsAProgramInRealTimeIfItCannotBeSimulated() throws IOException {
         Python.assumeInstalled();
         Files.writeString(folder.resolve("node.py"), Python.ECHO);
-        Shell.program(folder.resolve("run.sh"), "python3 node.py | cat");
+        Shell.program(folder.resolve("run.sh"), "python3 '" + folder.resolve("node.py") + "' | cat");
         String out = run(0, "test -w echo --node-count 1 --time-limit 1 --seed 1 --bin ./run.sh").out();
         assertTrue(out.contains("Engine: live") && out.contains("--seed cannot replay a run on live"), out);
     }
