@@ -10,7 +10,6 @@ import bench.node.external.ByteQueue;
 import bench.node.external.PipeDrainer;
 import bench.node.external.StdinBuffer;
 import bench.node.external.SteppedProcess;
-import bench.node.preload.ShimSocket.Connection;
 
 /**
  * A process in virtual time. {@code virtual_time.c} is loaded into it, and asks what time it is whenever all
@@ -30,9 +29,6 @@ public final class PreloadProcess implements SteppedProcess {
             "has threads that do not live in virtual time",
             "runs on Erlang's virtual machine, which virtual time does not suit");
 
-    /** Stands for the end of the process among its connections. */
-    private static final Connection END = new Connection(null, 0, false);
-
     private final StdinBuffer stdin;
     private final Pipe stdout;
     private final Pipe stderr;
@@ -43,12 +39,12 @@ public final class PreloadProcess implements SteppedProcess {
     private final Process process;
     private final String library;
     private final long number;
-    private final BlockingQueue<Connection> connections = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ShimConnection> connections = new LinkedBlockingQueue<>();
     /** The programs whose stdout led to another program when they started. */
-    private final Set<Connection> piped = ConcurrentHashMap.newKeySet();
+    private final Set<ShimConnection> piped = ConcurrentHashMap.newKeySet();
     private final ByteBuffer question = ByteBuffer.allocateDirect(QUESTION_BYTES).order(ByteOrder.nativeOrder());
     private final ByteBuffer answer = ByteBuffer.allocateDirect(ANSWER_BYTES).order(ByteOrder.nativeOrder());
-    private volatile Connection connection;
+    private volatile ShimConnection connection;
     /** The time and the seed of the last answer. A transfer repeats them. */
     private long answeredNanos;
     private long answeredSeed;
@@ -91,7 +87,7 @@ public final class PreloadProcess implements SteppedProcess {
         synchronized (connections) { // the program may connect before we know its process
             process = Children.start(builder);
         }
-        process.onExit().thenRun(() -> connections.add(END));
+        process.onExit().thenRun(() -> connections.add(ShimConnection.END));
         stdin = new StdinBuffer(process.getOutputStream());
         stdout = new Pipe(process.getInputStream());
         stderr = new Pipe(process.getErrorStream());
@@ -124,7 +120,7 @@ public final class PreloadProcess implements SteppedProcess {
      * Called by the time server's thread. Every program that a shell script starts connects, also {@code grep} in
      * {@code echo $x | grep y}. In virtual time, its wait for the shell would look like the node's wait for a message.
      */
-    private void connect(Connection program) {
+    private void connect(ShimConnection program) {
         if (!program.isReader() && ProcessPipes.readsFromElsewhere(program.pid())) {
             program.dismiss();
             return;
@@ -158,11 +154,7 @@ public final class PreloadProcess implements SteppedProcess {
         answeredSeed = seed;
         stdin.refill();
         answer.clear().putLong(nanos).putLong(seed).putLong(stdin.heldBytes()).putLong(wallLag.getAsLong()).flip();
-        try {
-            connection.channel().write(answer);
-        } catch (IOException e) {
-            // It has ended, and asks no more.
-        }
+        connection.write(answer);
     }
 
     @Override
@@ -171,7 +163,7 @@ public final class PreloadProcess implements SteppedProcess {
             if (connection == null) {
                 connection = connections.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
             }
-            if (connection == END) {
+            if (connection == ShimConnection.END) {
                 return null;
             } else if (connection == null) {
                 findOutsider();
@@ -183,7 +175,7 @@ public final class PreloadProcess implements SteppedProcess {
                 refuse(connection.pid(), "starts another program that reads its messages");
                 connection.close();
                 connection = null;
-            } else if (connections.stream().noneMatch(Connection::isReader) && read(connection.channel())) {
+            } else if (!hasReader() && connection.read(question)) {
                 if (question.get(15) != 0) {
                     throw new SimulationAbortedException(node, MISFITS.get(question.get(15) - 1), null);
                 }
@@ -200,6 +192,11 @@ public final class PreloadProcess implements SteppedProcess {
                 connection = null;
             }
         }
+    }
+
+    /** Whether another program has begun to read the messages. Each turn asks, and mostly finds no connection. */
+    private boolean hasReader() {
+        return !connections.isEmpty() && connections.stream().anyMatch(ShimConnection::isReader);
     }
 
     @Override
@@ -257,19 +254,6 @@ public final class PreloadProcess implements SteppedProcess {
         return !Files.readString(process.resolve("maps")).contains(library);
     }
 
-    /** Reads a question; returns false if the program has gone. */
-    private boolean read(SocketChannel channel) {
-        question.clear();
-        try {
-            while (question.hasRemaining() && channel.read(question) >= 0) {
-                // the next part
-            }
-        } catch (IOException e) {
-            // It has gone, too.
-        }
-        return !question.hasRemaining();
-    }
-
     @Override
     public int exitValue() {
         return process.exitValue();
@@ -277,8 +261,8 @@ public final class PreloadProcess implements SteppedProcess {
 
     @Override
     public ProcessHandle program() {
-        Connection current = connection;
-        return current == null || current == END ? process.toHandle()
+        ShimConnection current = connection;
+        return current == null || current == ShimConnection.END ? process.toHandle()
                 : ProcessHandle.of(current.pid()).orElse(process.toHandle());
     }
 
@@ -302,8 +286,8 @@ public final class PreloadProcess implements SteppedProcess {
         } else {
             Children.kill(process);
         }
-        Stream.concat(Stream.ofNullable(connection), connections.stream()).filter(each -> each != END)
-                .forEach(Connection::close);
+        Stream.concat(Stream.ofNullable(connection), connections.stream())
+                .filter(each -> each != ShimConnection.END).forEach(ShimConnection::close);
     }
 
     /**

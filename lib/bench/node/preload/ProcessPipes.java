@@ -30,6 +30,19 @@ final class ProcessPipes {
         return isPipe(stdout) && !isOpenHere(stdout);
     }
 
+    /**
+     * Opens a pipe that the process has open. Unlike opening a named pipe, this never waits for the other end.
+     *
+     * @throws IOException if the process has ended or may not be looked at, or if the file is not that pipe
+     */
+    static FileChannel open(long pid, long descriptor, long inode, OpenOption mode) throws IOException {
+        Path link = Path.of("/proc/" + pid + "/fd/" + descriptor);
+        if (!target(link).equals("pipe:[" + inode + "]")) { // in another PID namespace, the number is not ours
+            throw new NoSuchFileException(link.toString());
+        }
+        return FileChannel.open(link, mode);
+    }
+
     private static boolean isPipe(String target) {
         return target.startsWith("pipe:");
     }

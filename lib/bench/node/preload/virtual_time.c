@@ -119,7 +119,7 @@
 /* Where our numbers of timers begin: the kernel gives small ones. */
 #define FIRST_TIMER 1000000
 
-static int simulator = -1; /* a socket; below 0 in a process that lives in real time */
+static int simulator = -1; /* where its answers are read; below 0 in a process that lives in real time */
 static int threadFolder;   /* where the kernel shows the threads of this process */
 static int64_t now, lastAnswer;
 static int64_t wallLag; /* how far the wall clock has been set back */
@@ -277,7 +277,8 @@ static void quietDotnet(char *program, char **environment) {
 }
 
 static void afterFork(void) {
-    raw(SYS_close, simulator, 0, 0, 0, 0, 0);
+    closeFile(simulator);
+    closePipe(questions);
     simulator = -1;
 }
 

@@ -1,13 +1,25 @@
-/* What we tell the simulator, and what it answers. The other side is ExternalSimNode.java. */
+/* What we tell the simulator, and what it answers. The other side is in ShimConnection and PreloadProcess. */
 
-/* Sent once, before anything else. */
+/* A pipe that the simulator can open through /proc. */
+typedef struct {
+    int64_t fd, inode;
+} PipeEnd;
+
+/* Sent once, before anything else, on the simulator's socket. */
 typedef struct {
     int64_t node;     /* VIRTUAL_TIME_NODE, by which the simulator knows its processes */
     int32_t pid;
     int32_t isReader; /* not the program itself, but one that it has started and that now reads its stdin */
+    PipeEnd questions, answers; /* for all that follows, because pipes are faster than the socket */
 } Greeting;
 
-/* The answer to a greeting is the time at which the program starts, or this if its stdin is not the node's. */
+/* The answer to a greeting. */
+typedef struct {
+    int64_t start; /* the time at which the program starts, or NOT_THE_NODE if its stdin is not the node's */
+    int64_t wallLag;
+    int64_t usesPipes; /* 0 if the simulator could not open them, and goes on with the socket */
+} Welcome;
+
 #define NOT_THE_NODE INT64_MIN
 
 /* Why a program does not live in our time alone. PreloadProcess.java says it in words. */
@@ -33,8 +45,20 @@ typedef struct {
     int64_t wallLag;
 } Answer;
 
+/* The pipe for questions, if it is used. Its reading end stays open, so that a write never raises SIGPIPE. */
+static int questions[2] = {-1, -1};
+
 static void say(const void *message, size_t size) {
-    raw(SYS_sendto, simulator, (long) message, size, MSG_NOSIGNAL, 0, 0);
+    if (questions[1] >= 0) raw(SYS_write, questions[1], (long) message, size, 0, 0, 0);
+    else raw(SYS_sendto, simulator, (long) message, size, MSG_NOSIGNAL, 0, 0);
+}
+
+static void closeFile(int fd) { raw(SYS_close, fd, 0, 0, 0, 0, 0); }
+
+static void closePipe(int ends[2]) {
+    closeFile(ends[0]);
+    closeFile(ends[1]);
+    ends[0] = ends[1] = -1;
 }
 
 /* Gives a file a number that is unlikely to be in anybody's way. */
@@ -43,20 +67,35 @@ static int moveAway(int fd) {
     int high = fd < 0 || getrlimit(RLIMIT_NOFILE, &limit) || limit.rlim_cur < 1000 ? -1
             : raw(SYS_fcntl, fd, F_DUPFD_CLOEXEC, 900, 0, 0, 0);
     if (high < 0) return fd;
-    raw(SYS_close, fd, 0, 0, 0, 0, 0);
+    closeFile(fd);
     return high;
 }
 
+/* The inode of a pipe, by which we know it under any number, as after dup. It is 0 for other files. */
+static ino_t pipeOf(int fd) {
+    struct stat file;
+    return !raw(SYS_fstat, fd, (long) &file, 0, 0, 0, 0) && S_ISFIFO(file.st_mode) ? file.st_ino : 0;
+}
+
+/* Opens a pipe of one page, because the pages of a user's pipes are limited. If that fails, the ends stay at -1. */
+static PipeEnd offerPipe(int ends[2]) {
+    raw(SYS_pipe2, (long) ends, O_CLOEXEC, 0, 0, 0, 0);
+    raw(SYS_fcntl, ends[0], F_SETPIPE_SZ, PIPE_BUF, 0, 0, 0);
+    ends[0] = moveAway(ends[0]);
+    ends[1] = moveAway(ends[1]);
+    return (PipeEnd) {ends[0], pipeOf(ends[0])};
+}
+
 /* Reads what the simulator sends next. */
-static void hear(int socket, void *message, size_t size) {
+static void hear(int fd, void *message, size_t size) {
     for (size_t read = 0; read < size; ) {
-        long n = raw(SYS_read, socket, (long) message + read, size - read, 0, 0, 0);
+        long n = raw(SYS_read, fd, (long) message + read, size - read, 0, 0, 0);
         if (n > 0) read += n;
         else if (n != -EINTR) raw(SYS_exit_group, 0, 0, 0, 0, 0, 0); /* the simulator has ended */
     }
 }
 
-/* Connects to the simulator, and sets the clock. Returns a socket, or a negative number to stay in real time. */
+/* Connects to the simulator, and sets the clock. Returns where to read its answers, or -1 to stay in real time. */
 static int greet(int isReader) {
     const char *path = getenv("VIRTUAL_TIME_SOCKET"), *node = getenv("VIRTUAL_TIME_NODE");
     struct sockaddr_un address = {.sun_family = AF_UNIX};
@@ -65,19 +104,23 @@ static int greet(int isReader) {
     int socket = raw(SYS_socket, AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, 0, 0, 0);
     if (socket < 0 || raw(SYS_connect, socket, (long) &address, sizeof address, 0, 0, 0) < 0) return -1;
     socket = moveAway(socket);
-    Greeting greeting = {numberIn(node), pid, isReader};
-    raw(SYS_sendto, socket, (long) &greeting, sizeof greeting, MSG_NOSIGNAL, 0, 0);
+    Greeting greeting = {.node = numberIn(node), .pid = pid, .isReader = isReader};
+    int answers[2] = {-1, -1};
     if (!isReader) {
-        int64_t start;
-        hear(socket, &start, sizeof start);
-        if (start == NOT_THE_NODE) {
-            raw(SYS_close, socket, 0, 0, 0, 0, 0);
-            return -1;
-        }
-        hear(socket, &wallLag, sizeof wallLag);
-        bornAt = lastAnswer = now = start;
+        greeting.questions = offerPipe(questions);
+        greeting.answers = offerPipe(answers);
     }
-    return socket;
+    raw(SYS_sendto, socket, (long) &greeting, sizeof greeting, MSG_NOSIGNAL, 0, 0);
+    if (isReader) return socket;
+    Welcome welcome;
+    hear(socket, &welcome, sizeof welcome);
+    closeFile(answers[1]); /* now only the simulator can write, so its end is the end of the file */
+    closeFile(welcome.usesPipes ? socket : answers[0]);
+    if (!welcome.usesPipes) closePipe(questions);
+    if (welcome.start == NOT_THE_NODE) return closeFile(socket), -1;
+    wallLag = welcome.wallLag;
+    bornAt = lastAnswer = now = welcome.start;
+    return welcome.usesPipes ? answers[0] : socket;
 }
 
 /* How many bytes are in a pipe, at whichever end of it. */

@@ -14,12 +14,6 @@ static int capacityOf(int fd, int ifNoPipe) {
     return bytes > 0 ? bytes : ifNoPipe;
 }
 
-/* The inode of a pipe, by which we know it under any number, as after dup. It is 0 for other files. */
-static ino_t pipeOf(int fd) {
-    struct stat file;
-    return !raw(SYS_fstat, fd, (long) &file, 0, 0, 0, 0) && S_ISFIFO(file.st_mode) ? file.st_ino : 0;
-}
-
 static ino_t standardPipes[3];
 
 static void measurePipes(void) {

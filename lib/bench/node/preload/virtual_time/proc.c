@@ -70,7 +70,7 @@ static long retell(long fd, const char *path, int flags) {
         change(text);
         raw(SYS_pwrite64, copy, (long) text, strlen(text), 0, 0, 0);
         raw(SYS_dup3, copy, fd, flags & O_CLOEXEC, 0, 0, 0);
-        raw(SYS_close, copy, 0, 0, 0, 0, 0);
+        closeFile(copy);
     }
     free(text);
     return fd;

@@ -96,7 +96,7 @@ int timerfd_create(int clock, int flags) {
     if (!isSimulated()) return result(raw(SYS_timerfd_create, clock, flags, 0, 0, 0, 0));
     int fd = eventfd(0, flags); /* both take the same flags */
     if (fd < 0 || addTimer((Timer) {FILE_TIMER, fd, clock, FOREVER, 0, {.sigev_signo = 0}, 0, 0})) return fd;
-    raw(SYS_close, fd, 0, 0, 0, 0, 0);
+    closeFile(fd);
     return errno = EMFILE, -1;
 }
 
