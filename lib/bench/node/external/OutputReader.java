@@ -52,7 +52,7 @@ final class OutputReader {
     /** Hands on what the program has said and logged. Returns whether that was so much that there may be more. */
     boolean hear(boolean hasEnded) throws IOException {
         long before = process.stdout().count() + process.stderr().count();
-        if (hasEnded || hasLogged || process.stderr().hasMore()) { // a sanitizer writes past the library
+        if (hasEnded || hasLogged) {
             process.stderr().goOn();
             for (String line = stderr.next(); line != null; line = stderr.next()) {
                 around.log().accept(line);

@@ -184,7 +184,7 @@ public final class PreloadProcess implements SteppedProcess {
                     hasThreads = question.getShort(22) != 0;
                     return new Question(question.getLong(0), question.getInt(8) + stdin.heldBytes(),
                             question.get(12) > 0, question.get(12) > 1, question.get(13) != 0 || stdout.isBuffering(),
-                            question.get(14) != 0, question.get(13) == 1);
+                            question.get(14) != 0 || stderr.isBuffering(), question.get(13) == 1);
                 }
                 transfer();
             } else {

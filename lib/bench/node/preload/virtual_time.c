@@ -127,6 +127,7 @@ static int64_t bornAt; /* when this process began */
 static int inputCapacity;  /* of the pipe on stdin, in bytes */
 static int outputCapacity; /* of the smaller of the pipes on stdout and stderr */
 static int heldInput;      /* bytes that the simulator has sent, and holds back until stdin is empty */
+static int isInputEmpty;   /* whether a poll has found stdin empty since the last answer: nobody else fills it */
 static int outputInPipes;  /* bytes written to stdout and stderr since the simulator emptied them */
 static int outputInTurn;   /* bytes written to them since its last answer */
 static int hasPrinted, mayHavePrinted, mayHaveLogged; /* since its last answer */

@@ -149,13 +149,13 @@ static int hasOtherThreads(void) {
 /* The simulator empties stdout and stderr before each answer. */
 static Answer exchange(Question question) {
     Answer answer;
-    question.unread = bytesIn(STDIN_FILENO);
+    question.unread = isInputEmpty ? 0 : bytesIn(STDIN_FILENO);
     question.capacity = inputCapacity;
     say(&question, sizeof question);
     hear(simulator, &answer, sizeof answer);
     heldInput = answer.heldInput;
     wallLag = answer.wallLag;
-    outputInPipes = 0;
+    outputInPipes = isInputEmpty = 0;
     return answer;
 }
 
@@ -170,9 +170,10 @@ static void noteMessageThread(void) {
 
 static void ask(int64_t until) {
     if (!misfit && hasOtherThreads()) misfit = HAS_OTHER_THREADS;
-    /* There are more ways to write than we stand in front of. */
+    /* There are more ways to write than we stand in front of: a sanitizer calls the kernel itself. */
     int hasSpoken = hasPrinted ? 1 : mayHavePrinted || bytesIn(STDOUT_FILENO) ? 2 : 0;
-    Question question = {.until = until, .children = children(), .hasSpoken = hasSpoken, .hasLogged = mayHaveLogged,
+    int hasLogged = mayHaveLogged || bytesIn(STDERR_FILENO);
+    Question question = {.until = until, .children = children(), .hasSpoken = hasSpoken, .hasLogged = hasLogged,
                          .misfit = misfit, .hasThreads = hasThreads};
     hasPrinted = mayHavePrinted = mayHaveLogged = outputInTurn = 0;
     Answer answer = exchange(question);

@@ -2,8 +2,9 @@
 
 static int isNonBlocking(int fd) { return (raw(SYS_fcntl, fd, F_GETFL, 0, 0, 0, 0) & O_NONBLOCK) != 0; }
 
-/* Until when a socket waits for input: it can have a limit. */
+/* Until when a socket waits for input: it can have a limit. Stdin is a pipe, and has none. */
 static int64_t limitOf(int fd) {
+    if (fd == STDIN_FILENO) return FOREVER;
     struct timeval limit = {0, 0};
     socklen_t size = sizeof limit;
     long error = raw(SYS_getsockopt, fd, SOL_SOCKET, SO_RCVTIMEO, (long) &limit, (long) &size, 0);
@@ -21,7 +22,7 @@ static int awaitInput(int fd, int flags) {
     do {
         block(0, &file, 1, deadline);
         endIfCancelled();
-        if (pollNow(&file, 1)) return 1;
+        if (file.revents || pollNow(&file, 1)) return 1; /* canGoOn sets revents if input has ended the wait */
         if (me->isInterrupted == 1) return errno = EINTR, 0;
         if (now >= deadline) return errno = EAGAIN, 0;
     } while (me->isInterrupted);

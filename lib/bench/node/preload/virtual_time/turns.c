@@ -2,7 +2,9 @@
 
 static long pollNow(struct pollfd *files, long count) {
     struct timespec none = {0, 0};
-    return raw(SYS_ppoll, (long) files, count, (long) &none, 0, 8, 0);
+    long ready = raw(SYS_ppoll, (long) files, count, (long) &none, 0, 8, 0);
+    isInputEmpty |= !ready && count && files->fd == STDIN_FILENO && files->events & POLLIN;
+    return ready;
 }
 
 static int canGoOn(Thread *thread) {
