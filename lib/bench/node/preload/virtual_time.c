@@ -119,7 +119,7 @@
 /* Where our numbers of timers begin: the kernel gives small ones. */
 #define FIRST_TIMER 1000000
 
-static int simulator = -1; /* a socket; below 0 in a process that lives in real time */
+static int simulator = -1; /* where its answers are read; below 0 in a process that lives in real time */
 static int threadFolder;   /* where the kernel shows the threads of this process */
 static int64_t now, lastAnswer;
 static int64_t wallLag; /* how far the wall clock has been set back */
@@ -127,6 +127,7 @@ static int64_t bornAt; /* when this process began */
 static int inputCapacity;  /* of the pipe on stdin, in bytes */
 static int outputCapacity; /* of the smaller of the pipes on stdout and stderr */
 static int heldInput;      /* bytes that the simulator has sent, and holds back until stdin is empty */
+static int isInputEmpty;   /* whether a poll has found stdin empty since the last answer: nobody else fills it */
 static int outputInPipes;  /* bytes written to stdout and stderr since the simulator emptied them */
 static int outputInTurn;   /* bytes written to them since its last answer */
 static int hasPrinted, mayHavePrinted, mayHaveLogged; /* since its last answer */
@@ -277,7 +278,8 @@ static void quietDotnet(char *program, char **environment) {
 }
 
 static void afterFork(void) {
-    raw(SYS_close, simulator, 0, 0, 0, 0, 0);
+    closeFile(simulator);
+    closePipe(questions);
     simulator = -1;
 }
 
