@@ -540,8 +540,8 @@ class SimulationProbeTest {
                 import json, sys, threading, time
                 def compute():
                     while True:
-                        sum(range(20000))
-                        time.monotonic()
+                        sum(range(2_000_000)) # far more than a millisecond on any machine, and far less than a second
+                        time.sleep(0.001)
                 threading.Thread(target=compute, daemon=True).start()
                 """));
         String out = valid("python3 busy.py", ECHO).out();
