@@ -136,11 +136,15 @@ public final class NodeRecognizer {
         }
     }
 
-    /** Closes the stream. Every node replies to {@code init}, and a plain search is much faster than a pattern. */
+    /**
+     * Closes the stream. A node may put the types of its replies together, and need not read its own name, but it has
+     * to copy {@code msg_id} to {@code in_reply_to}. A plain search is much faster than a pattern.
+     */
     public static boolean binaryMentionsProtocol(InputStream binary) throws IOException {
         try (binary) {
             String bytes = new String(binary.readNBytes(BINARY_BYTES), StandardCharsets.ISO_8859_1);
-            return bytes.contains("init_ok") || bytes.contains("in_reply_to") && bytes.contains("node_id");
+            return bytes.contains("init_ok")
+                    || bytes.contains("in_reply_to") && (bytes.contains("msg_id") || bytes.contains("node_id"));
         }
     }
 }

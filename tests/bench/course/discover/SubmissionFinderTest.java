@@ -237,6 +237,26 @@ class SubmissionFinderTest {
     @Tag("slow")
     @Tag("go")
     @Test
+    void aGoNodeNeedNotSpellOutItsRepliesOrReadItsName() throws Exception {
+        Shell.assumeThereIs("go");
+        write("main.go", """
+                package main
+                import ("encoding/json"; "os")
+                func main() {
+                    for input := json.NewDecoder(os.Stdin); input.More(); {
+                        var m struct { Src, Dest string; Body map[string]any }
+                        input.Decode(&m)
+                        m.Body["type"], m.Body["in_reply_to"] = m.Body["type"].(string)+"_ok", m.Body["msg_id"]
+                        json.NewEncoder(os.Stdout).Encode(map[string]any{"src": m.Dest, "dest": m.Src, "body": m.Body})
+                    }
+                }""");
+        String found = find();
+        assertTrue(found.startsWith("main.go: 1 "), found);
+    }
+
+    @Tag("slow")
+    @Tag("go")
+    @Test
     void goFilesThatThePackageDoesNotUseGetNoLevel() throws Exception {
         Python.assumeInstalled();
         Shell.assumeThereIs("go");
