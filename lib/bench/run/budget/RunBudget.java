@@ -4,20 +4,22 @@ import module java.base;
 import bench.finding.Mistake.Type;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.history.OpError;
 import bench.net.EventLoop;
 import bench.net.Message;
 import bench.net.Service;
 import bench.node.NodeFailure;
 import bench.node.NodeFailure.Kind;
 import bench.node.SimulationAbortedException;
-import bench.run.budget.ChainAccount.Chain;
+import bench.run.budget.ChainAccount.Link;
 
 /**
  * The work budget of one simulated run, in messages, timers and bytes. It sees only the run's events and virtual time,
  * so a run ends at the same event on every machine.
  *
  * <p>A node takes one turn per event of the loop. So a message was caused by the message or the timer that began the
- * turn, in any language, and is charged to the {@link ChainAccount} or to the {@link TimerAccount}.
+ * turn, in any language, and is charged to the {@link ChainAccount} or to the {@link TimerAccount}. If a node asks
+ * a service about a peer's message, the chain goes on with the reply.
  */
 public final class RunBudget implements Journal {
 
@@ -31,6 +33,8 @@ public final class RunBudget implements Journal {
     /** A message may have this length, plus a few copies per node of all that clients have sent. */
     private static final int FREE_CHARACTERS = 100_000;
     private static final int COPIES_PER_NODE = 4;
+    /** The error with which a node gives up on a request before its client does. */
+    private static final int TIMEOUT_CODE = 0;
 
     private final EventLoop loop;
     private final int nodes;
@@ -38,7 +42,9 @@ public final class RunBudget implements Journal {
     private final TimerAccount timers;
     private final Growth messageLength = new Growth();
     /** The messages between servers that are in flight, by id. */
-    private final Map<Long, Chain> inFlight = new HashMap<>();
+    private final Set<Long> inFlight = new HashSet<>();
+    /** By id, the messages in flight that carry a chain on: those between nodes, and calls to services about them. */
+    private final Map<Long, Link> links = new HashMap<>();
     private final Set<String> clientsBeingServed = new HashSet<>();
     private final Set<String> activeFaults = new HashSet<>();
     private final Set<String> nodesDown = new HashSet<>();
@@ -46,10 +52,10 @@ public final class RunBudget implements Journal {
     private long requestCharacters;
     private long windowEndNanos = WINDOW_NANOS;
     private long faultUntilNanos = -1;
-    /** The numbers of the loop's latest events in which a timer fired, and in which a node got a peer's message. */
+    /** The numbers of the loop's latest events in which a timer fired, and in which a chain's message arrived. */
     private long timerTurn = -1;
     private long chainTurn = -1;
-    private Chain chain = new Chain();
+    private Link cause = Link.first();
     private boolean hasEnded;
 
     public RunBudget(EventLoop loop, int nodes) {
@@ -76,13 +82,11 @@ public final class RunBudget implements Journal {
             case Event.Send send when Message.isClient(send.src()) -> noteRequest(send);
             case Event.Send send when Message.isClient(send.dest()) -> clientsBeingServed.remove(send.dest());
             case Event.Send send when !Service.NAMES.contains(send.src()) -> charge(send);
+            case Event.Send reply -> passChainOn(reply);
             case Event.Recv recv when Message.isClient(recv.src()) -> clientsBeingServed.add(recv.src());
-            case Event.Recv recv when inFlight.containsKey(recv.id()) -> {
-                chain = inFlight.remove(recv.id());
-                chainTurn = loop.handled();
-            }
-            case Event.Operation end when !end.op().isInvoke() -> clientsBeingServed.remove(end.client());
-            case Event.Lost lost when inFlight.containsKey(lost.id()) -> noteLoss(lost);
+            case Event.Recv recv -> noteArrival(recv);
+            case Event.Operation end when !end.op().isInvoke() -> noteEnd(end);
+            case Event.Lost lost -> noteLoss(lost);
             case Event.Late(_, _, _, long untilNanos) -> noteFaultUntil(untilNanos);
             case Event.Fault fault when fault.begins() -> activeFaults.add(fault.fault());
             case Event.Fault fault -> activeFaults.remove(fault.fault());
@@ -108,11 +112,32 @@ public final class RunBudget implements Journal {
         timers.expectTimeout();
     }
 
+    private void noteEnd(Event.Operation end) {
+        clientsBeingServed.remove(end.client());
+        boolean hasTimedOut = end.op().error() instanceof OpError.Timeout
+                || end.op().error() instanceof OpError.Reply(int code, _) && code == TIMEOUT_CODE;
+        if (hasTimedOut && !hasFault()) {
+            chains.chargeDeferredDebt();
+        } else {
+            chains.forgiveDeferredDebt();
+        }
+    }
+
+    private void noteArrival(Event.Recv recv) {
+        inFlight.remove(recv.id());
+        if (links.remove(recv.id()) instanceof Link link) {
+            cause = link;
+            chainTurn = loop.handled();
+        }
+    }
+
     private void noteLoss(Event.Lost lost) {
-        inFlight.remove(lost.id());
-        chains.noteLoss();
-        timers.noteLoss();
-        noteFaultUntil(loop.now());
+        links.remove(lost.id());
+        if (inFlight.remove(lost.id())) {
+            chains.noteLoss();
+            timers.noteLoss();
+            noteFaultUntil(loop.now());
+        }
     }
 
     private void noteFaultUntil(long nanos) {
@@ -120,16 +145,19 @@ public final class RunBudget implements Journal {
     }
 
     private void charge(Event.Send send) {
-        boolean isInChain = chainTurn == loop.handled() && !Service.NAMES.contains(send.dest());
-        inFlight.put(send.id(), isInChain ? chain : new Chain());
+        inFlight.add(send.id());
         workByNode.merge(send.src(), 1L, Long::sum);
         if (timerTurn == loop.handled() && !isWorkForClient()) {
             timers.noteSend();
         } else {
             timers.expectTimeout();
         }
-        if (isInChain && !isWorkForClient()) {
-            chains.extend(chain, send);
+        if (Service.NAMES.contains(send.dest())) {
+            passChainOn(send);
+        } else {
+            Link link = chainTurn == loop.handled() ? chains.extend(cause, send, isWorkForClient()) : Link.first();
+            links.put(send.id(), link);
+            chains.noteCongestion(link, isCongested() && !hasFault() && !timers.isCatchingUp() ? inFlight.size() : 0);
         }
         int length = send.body().length();
         if (activeFaults.isEmpty()) { // during a fault, a correct node resends a growing backlog
@@ -147,6 +175,13 @@ public final class RunBudget implements Journal {
         }
     }
 
+    /** A message to or from a service does not make a chain longer. */
+    private void passChainOn(Event.Send send) {
+        if (chainTurn == loop.handled()) {
+            links.put(send.id(), cause);
+        }
+    }
+
     /** A handler may poll, or fetch a log entry by entry, while its client waits. The client's timeout limits that. */
     private boolean isWorkForClient() {
         return !clientsBeingServed.isEmpty() && !isCongested();
@@ -156,12 +191,18 @@ public final class RunBudget implements Journal {
         return inFlight.size() > CONGESTED_IN_FLIGHT;
     }
 
+    /** Whether a fault is active, or has lost or delayed a message in the current window. */
+    private boolean hasFault() {
+        return !activeFaults.isEmpty() || !nodesDown.isEmpty() || faultUntilNanos >= windowEndNanos - WINDOW_NANOS;
+    }
+
     private void endPastWindows() {
         while (loop.now() >= windowEndNanos) {
-            boolean hadFault = !activeFaults.isEmpty() || !nodesDown.isEmpty()
-                    || faultUntilNanos >= windowEndNanos - WINDOW_NANOS;
+            if (hasFault()) {
+                chains.forgiveDeferredDebt();
+            }
             chains.endWindow();
-            timers.endWindow(hadFault, isCongested());
+            timers.endWindow(hasFault(), isCongested());
             if (timers.isExhausted()) {
                 end(this::timerLeak);
             }

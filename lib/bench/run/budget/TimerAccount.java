@@ -82,6 +82,10 @@ final class TimerAccount {
         window = new Window();
     }
 
+    boolean isCatchingUp() {
+        return isCatchingUp;
+    }
+
     boolean isSuspect() {
         return total.hasBegun() && unexplained.hasBegun() && excessiveWindows > 0 && !isCatchingUp;
     }

@@ -3,7 +3,11 @@
  *
  * <p>Message storm: with n nodes, one message may lead to 100 + 2n² others. Longer chains share 2n² per client request,
  * 2 per lost message, and 200n per second. The run stops at 3,000 messages more; one that repeats an earlier one counts
- * n times.
+ * n times. Messages for a waiting client are free, unless more than 100 are in flight.
+ *
+ * <p>A message goes in circles if more than 10 + 2n of those that led to it have no reply. Without a fault, such
+ * messages count after all if the client's request times out, and the run stops at one of them if 1,000 more messages
+ * are in flight than requests have paid for.
  *
  * <p>Timer leak: timers may fire or send 250n + 50n² times per second, plus n² per client request. The run stops when
  * that rate has risen by a tenth six times, and has stayed too high for 3 s without a fault.

@@ -6,6 +6,7 @@ import bench.base.text.Times;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.net.Message;
+import bench.net.Service;
 import bench.node.NodeFailure;
 import bench.report.explain.Explanation;
 import bench.report.explain.Run;
@@ -66,6 +67,9 @@ final class RunawayExplainer implements Journal {
 
     private void count(Event.Send send, boolean isReaction) {
         sent++;
+        if (failure.kind() == NodeFailure.Kind.STORM && Service.NAMES.contains(send.dest())) {
+            return; // only messages between nodes keep a storm going
+        }
         if (Message.isReply(send.body())) {
             if (!isReaction || !Message.isReply(received)) {
                 return; // an ordinary reply is a consequence, and not the cause
