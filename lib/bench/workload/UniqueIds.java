@@ -12,11 +12,12 @@ import bench.workload.model.Due;
 import bench.workload.model.Model;
 import bench.workload.model.QuietClient;
 
-/** Asks nodes for ids, which may be any values as long as no two are equal. */
+/** Asks nodes for ids. No two may be equal, and any two must have an order, because Maelstrom reports their range. */
 public record UniqueIds(Settings settings) implements Workload {
 
     private static final int DUPLICATES_SHOWN = 48;
     private static final int OWNERS_SHOWN = 3;
+    private static final String ORDERED_IDS = "all numbers, all strings, or all lists of one shape";
 
     @Override
     public List<String> operations() {
@@ -58,7 +59,9 @@ public record UniqueIds(Settings settings) implements Workload {
     @Override
     public Model model() {
         Set<Object> ids = new HashSet<>();
-        Due unused = Due.like("id", new Due.Description("an unused id"), ids::add);
+        Due unused = Due.like("id", new Due.Description("an unused id"), ids::add)
+                .inForm(new Due.Description("an id that can be sorted: " + ORDERED_IDS),
+                        id -> ids.stream().allMatch(other -> haveOrder(id, other)));
         return client -> client.turns().forEach(node -> client.ask(node, QuietClient.body("generate"), unused));
     }
 
@@ -89,8 +92,8 @@ public record UniqueIds(Settings settings) implements Workload {
                     Collections.min(byId.keySet(), UniqueIds::compare),
                     Collections.max(byId.keySet(), UniqueIds::compare)));
         } catch (ClassCastException e) {
-            return Verdict.unknown(details,
-                    "Ids must be comparable, so all numbers or all strings: " + e.getMessage() + ".");
+            return Verdict.unknown(details, "Maelstrom sorts the ids, but %s. Make them %s."
+                    .formatted(e.getMessage(), ORDERED_IDS));
         }
         return Verdict.of(details, duplicated.isEmpty() ? List.of() : List.of(violation(duplicated)));
     }
@@ -124,6 +127,15 @@ public record UniqueIds(Settings settings) implements Workload {
                 .limit(DUPLICATES_SHOWN)
                 .forEach(ops -> counts.put(ops.getFirst().value(), ops.size()));
         return counts;
+    }
+
+    private static boolean haveOrder(Object a, Object b) {
+        try {
+            compare(a, b);
+            return true;
+        } catch (ClassCastException _) {
+            return false;
+        }
     }
 
     /** Clojure's order: null first, numbers by value, lists by length, then by items. Others have none. */

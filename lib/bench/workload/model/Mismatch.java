@@ -22,15 +22,20 @@ record Mismatch(List<Exchange> changes, Exchange exchange, Due due, long waitedN
     /** With the claim and the three lines of the request, they fit into one explanation. */
     private static final int MAX_SHOWN_CHANGES = 3;
 
-    /** An error breaks liveness, unless it is an answer: that a key is missing, or has another value. */
+    /**
+     * An error breaks liveness, unless it is an answer: that a key is missing, or has another value. A reply that
+     * Maelstrom cannot use is no answer.
+     */
     Requirement requirement() {
         boolean isAnswer = exchange.end().isOk() || exchange.end().error() instanceof OpError.Reply(int code, _)
                 && (code == RegisterCall.NO_SUCH_KEY || code == RegisterCall.PRECONDITION_FAILED);
-        return isAnswer ? Requirement.SAFETY : Requirement.LIVENESS;
+        return isAnswer && !due.isUnusable(exchange) ? Requirement.SAFETY : Requirement.LIVENESS;
     }
 
     Violation violation() {
-        if (requirement() == Requirement.SAFETY) {
+        if (due.isUnusable(exchange)) {
+            return violation("unusable-reply", "gave an unusable reply to", List.of());
+        } else if (requirement() == Requirement.SAFETY) {
             return violation("wrong-reply", "gave a wrong reply to", changes);
         }
         return exchange.end().error() instanceof OpError.Timeout
