@@ -3,7 +3,9 @@ package bench.run;
 import module java.base;
 import bench.check.Requirement;
 import bench.check.SafetyChecker;
+import bench.check.Status;
 import bench.check.Verdict;
+import bench.check.Violation;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.finding.Mistake;
@@ -31,6 +33,7 @@ import bench.run.result.RequirementChecker;
 import bench.run.result.RunResult;
 import bench.run.result.ServiceUseChecker;
 import bench.run.stress.Stress;
+import bench.workload.Backlog;
 import bench.workload.ReplicaAudit;
 import bench.workload.Workload;
 import tools.jackson.databind.node.ObjectNode;
@@ -89,6 +92,7 @@ public final class TestRun {
     private int reportedOperations;
     private Network.Stats stats = Network.Stats.NONE;
     private ClosingAudit.Result audited = ClosingAudit.Result.NONE;
+    private List<Violation> stillMissing = List.of();
     private boolean over;
     private NodeFailure broken;
 
@@ -221,6 +225,7 @@ public final class TestRun {
             }
         }
         phases.add(this::awaitLateCrashes);
+        phases.add(this::catchUp);
         phases.add(this::audit);
         return phases;
     }
@@ -344,16 +349,43 @@ public final class TestRun {
         });
     }
 
-    /** Runs the workload's audit, if it has one. What nodes do from now on is not part of the test. */
+    /** Waits for nodes whose final reads lack values, unless the workload's checker fails the run anyway. */
+    private void catchUp(Runnable next) {
+        History history = recorder.history();
+        List<Backlog> backlogs = broken != null || options.hasOwnRequests() || hasFaultsLeft() ? List.of()
+                : workload.backlogs(history);
+        if (backlogs.isEmpty() || Judge.check(workload.checker(), history).valid() == Status.INVALID) {
+            next.run();
+            return;
+        }
+        endTest("waiting for nodes that lag");
+        new CatchUp(loop, workload.timeoutMillis(), backlogs, violations -> {
+            stillMissing = violations;
+            next.run();
+        }).start(this::newClient);
+    }
+
+    /** A scenario may end before its faults do. Nodes cannot catch up then. */
+    private boolean hasFaultsLeft() {
+        return options.hasPlan() && (!options.plan().faultsAt(loop.now()).isEmpty()
+                || options.plan().faults().stream().anyMatch(change -> change.nanos() > loop.now()));
+    }
+
+    /** What nodes do from now on is not part of the test, except for their replies to the bench's questions. */
+    private void endTest(String nextPhase) {
+        over = true;
+        phase = nextPhase;
+        services.values().forEach(Service::stopLagging); // or a stale read would look like a diverged replica
+    }
+
+    /** Runs the workload's audit, if it has one. */
     private void audit(Runnable next) {
         ReplicaAudit audit = broken != null ? null : workload.audit(recorder.history());
         if (audit == null) {
             next.run();
             return;
         }
-        over = true;
-        phase = "auditing";
-        services.values().forEach(Service::stopLagging); // or a stale read would look like a diverged replica
+        endTest("auditing");
         loop.after(stress.recoveryNanos(), () ->
                 new ClosingAudit(loop, this::newClient, workload, audit, notes::add).ask(nodes(), result -> {
                     audited = result;
@@ -378,7 +410,7 @@ public final class TestRun {
         History history = recorder.history();
         Network.Stats traffic = stats;
         RequirementChecker requirements = new RequirementChecker(options, history, deafNodes, safety, serviceUse,
-                audited.lostWrites());
+                Stream.concat(stillMissing.stream(), audited.lostWrites().stream()).toList());
         boolean auditCounts = isSimulated || options.required().contains(Requirement.SAFETY);
         Map<String, Verdict> counted = auditCounts ? audited.verdicts() : Map.of();
         Map<String, Verdict> advised = auditCounts ? Map.of() : audited.verdicts();

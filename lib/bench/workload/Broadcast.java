@@ -52,6 +52,11 @@ public record Broadcast(Settings settings) implements Workload {
     }
 
     @Override
+    public List<Backlog> backlogs(History history) {
+        return SetBacklog.in(history, settings, "messages");
+    }
+
+    @Override
     public Client client() {
         return Client.ofNumbers("message", "messages", ClientStep.Reply::list);
     }

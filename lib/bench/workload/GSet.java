@@ -35,6 +35,11 @@ public record GSet(Settings settings) implements Workload {
     }
 
     @Override
+    public List<Backlog> backlogs(History history) {
+        return SetBacklog.in(history, settings, "value");
+    }
+
+    @Override
     public Client client() {
         return Client.ofNumbers("element", "value", ClientStep.Reply::list);
     }

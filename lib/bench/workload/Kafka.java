@@ -89,6 +89,11 @@ public final class Kafka implements Workload {
     }
 
     @Override
+    public List<Backlog> backlogs(History history) {
+        return LogBacklog.in(history, settings);
+    }
+
+    @Override
     public Client client() {
         return new LogClient();
     }
@@ -329,8 +334,7 @@ public final class Kafka implements Workload {
 
         /** Polls, and commits the result at once. The operation succeeds only if the commit succeeds too. */
         private ClientStep poll() {
-            return new Ask(withOffsets("poll", nextOffsets), "msgs", reply -> {
-                Map<String, List<Message>> messages = messages(reply.any());
+            return Kafka.poll(nextOffsets, messages -> {
                 Map<String, Long> polled = new LinkedHashMap<>();
                 messages.forEach((key, some) -> {
                     long highest = OpRecords.maxOffset(some);
@@ -343,46 +347,51 @@ public final class Kafka implements Workload {
                 return polled.isEmpty() ? done : new Ask(withOffsets("commit_offsets", polled), done);
             });
         }
+    }
 
-        private static ObjectNode withOffsets(String type, Map<String, Long> offsets) {
-            ObjectNode request = ClientStep.request(type);
-            ObjectNode byKey = request.putObject("offsets");
-            offsets.forEach(byKey::put);
-            return request;
+    /** Polls from these offsets, and goes on with the messages of each key. */
+    static Ask poll(Map<String, Long> offsets, Function<Map<String, List<Message>>, ClientStep> next) {
+        return new Ask(withOffsets("poll", offsets), "msgs", reply -> next.apply(messages(reply.any())));
+    }
+
+    private static ObjectNode withOffsets(String type, Map<String, Long> offsets) {
+        ObjectNode request = ClientStep.request(type);
+        ObjectNode byKey = request.putObject("offsets");
+        offsets.forEach(byKey::put);
+        return request;
+    }
+
+    /** The messages of a poll. As in Maelstrom, null counts as no messages. */
+    private static Map<String, List<Message>> messages(Object field) {
+        if (!(field instanceof Map<?, ?> byKey)) {
+            throw new ClientStep.MalformedReply("\"msgs\" must map each key to a list of pairs, but it is "
+                    + Phrases.brief(field));
         }
-
-        /** The messages of a poll. As in Maelstrom, null counts as no messages. */
-        private static Map<String, List<Message>> messages(Object field) {
-            if (!(field instanceof Map<?, ?> byKey)) {
-                throw new ClientStep.MalformedReply("\"msgs\" must map each key to a list of pairs, but it is "
-                        + Phrases.brief(field));
+        Map<String, List<Message>> messages = new LinkedHashMap<>();
+        byKey.forEach((key, pairs) -> {
+            List<Message> some = pairs == null ? List.of() : readPairs(pairs);
+            if (some == null) {
+                throw new ClientStep.MalformedReply("\"msgs\" must have pairs [offset, message] for key " + key
+                        + ", but it has " + Phrases.brief(pairs));
             }
-            Map<String, List<Message>> messages = new LinkedHashMap<>();
-            byKey.forEach((key, pairs) -> {
-                List<Message> some = pairs == null ? List.of() : readPairs(pairs);
-                if (some == null) {
-                    throw new ClientStep.MalformedReply("\"msgs\" must have pairs [offset, message] for key " + key
-                            + ", but it has " + Phrases.brief(pairs));
-                }
-                messages.put((String) key, some);
-            });
-            return messages;
-        }
+            messages.put((String) key, some);
+        });
+        return messages;
+    }
 
-        /** Null unless this is a list of pairs of offset and message. */
-        private static List<Message> readPairs(Object pairs) {
-            if (!(pairs instanceof List<?> list)) {
+    /** Null unless this is a list of pairs of offset and message. */
+    private static List<Message> readPairs(Object pairs) {
+        if (!(pairs instanceof List<?> list)) {
+            return null;
+        }
+        List<Message> messages = new ArrayList<>(list.size());
+        for (Object pair : list) {
+            Message message = Message.of(pair);
+            if (message.offset() == null) {
                 return null;
             }
-            List<Message> messages = new ArrayList<>(list.size());
-            for (Object pair : list) {
-                Message message = Message.of(pair);
-                if (message.offset() == null) {
-                    return null;
-                }
-                messages.add(message);
-            }
-            return messages;
+            messages.add(message);
         }
+        return messages;
     }
 }

@@ -49,6 +49,11 @@ public interface Workload {
         return finalGenerator() == null ? List.of() : List.of(Invocation.FINAL_READ);
     }
 
+    /** What the final operations of single nodes lack, where {@link #checker} does not look at every node. */
+    default List<Backlog> backlogs(History history) {
+        return List.of();
+    }
+
     /** A new client. It serves one process until that process crashes. */
     Client client();
 

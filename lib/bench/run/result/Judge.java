@@ -31,7 +31,7 @@ public final class Judge {
     }
 
     /** Runs a checker. If the checker itself fails, its verdict is unknown, and the other verdicts stand. */
-    static Verdict check(Checker checker, History history) {
+    public static Verdict check(Checker checker, History history) {
         try {
             return checker.check(history);
         } catch (RuntimeException | StackOverflowError e) {

@@ -36,7 +36,7 @@ public final class RequirementChecker {
     /**
      * @param deafNodes the nodes that Maelstrom stopped listening to
      * @param safety    the workload's checker, which has read the run's journal
-     * @param audited   the violations of safety that a closing audit has found; upstream Maelstrom has no audit
+     * @param audited   the violations of safety that requests after the test have shown; upstream Maelstrom sends none
      */
     public RequirementChecker(TestOptions options, History history, List<Finding> deafNodes,
                               SafetyChecker safety, ServiceUseChecker serviceUse, List<Violation> audited) {

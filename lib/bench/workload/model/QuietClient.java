@@ -11,10 +11,10 @@ import bench.workload.Workload.Invocation;
 public final class QuietClient {
 
     /** Three times what the official tests allow for an election, or for a value to spread. */
-    private static final long MAX_WAIT_NANOS = 3 * LivenessChecker.RECOVERY_NANOS;
+    public static final long MAX_WAIT_NANOS = 3 * LivenessChecker.RECOVERY_NANOS;
     /** The pause before a request is repeated doubles, so that a quick node costs little time. */
     private static final Duration FIRST_RETRY = Duration.ofMillis(20);
-    private static final Duration MAX_RETRY = Duration.ofSeconds(1);
+    public static final Duration MAX_RETRY = Duration.ofSeconds(1);
     /** A node may still hold a lock for a moment after its reply. */
     private static final Duration SETTLING_TIME = Duration.ofMillis(100);
     /** A node that fails every tenth request of a kind shows it within this many. */

@@ -1,0 +1,73 @@
+package bench.run;
+
+import module java.base;
+import bench.check.Violation;
+import bench.net.EventLoop;
+import bench.run.client.RpcClient;
+import bench.workload.Backlog;
+import bench.workload.ClientStep;
+import bench.workload.model.QuietClient;
+
+/**
+ * Tells a node that lags from one that has lost values: after the test, it asks each node for what its final reads
+ * lacked, for as long as the quiet run would. These requests are not part of the history.
+ */
+final class CatchUp {
+
+    private final EventLoop loop;
+    private final long timeoutMillis;
+    private final List<Backlog> backlogs;
+    private final Consumer<List<Violation>> done;
+    private final long beginNanos;
+    private int busy;
+
+    /** @param done gets the violation of the first node that has not caught up, if there is one */
+    CatchUp(EventLoop loop, long timeoutMillis, List<Backlog> backlogs, Consumer<List<Violation>> done) {
+        this.loop = loop;
+        this.timeoutMillis = timeoutMillis;
+        this.backlogs = backlogs;
+        this.done = done;
+        this.beginNanos = loop.now();
+        this.busy = backlogs.size();
+    }
+
+    /** Asks all nodes at once. */
+    void start(Supplier<RpcClient> clients) {
+        backlogs.forEach(backlog -> ask(clients.get(), backlog));
+    }
+
+    /** Polls may be short, so a node that makes progress is asked again at once, also after the time is up. */
+    private void ask(RpcClient client, Backlog backlog) {
+        int before = backlog.size();
+        ClientStep.Ask ask = backlog.request();
+        client.call(backlog.node(), ask.request(), timeoutMillis, answer -> {
+            take(ask, answer);
+            if (backlog.size() == 0) {
+                end();
+            } else if (backlog.size() < before) {
+                ask(client, backlog);
+            } else if (loop.now() - beginNanos < QuietClient.MAX_WAIT_NANOS) {
+                loop.after(QuietClient.MAX_RETRY.toNanos(), () -> ask(client, backlog));
+            } else {
+                end();
+            }
+        });
+    }
+
+    private static void take(ClientStep.Ask ask, RpcClient.Answer answer) {
+        try {
+            if (answer instanceof RpcClient.Reply reply) {
+                ask.take(reply.body());
+            }
+        } catch (ClientStep.MalformedReply _) {
+            // like an error, it shows none of the missing values
+        }
+    }
+
+    private void end() {
+        if (--busy == 0) {
+            done.accept(backlogs.stream().flatMap(backlog -> backlog.violation(QuietClient.MAX_WAIT_NANOS).stream())
+                    .limit(1).toList());
+        }
+    }
+}

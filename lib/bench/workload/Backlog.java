@@ -1,0 +1,22 @@
+package bench.workload;
+
+import module java.base;
+import bench.check.Violation;
+
+/**
+ * What one node's final reads lack, although other clients know of it. The node may only lag, so the bench goes on
+ * asking it after the test, and the backlog shrinks with its replies.
+ */
+public interface Backlog {
+
+    String node();
+
+    /** How many values are still missing. */
+    int size();
+
+    /** The request for the missing values. Taking its reply updates this backlog. */
+    ClientStep.Ask request();
+
+    /** The proof that the node still lacks a value, after it was asked for this long; empty if there is none. */
+    Optional<Violation> violation(long waitedNanos);
+}

@@ -1,0 +1,118 @@
+package bench.workload;
+
+import module java.base;
+import bench.base.text.Times;
+import bench.check.Violation;
+import bench.check.liveness.LivenessChecker;
+import bench.history.History;
+import bench.history.Op;
+import bench.history.format.Json;
+
+/**
+ * The values of a set that a node's final read lacks. As for Maelstrom's checker, which looks only at the last read of
+ * all, a value is known once it was acknowledged or read.
+ */
+final class SetBacklog implements Backlog {
+
+    private final String node;
+    private final String field;
+    /** The invocation of the final read. */
+    private final Op read;
+    /** For each value, the operation that made it known. */
+    private final SequencedMap<Object, Op> missing = new LinkedHashMap<>();
+
+    private SetBacklog(String node, String field, Op read) {
+        this.node = node;
+        this.field = field;
+        this.read = read;
+    }
+
+    /**
+     * The backlog of each node that has one. Of several final reads of a node, the one that lacks most counts.
+     *
+     * @param field the field of a reply that has the values
+     */
+    static List<Backlog> in(History history, Workload.Settings settings, String field) {
+        Map<Object, Op> known = knownValues(history);
+        Map<String, Backlog> byNode = new TreeMap<>();
+        for (Op end : finalReads(history)) {
+            SetBacklog backlog = new SetBacklog(settings.nodeOf(end.process()), field, history.invocationOf(end));
+            Set<?> values = new HashSet<>(end.elements());
+            known.forEach((value, proof) -> {
+                if (proof.index() < backlog.read.index() && !values.contains(value)) {
+                    backlog.missing.put(value, proof);
+                }
+            });
+            if (backlog.size() > 0) {
+                byNode.merge(backlog.node, backlog, BinaryOperator.maxBy(Comparator.comparingInt(Backlog::size)));
+            }
+        }
+        return List.copyOf(byNode.values());
+    }
+
+    /** The successful reads after the last addition or fault. In g-set they have no flag, but a pause before them. */
+    private static List<Op> finalReads(History history) {
+        List<Op> ops = history.ops();
+        int start = ops.size();
+        while (start > 0 && isRead(ops.get(start - 1))) {
+            start--;
+        }
+        long recoveredNanos = start == 0 ? 0 : ops.get(start - 1).time() + LivenessChecker.RECOVERY_NANOS;
+        return ops.stream().skip(start).filter(Op::isOk)
+                .filter(end -> end.isFinal() || history.invocationOf(end).time() >= recoveredNanos).toList();
+    }
+
+    private static Map<Object, Op> knownValues(History history) {
+        Map<Object, Op> known = new LinkedHashMap<>();
+        Set<Object> unacknowledged = new HashSet<>();
+        for (Op op : history.ops()) {
+            if (isRead(op)) {
+                if (op.isOk() && !unacknowledged.isEmpty()) {
+                    op.elements().stream().filter(unacknowledged::remove).forEach(value -> known.put(value, op));
+                }
+            } else if (op.isClient() && op.isOk()) {
+                known.put(op.value(), op);
+            } else if (op.isClient() && op.isInvoke() && !history.completionOf(op).isOk()) {
+                unacknowledged.add(op.value());
+            }
+        }
+        return known;
+    }
+
+    private static boolean isRead(Op op) {
+        return op.f().equals("read");
+    }
+
+    @Override
+    public String node() {
+        return node;
+    }
+
+    @Override
+    public int size() {
+        return missing.size();
+    }
+
+    @Override
+    public ClientStep.Ask request() {
+        return new ClientStep.Ask(ClientStep.request("read"), field, reply -> {
+            reply.list().forEach(missing::remove);
+            return new ClientStep.Done(null);
+        });
+    }
+
+    @Override
+    public Optional<Violation> violation(long waitedNanos) {
+        if (missing.isEmpty()) {
+            return Optional.empty();
+        }
+        Object value = missing.firstEntry().getKey();
+        Op known = missing.get(value);
+        return Optional.of(new Violation("lost", List.of(value), List.of(known, read), clients -> List.of(
+                "The value %s is lost on %s: its final read misses it, and so do its reads for %s more."
+                        .formatted(Json.write(value), node, Times.seconds(waitedNanos)),
+                (isRead(known) ? "%s read it." : "%s was told that it had been kept.").formatted(clients.at(known)),
+                "Upstream Maelstrom looks only at the last read of all, so it notices this only by chance."),
+                Violation.Others.after(List.copyOf(missing.keySet()), "value")));
+    }
+}
