@@ -113,9 +113,10 @@ final class PlanRunner {
         return true;
     }
 
-    /** Replaces the remaining steps after one has failed: by none, or by an official run on another engine. */
+    /** Drops the remaining steps after one has failed, and may add an official run on another engine. */
     private void replan(Step failed, TestResult before) throws IOException, InterruptedException {
-        remaining.clear();
+        boolean mayHideWrongAnswer = failed.decides() && result.exceedsOnlyLimits();
+        remaining.removeIf(step -> !(mayHideWrongAnswer && step.kind() == QUIET_RUN && step.decides()));
         Optional<RunResult> stopped = result.run().filter(run -> run.gaveUp() || run.isRunaway());
         if (!failed.decides()) {
             restart(plan.engine(), runs.withoutRun().and(List.of(Finding.of(Code.FAILS_IN_SIMULATION))));

@@ -22,19 +22,31 @@ import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmPlan;
 
 /** Continues a {@link TestPlan} in a {@link Series}. What the plan's quiet or official run fails, the series fails. */
-public record SeriesPlanner(SimEngine sim, TestPlan plan) {
+public final class SeriesPlanner {
+
+    private static final Reason TOO_SHORT = new Reason(Status.INVALID, List.of(Finding.nameOf(Code.SHORT_IDS)));
+
+    private final TestRuns runs;
+    private final SimEngine sim;
+    private final TestPlan plan;
+
+    SeriesPlanner(TestRuns runs) {
+        this.runs = runs;
+        this.sim = runs.engines.sim();
+        this.plan = runs.test;
+    }
 
     /** The official run on each seed, or a scenario with another message lost or late for each. */
     public Series seeds(long firstSeed) {
         TestOptions test = plan.spec().options();
         Variants variants = test.hasPlan() ? SingleFaultMutations.of(test, player()) : Variants.only(test);
-        return new Series(variants::run, firstSeed, quietRun().toList(), Optional.empty());
+        return new Series(variants::run, firstSeed, quietRun().toList(), differenceAsProcess(firstSeed));
     }
 
     /** Runs that take the place of the plan's search. */
     public Series soak(Variants variants) throws IOException {
         requireManyRuns();
-        return new Series(variants::run, 1, checks(), Optional.empty());
+        return new Series(variants::run, 1, checks(), differenceAsProcess(1));
     }
 
     /**
@@ -51,13 +63,20 @@ public record SeriesPlanner(SimEngine sim, TestPlan plan) {
         LongFunction<Run> mixed = number -> number % 2 == 1 ? own.apply((number + 1) / 2)
                 : new Variants(further).run(number / 2);
         return new Series(further.isEmpty() ? own : mixed, 1, checks(),
-                mix.shortIds().filter(IdEntropyEstimator::areProven).map(this::objection));
+                differenceAsProcess(1).or(() -> mix.shortIds().filter(IdEntropyEstimator::areProven)
+                        .map(ids -> objection(1, TOO_SHORT, ids.describe()))));
     }
 
-    private Tally.Failure objection(IdEntropyEstimator ids) {
-        TestSpec spec = plan.spec();
-        return new Tally.Failure(1, new Reason(Status.INVALID, List.of(Finding.nameOf(Code.SHORT_IDS))),
-                "maelstrom " + ShellWords.join(List.of("challenge", spec.name(), "--bin", spec.bin())), ids.describe());
+    /** The official run of a level includes this check. */
+    private Optional<Tally.Failure> differenceAsProcess(long number) {
+        TestResult checked = plan.spec().level().isPresent() ? runs.confirmed(runs.withoutRun()) : runs.withoutRun();
+        return checked.isValid() ? Optional.empty()
+                : Optional.of(objection(number, Reason.broken(), checked.story().getFirst()));
+    }
+
+    private Tally.Failure objection(long number, Reason reason, String cause) {
+        List<String> command = List.of("maelstrom", "challenge", plan.spec().name(), "--bin", plan.spec().bin());
+        return new Tally.Failure(number, reason, ShellWords.join(command), cause);
     }
 
     private void requireManyRuns() throws IOException {

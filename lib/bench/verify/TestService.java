@@ -56,6 +56,6 @@ public record TestService(Engines engines, int cores) {
 
     /** The numbered runs that continue a plan on the simulator. */
     public SeriesPlanner series(TestPlan plan) {
-        return new SeriesPlanner(engines.sim(), plan);
+        return new SeriesPlanner(new TestRuns(engines, plan, TestListener.NONE));
     }
 }

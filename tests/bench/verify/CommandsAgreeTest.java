@@ -114,6 +114,20 @@ class CommandsAgreeTest {
     }
 
     @Test
+    void aShortSoakAsksForAMajority() throws IOException {
+        run(1, "soak 7c " + copy("lib/examples/leader", "7c") + " --runs 20");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"soak 1 %s --runs 1", "challenge 1 %s --seeds 1..1"})
+    void aScriptThatDoesNotStartAsAProcessDoesNotPass(String command) throws IOException {
+        Path node = folder.resolve(copy("echo", "1"));
+        Files.writeString(node, Files.readString(node).replace("void main() {",
+                "void main() { assert !System.getProperty(\"java.class.path\").contains(\"script.jar\");"));
+        assertTrue(run(255, command.formatted(node.getFileName())).out().contains("as a process"));
+    }
+
+    @Test
     void aSoakSeesThatIdsAreTooShort() throws IOException {
         run(1, "soak 2 " + copy("tests/broken/ids_of_31_random_bits", "2") + " --runs 1");
     }

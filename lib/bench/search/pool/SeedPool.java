@@ -93,10 +93,10 @@ public final class SeedPool implements AutoCloseable {
         }
     }
 
-    /** The first run of a series also stands for its checks. */
+    /** The first run of a series also stands for its checks. A wrong answer in them outranks a limit. */
     private Tally tally(Worker worker, long number) throws IOException, InterruptedException {
         Tally own = play(worker, number, series.runs().apply(number));
-        if (number != series.first() || own.worst().ending().isFailure()) {
+        if (number != series.first() || own.worst().ending().isFailure() && !own.worst().isOnlyLimits()) {
             return own;
         }
         for (Series.Run check : series.checks()) {

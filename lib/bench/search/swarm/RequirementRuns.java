@@ -41,10 +41,15 @@ final class RequirementRuns {
                         official.stressed(RECOVERY_SECONDS, rate, RECOVERY_INTERVAL_SECONDS)));
             }
         }
-        if (official.required().contains(Requirement.MAJORITY) && hasFaults) {
-            runs.addAll(Collections.nCopies(MAJORITY_RUNS,
-                    official.stressed(STEADY_SECONDS, rate, StressConfiguration.UNBROKEN)));
-        }
+        runs.addAll(forMajority(official));
         return runs;
+    }
+
+    static List<TestOptions> forMajority(TestOptions official) {
+        if (!official.required().contains(Requirement.MAJORITY) || official.nemesis().isEmpty()) {
+            return List.of();
+        }
+        return Collections.nCopies(MAJORITY_RUNS,
+                official.stressed(STEADY_SECONDS, Math.min(official.rate(), RATE), StressConfiguration.UNBROKEN));
     }
 }

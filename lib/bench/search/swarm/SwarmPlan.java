@@ -8,12 +8,14 @@ import bench.workload.StressConfiguration;
 /**
  * The runs of a search, in order. Run <i>i</i> depends only on the official test, its seed, the kind of node and
  * <i>i</i>. Each test of the mix gets the same share of the work, so a cheap one runs more often. The official test
- * comes last, on other seeds, unless it is large.
+ * comes last, on other seeds, unless it is large. The runs for a majority come first, because no others can show that
+ * it is missing, and a short search would not reach them.
  *
  * @param tests     what the runs are drawn from, one for each run
+ * @param streams   for each run, the number of its stream of random numbers
  * @param earlyRuns how many of them come before the official run on the search's own seed
  */
-public record SwarmPlan(TestOptions official, List<TestOptions> tests, int earlyRuns) {
+public record SwarmPlan(TestOptions official, List<TestOptions> tests, List<Integer> streams, int earlyRuns) {
 
     /** An official run that costs more, like those of levels 2, 5 and 6, delays a failure that short runs show. */
     private static final double LONG_RUN_MILLIS = 3_000;
@@ -41,12 +43,16 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, int early
     public static SwarmPlan of(TestOptions official, RunsPerWorkload mix, CostModel costs) {
         long officialRuns = official.rate() * official.timeLimitSeconds() > MAX_REPEATED_OPERATIONS ? 0
                 : Math.min(MORE_OFFICIAL_RUNS, (long) (costs.searchMillis() / costs.millis(official)));
-        List<TestOptions> tests = Stream.of(shared(mix.tests(), official.newWorkload().searchEffort(), costs),
+        List<TestOptions> all = Stream.of(shared(mix.tests(), official.newWorkload().searchEffort(), costs),
                 shared(mix.chaos(), CHAOS_EFFORT, costs),
                 RequirementRuns.of(official).stream(), Stream.generate(() -> official).limit(officialRuns))
                 .flatMap(part -> part).toList();
+        List<TestOptions> leading = RequirementRuns.forMajority(official);
+        List<Integer> order = IntStream.range(0, all.size()).boxed()
+                .sorted(Comparator.comparing(index -> !leading.contains(all.get(index)))).toList();
+        List<TestOptions> tests = order.stream().map(all::get).toList();
         double earlyMillis = costs.millis(official) > LONG_RUN_MILLIS ? EARLY_SHARE * costs.millis(official) : 0;
-        return new SwarmPlan(official, tests, countWithin(earlyMillis, tests, costs));
+        return new SwarmPlan(official, tests, order, countWithin(earlyMillis, tests, costs));
     }
 
     /** The runs that these tests get of one budget. */
@@ -82,7 +88,8 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, int early
 
     /** The run with this index. */
     public TestOptions run(int index) {
-        RandomGenerator random = new SplittableRandom(new SplittableRandom(official.seed()).nextLong() + index);
+        int stream = index < size() ? streams.get(index) : index;
+        RandomGenerator random = new SplittableRandom(new SplittableRandom(official.seed()).nextLong() + stream);
         return vary(test(index), random).withSeed(random.nextInt(SEEDS));
     }
 

@@ -33,7 +33,7 @@ class SwarmPlanTest {
     @Test
     void runsFillTheRangesOfTheirWorkload() {
         TestOptions official = official("6c");
-        SwarmPlan plan = new SwarmPlan(official, List.of(official.stressed(1, 10, 1)), 0);
+        SwarmPlan plan = new SwarmPlan(official, List.of(official.stressed(1, 10, 1)), List.of(0), 0);
         List<TestOptions> runs = IntStream.range(0, 1_000).mapToObj(plan::run).toList();
         StressConfiguration.Ranges ranges = official.newWorkload().stressRanges();
         assertEquals(ranges.rate(), rangeOf(runs, run -> run.rate() / 10));
