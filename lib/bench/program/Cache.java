@@ -64,6 +64,8 @@ public record Cache(Path folder, ActivityListener activities, BuildMemo memo) {
             try (FileChannel file = FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE,
                     StandardOpenOption.WRITE); FileLock _ = lock(file)) {
                 return action.run();
+            } catch (FileLockInterruptionException | ClosedByInterruptException e) {
+                throw new CancellationException("interrupted");
             } catch (IOException e) {
                 throw new BuildException("cannot use the cache folder " + folder + ": " + e.getMessage());
             }

@@ -201,7 +201,7 @@ public final class FastStart {
             return null;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return "the command was interrupted";
+            throw new CancellationException("interrupted");
         } finally {
             FileTree.delete(work);
         }

@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.program.Cache;
 import bench.report.StoredRun;
 import bench.run.storage.Store;
 import org.junit.jupiter.api.Tag;
@@ -102,7 +103,10 @@ class WatchCommandTest {
             saveExample("retry");
             terminal.await("Press n for level 3d");
             terminal.press("s");
-            assertShows(terminal, "largest latency (ms)", "Our solution for level 3c", "press Space");
+            String screen = terminal.await("largest latency (ms)");
+            // If another test holds the cache, the line that says so takes the place of the first one.
+            assertTrue(screen.contains("Our solution for level 3c") || screen.contains(Cache.WAITING), screen);
+            assertTrue(screen.contains("press Space"), screen);
             terminal.press("d");
             terminal.await("+record NewsOk");
         }

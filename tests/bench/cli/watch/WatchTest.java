@@ -1,3 +1,4 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -131,7 +132,7 @@ class WatchTest {
             }
             save("Shout.java", LOUD);
             String screen = terminal.await("Changed     echo-mismatch: 0 → ");
-            assertFalse(screen.contains("failed: ") || screen.contains("cannot"), screen);
+            assertEquals(List.of(), screen.lines().filter(line -> line.matches(".*(failed: |cannot).*")).toList());
         }
     }
 
