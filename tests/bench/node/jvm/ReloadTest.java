@@ -4,6 +4,7 @@ import module java.base;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -31,6 +32,8 @@ class ReloadTest {
 
     @Tag("slow")
     @Test
+    @DisabledIfSystemProperty(named = Coverage.AGENT_PROPERTY, matches = ".+",
+            disabledReason = "with JaCoCo's agent, the classes of old scripts stay loaded")
     void nothingStaysOfOldVersions() throws IOException {
         runVersions(WARM_UP);
         long before = classes();
