@@ -41,7 +41,6 @@ compile scripts ./*.java
 compile examples lib/examples/*.java
 compile records lib/records/*.java
 compile app lib/bin/*.java
-compile nodes tests/benchmarks/nodes/*.java
 
 # No test runs the tools and benchmarks, so each is compiled here as it is when somebody runs it.
 set --
