@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.course.Catalogue;
 import bench.course.LevelSoak;
 import bench.engine.EngineKind;
+import bench.engine.Engines;
 import bench.run.TestOptions;
 import bench.verify.Step;
 import bench.verify.TestService;
@@ -64,17 +65,18 @@ class PlannerTest {
             """)
     void hasThesePlans(String command, String engine, String upstream, String plan) throws IOException {
         for (String installed : upstream.equals("both") ? List.of("no", "yes") : List.of(upstream)) {
-            Context context = installed.equals("yes") ? withUpstream() : Contexts.in(folder)
-                    .with("PATH", folder.resolve("nothing") + ":/usr/bin:/bin").with("MAELSTROM_HOME", "");
+            Context context = withUpstreamsTools();
+            Optional<Path> maelstrom = Optional.of(folder.resolve("maelstrom")).filter(_ -> installed.equals("yes"));
+            Engines engines = new Engines(new TestService(context).engines().builder(), maelstrom, () -> { });
             TestSpec spec = spec(command, context);
-            assertEquals(plan, new TestService(context)
+            assertEquals(plan, new TestService(engines)
                     .prepare(engine == null ? spec : spec.withEngine(EngineKind.named(engine))).steps().stream()
                     .map(PlannerTest::describe).collect(Collectors.joining(" ")), "installed: " + installed);
         }
     }
 
-    private Context withUpstream() throws IOException {
-        for (String program : List.of("maelstrom", "dot", "git", "gnuplot")) {
+    private Context withUpstreamsTools() throws IOException {
+        for (String program : List.of("dot", "git", "gnuplot")) {
             Shell.program(folder.resolve("bin").resolve(program), "exit 1");
         }
         return Contexts.in(folder).with("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"));
