@@ -6,7 +6,7 @@ import bench.course.LevelSoak;
 import bench.report.explain.FindingText;
 import bench.run.result.Reason;
 import bench.search.seeds.Tally;
-import bench.search.soak.Soak;
+import bench.search.soak.SoakTask;
 
 /** What a soak has found: a table in Markdown that is also readable as it stands, and each violation below it. */
 public final class SoakTable {
@@ -23,13 +23,13 @@ public final class SoakTable {
 
     /** By title, which begins with the level. */
     private final Map<String, Tally> totals = new TreeMap<>();
-    private final Function<List<String>, Optional<Soak.Task>> tasks;
+    private final Function<List<String>, Optional<SoakTask>> tasks;
 
     /** @param isAlwaysShown if not, the column is left out where all its counts are 0 */
     private record Column(String name, ToLongFunction<Tally> count, boolean isAlwaysShown) {
     }
 
-    public SoakTable(Function<List<String>, Optional<Soak.Task>> tasks, List<Tally> totals) {
+    public SoakTable(Function<List<String>, Optional<SoakTask>> tasks, List<Tally> totals) {
         this.tasks = tasks;
         for (Tally total : totals) {
             this.totals.put(LevelSoak.parse(total.command()).map(LevelSoak::title)

@@ -9,7 +9,7 @@ import bench.program.ShellWords;
 import bench.report.RunReport;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.FindingText;
-import bench.search.seeds.Sweep;
+import bench.search.seeds.SeriesRunner;
 import bench.search.seeds.Tally;
 
 /**
@@ -19,23 +19,28 @@ import bench.search.seeds.Tally;
  */
 public record SweepPrinter(Context context, boolean isShard) {
 
-    public void print(Sweep.Result result) {
+    /** @param stored the folders of the first failing runs, by seed */
+    public void print(Tally tally, SeriesRunner.Result result, Map<Long, Path> stored) {
         PrintStream out = context.out();
-        Tally tally = result.tally();
         if (isShard) {
             out.println(tally.toLine());
             return;
         }
-        print(tally, tally.unseen(), result.stored());
-        out.printf("Speed       %s in %.1f s, %.1f per second%n", Nouns.count(tally.ran(), "run"), result.seconds(),
-                tally.ran() / result.seconds());
-        result.stored().forEach((seed, folder) ->
+        print(tally, tally.unseen(), stored);
+        out.print(speed(result));
+        stored.forEach((seed, folder) ->
                 out.println("Results     " + context.shown(folder) + " (seed " + seed + ")"));
-        if (tally.failures().size() > result.stored().size()) {
-            out.println("Note        of " + tally.failures().size() + " failing runs, " + result.stored().size()
+        if (tally.failures().size() > stored.size()) {
+            out.println("Note        of " + tally.failures().size() + " failing runs, " + stored.size()
                     + " are stored");
         }
         out.println("\n" + RunReport.closingLine(tally.worst().ending()));
+    }
+
+    /** The line that says how long the runs took. */
+    public static String speed(SeriesRunner.Result result) {
+        return "Speed       %s in %.1f s, %.1f per second%n".formatted(Nouns.count(result.ran(), "run"),
+                result.seconds(), result.ran() / result.seconds());
     }
 
     public void printInterrupted(Tally tally) {

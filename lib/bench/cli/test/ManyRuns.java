@@ -18,7 +18,7 @@ import bench.search.pool.SeedPool;
 import bench.search.seeds.DeterminismCheck;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Series;
-import bench.search.seeds.Sweep;
+import bench.search.seeds.SeriesRunner;
 import bench.search.seeds.Tally;
 import bench.search.seeds.Variants;
 import bench.verify.TestListener;
@@ -32,8 +32,8 @@ import bench.verify.TestService;
  */
 record ManyRuns(RootCommand cli, TestPlan test, HuntOptions search, Arguments command) {
 
-    /** What the seeds have shown, and the test of the first that has failed. */
-    record Swept(Sweep.Result result, Optional<TestPlan> failing) {
+    /** What the seeds have shown, the folders of the first failing runs by seed, and the test of the very first. */
+    record Swept(Tally tally, SequencedMap<Long, Path> stored, Optional<TestPlan> failing) {
     }
 
     Status run() throws IOException, InterruptedException {
@@ -47,13 +47,13 @@ record ManyRuns(RootCommand cli, TestPlan test, HuntOptions search, Arguments co
             return check.status();
         }
         Swept swept = sweep();
-        Map.Entry<Long, Path> first = swept.result.stored().firstEntry();
+        Map.Entry<Long, Path> first = swept.stored.firstEntry();
         if (first != null && test.spec().shrinkTime().isPresent()) {
             investigate(swept.failing.orElseThrow()).shrink(first.getValue());
         } else if (first != null && options.hasPlan() && !search.isShard()) {
             investigate(swept.failing.orElseThrow()).show(first.getValue());
         }
-        return swept.result.tally().worst().ending();
+        return swept.tally.worst().ending();
     }
 
     private Status exhaust(HuntOptions.Bounds bounds) throws IOException, InterruptedException {
@@ -75,22 +75,23 @@ record ManyRuns(RootCommand cli, TestPlan test, HuntOptions search, Arguments co
         Seeds seeds = search.seeds().orElseThrow();
         ProgressBar bar = new ProgressBar(context.out(), seeds.count(), "seeds");
         SweepPrinter printer = new SweepPrinter(context, search.isShard());
-        Sweep sweep = new Sweep(command.all(), seeds, search.keepsGoing(), bar::update);
+        SeriesRunner runner = new SeriesRunner(search.keepsGoing(), bar::update);
         try (SeedPool pool = pool(new TestService(cli.engines).series(test).seeds(seeds.first()))) {
-            Sweep.Result result;
             try (ShutdownHook _ = ShutdownHook.onSignal(() -> {
-                Tally soFar = sweep.interrupt().tally();
+                Tally soFar = Tally.sum(command.all(), seeds, runner.interrupt().pieces());
                 bar.clear();
                 printer.printInterrupted(soFar);
             })) {
-                result = sweep.run(pool);
+                runner.run(pool, seeds.stream().mapToObj(Seeds::only), UnaryOperator.identity(), _ -> { });
             }
+            SeriesRunner.Result result = runner.end();
             bar.clear();
-            Sweep.storeFailures(result, pool);
-            printer.print(result);
-            Stream<Long> failed = Stream.concat(result.stored().keySet().stream(),
-                    result.tally().failures().stream().map(Tally.Failure::seed));
-            return new Swept(result, failed.findFirst().map(seed -> test.withOptions(pool.shown(seed).test())));
+            Tally tally = Tally.sum(command.all(), seeds, result.pieces());
+            SequencedMap<Long, Path> stored = pool.storeFirst(tally.failures());
+            printer.print(tally, result, stored);
+            Stream<Long> failed = Stream.concat(stored.keySet().stream(),
+                    tally.failures().stream().map(Tally.Failure::seed));
+            return new Swept(tally, stored, failed.findFirst().map(seed -> test.withOptions(pool.shown(seed).test())));
         }
     }
 

@@ -10,12 +10,12 @@ import bench.base.Context;
 import bench.base.os.ShutdownHook;
 import bench.base.shell.Arguments;
 import bench.base.term.StatusLine.ProgressBar;
-import bench.base.text.Nouns;
 import bench.cli.Subcommand;
 import bench.cli.options.Completions;
 import bench.cli.options.Validation;
 import bench.cli.print.FindingPrinter;
 import bench.cli.print.SoakTable;
+import bench.cli.print.SweepPrinter;
 import bench.course.Catalogue;
 import bench.course.LevelSoak;
 import bench.finding.Finding;
@@ -24,10 +24,11 @@ import bench.run.result.Reason;
 import bench.search.pool.SeedPool;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Series;
+import bench.search.seeds.SeriesRunner;
 import bench.search.seeds.Tally;
 import bench.search.soak.Ledger;
 import bench.search.soak.LedgerFile;
-import bench.search.soak.Soak;
+import bench.search.soak.SoakTask;
 import bench.verify.TestPlan;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
@@ -90,7 +91,7 @@ public final class SoakCommand extends Subcommand {
             + "runs. Runs that are already in FILE are not repeated: the same command continues an interrupted soak.")
     private Path out;
 
-    private final Map<List<String>, Soak.Task> tasks = new LinkedHashMap<>();
+    private final Map<List<String>, SoakTask> tasks = new LinkedHashMap<>();
     private boolean isPrinted;
 
     @Override
@@ -108,34 +109,39 @@ public final class SoakCommand extends Subcommand {
             SeedPool.Listener sink = file != null ? file::append
                     : shard != null ? piece -> context().out().println(piece.toLine()) : _ -> { };
             prepare(soaks, ledger);
-            return run(new Soak(List.copyOf(tasks.values()), wanted, ledger, sink));
+            return run(wanted, ledger, sink);
         }
     }
 
     /** Prints the result at the end, or when a signal comes before that. Returns the exit status. */
-    private int run(Soak soak) throws IOException, InterruptedException {
-        ProgressBar bar = new ProgressBar(context().out(), soak.runs(), "runs");
+    private int run(Seeds wanted, Ledger ledger, SeedPool.Listener sink) throws IOException, InterruptedException {
+        long all = tasks.keySet().stream().flatMap(command -> ledger.remaining(command, wanted).stream())
+                .mapToLong(Seeds::count).sum();
+        ProgressBar bar = new ProgressBar(context().out(), all, "runs");
+        SeriesRunner runner = new SeriesRunner(true, bar::update);
         try (ShutdownHook _ = ShutdownHook.onSignal(() -> {
-            Soak.Result soFar = soak.interrupt();
-            print(bar, soFar, "\nInterrupted after " + soFar.ran() + " of " + soak.runs() + " runs.\n");
+            SeriesRunner.Result soFar = runner.interrupt();
+            print(bar, ledger, soFar, "\nInterrupted after " + soFar.ran() + " of " + all + " runs.\n");
         })) {
-            Soak.Result result =
-                    soak.run(task -> cli.seedPool(task.bin(), task.args(), task.series()), bar::update);
-            print(bar, result, "");
-            return Reason.worst(result.totals().stream().map(Tally::worst)).ending().status();
+            for (SoakTask task : tasks.values()) {
+                try (SeedPool pool = cli.seedPool(task.bin(), task.args(), task.series())) {
+                    runner.run(pool, ledger.remaining(task.command(), wanted).stream(), task::name, sink);
+                }
+            }
+            print(bar, ledger, runner.end(), "");
+            return Reason.worst(ledger.totals().stream().map(Tally::worst)).ending().status();
         }
     }
 
     /** Prints the table once and whole, even if a signal comes meanwhile. A shard has printed its pieces instead. */
-    private synchronized void print(ProgressBar bar, Soak.Result result, String end) {
+    private synchronized void print(ProgressBar bar, Ledger ledger, SeriesRunner.Result result, String end) {
         bar.clear();
+        result.pieces().forEach(ledger::add);
         if (shard == null && !isPrinted) {
             isPrinted = true;
-            PrintStream out = context().out();
             new SoakTable(command -> Optional.ofNullable(tasks.get(command)).or(() -> task(context(), command)),
-                    result.totals()).print(out);
-            out.printf("%nSpeed       %s in %.1f s, %.1f per second%n%s", Nouns.count(result.ran(), "run"),
-                    result.seconds(), result.ran() / result.seconds(), end);
+                    ledger.totals()).print(context().out());
+            context().out().print("\n" + SweepPrinter.speed(result) + end);
         }
     }
 
@@ -163,7 +169,7 @@ public final class SoakCommand extends Subcommand {
                         + "version's runs. A new file gets the level's search.").formatted(soak.title(), out));
             }
             TestPlan plan = service.prepare(soak.spec(context()));
-            tasks.put(soak.command(), new Soak.Task(soak.command(), plan.spec().bin(), plan.spec().args(),
+            tasks.put(soak.command(), new SoakTask(soak.command(), plan.spec().bin(), plan.spec().args(),
                     soak.series(service.series(plan))));
             fallbacks.addAll(plan.engine().fallbacks(plan.request()));
         }
@@ -171,11 +177,11 @@ public final class SoakCommand extends Subcommand {
     }
 
     /** The task behind a line of a soak. Empty for a search, whose runs are known only where the node is. */
-    static Optional<Soak.Task> task(Context context, List<String> command) {
+    static Optional<SoakTask> task(Context context, List<String> command) {
         return LevelSoak.parse(command).filter(soak -> soak.searchSeed().isEmpty()).map(soak -> {
             try {
                 TestSpec test = soak.spec(context);
-                return new Soak.Task(command, test.bin(), test.args(), Series.of(soak.variants()));
+                return new SoakTask(command, test.bin(), test.args(), Series.of(soak.variants()));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -22,6 +22,8 @@ public final class SeedPool implements AutoCloseable {
     /** The variable that tells a worker which of them it is, from 0. */
     public static final String WORKER_NUMBER = "MAELSTROM_WORKER";
 
+    private static final int MAX_STORED = 20;
+
     private final String bin;
     private final List<String> args;
     private final Series series;
@@ -126,6 +128,15 @@ public final class SeedPool implements AutoCloseable {
 
     private synchronized Seeds next(Iterator<Seeds> waiting) {
         return trouble == null && waiting.hasNext() ? waiting.next() : null;
+    }
+
+    /** Repeats the first of these runs to store them. Returns their folders, by the numbers of the runs. */
+    public SequencedMap<Long, Path> storeFirst(List<Tally.Failure> failures) throws IOException, InterruptedException {
+        SequencedMap<Long, Path> stored = new LinkedHashMap<>();
+        for (Tally.Failure failure : failures.stream().limit(MAX_STORED).toList()) {
+            store(failure.seed()).ifPresent(folder -> stored.put(failure.seed(), folder));
+        }
+        return stored;
     }
 
     /** Repeats a run and stores all its files, while no process works. Returns their folder, if it came to one. */

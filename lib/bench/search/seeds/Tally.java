@@ -130,9 +130,13 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
 
     /** The sum of runs, or of parts of an experiment: the runs of all these seeds, as far as they ran. */
     public static Tally sum(Seeds seeds, Collection<Tally> parts) {
+        return sum(parts.iterator().next().command, seeds, parts);
+    }
+
+    public static Tally sum(List<String> command, Seeds seeds, Collection<Tally> parts) {
         SortedMap<Long, String> warnings = new TreeMap<>();
         parts.forEach(part -> warnings.putAll(part.warnings));
-        return new Tally(parts.iterator().next().command, seeds, parts.stream().mapToLong(Tally::ran).sum(),
+        return new Tally(command, seeds, parts.stream().mapToLong(Tally::ran).sum(),
                 parts.stream().flatMap(part -> part.failures.stream()).toList(),
                 parts.stream().map(Tally::counts).reduce(Counts.NONE, Counts::plus), warnings);
     }
