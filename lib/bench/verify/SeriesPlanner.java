@@ -59,7 +59,8 @@ public final class SeriesPlanner {
         TestOptions official = plan.spec().options();
         RunsPerWorkload mix = RunsPerWorkload.of(official, player());
         SwarmPlan swarm = SwarmPlan.of(official, mix, CostModel.of(sim, plan.request()));
-        LongFunction<Run> own = number -> new Run(swarm.run((int) number - 1), Origin.SEARCH);
+        Origin origin = mix.fewestFailures() > 1 ? Origin.SEARCH_OF_LONG_IDS : Origin.SEARCH;
+        LongFunction<Run> own = number -> new Run(swarm.run((int) number - 1), origin);
         LongFunction<Run> mixed = number -> number % 2 == 1 ? own.apply((number + 1) / 2)
                 : new Variants(further).run(number / 2);
         return new Series(further.isEmpty() ? own : mixed, 1, checks(),

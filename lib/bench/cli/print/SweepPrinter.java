@@ -60,8 +60,9 @@ public record SweepPrinter(Context context, boolean isShard) {
 
     private void print(Tally tally, long unseen, Map<Long, Path> stored) {
         PrintStream out = context.out();
+        String why = tally.failures().isEmpty() ? " (interrupted)" : " (--keep-going runs all)";
         out.println("Seeds       " + tally.seeds().range() + ": " + tally.describe()
-                + (unseen > 0 ? ". Not run: " + unseen + " (--keep-going runs all)" : ""));
+                + (unseen > 0 ? ". Not run: " + unseen + why : ""));
         tally.failures().stream().filter(failure -> !failure.cause().isEmpty()).findFirst().ifPresent(failure -> {
             out.println("Reason      " + Printable.brief(failure.cause()) + " (seed " + failure.seed() + ")");
             Stream.ofNullable(stored.get(failure.seed())).flatMap(SweepPrinter::lastWords)

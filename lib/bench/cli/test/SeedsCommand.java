@@ -61,14 +61,15 @@ public final class SeedsCommand extends Subcommand {
     private int printSeeds(SortedMap<Integer, Tally> parts) {
         Seeds any = parts.firstEntry().getValue().seeds();
         Tally sum = Tally.sum(Seeds.parse(any.range()), parts.values());
-        new SweepPrinter(context(), false).print(sum, parts.values().stream().mapToLong(Tally::unseen).sum());
+        long unseen = parts.values().stream().mapToLong(Tally::unseen).sum();
+        new SweepPrinter(context(), false).print(sum, unseen);
         List<String> missing = IntStream.rangeClosed(1, any.shards()).filter(part -> !parts.containsKey(part))
                 .mapToObj(Integer::toString).toList();
         if (!missing.isEmpty()) {
             context().out().println("Missing     " + (missing.size() == 1 ? "part " : "parts ")
                     + String.join(", ", missing) + " of " + any.shards());
         }
-        return status(sum.worst(), missing.isEmpty());
+        return status(sum.worst(), missing.isEmpty() && unseen == 0);
     }
 
     private int printSoak() {

@@ -20,7 +20,9 @@ public record Series(LongFunction<Run> runs, long first, List<Run> checks, Optio
         /** It is a variant, which may be too short for the stats checker. */
         VARIANT,
         /** It counts as in the search of a test: only if it shows a bug. */
-        SEARCH
+        SEARCH,
+        /** The same, for a node whose ids are so long that a single duplicate can be chance. */
+        SEARCH_OF_LONG_IDS
     }
 
     public record Run(TestOptions test, Origin origin) {

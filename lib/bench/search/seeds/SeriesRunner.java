@@ -14,6 +14,9 @@ public final class SeriesRunner {
     private final List<Tally> pieces = new ArrayList<>();
     /** The runs of pieces that have not ended, by their numbers. */
     private final Map<Long, Tally> unfinished = new HashMap<>();
+    /** If a failure ends the series: the runs that have begun and do not count yet, in order. */
+    private final Queue<Long> uncounted = new ConcurrentLinkedQueue<>();
+    private final Set<Long> ended = new HashSet<>();
     /** Runs after the first failure do not count, even if a quicker process has made them. */
     private volatile long last = Long.MAX_VALUE;
     private long ran;
@@ -40,19 +43,35 @@ public final class SeriesRunner {
     public void run(SeedPool pool, Stream<Seeds> work, UnaryOperator<Tally> naming, SeedPool.Listener sink)
             throws IOException, InterruptedException {
         try {
-            pool.run(work.takeWhile(piece -> piece.first() <= last), run -> addRun(naming.apply(run)),
+            pool.run(work.takeWhile(this::begins), run -> addRun(naming.apply(run)),
                     piece -> addPiece(naming.apply(piece), sink));
         } finally {
             ShutdownHook.haltIfEnding();
         }
     }
 
+    private boolean begins(Seeds piece) {
+        if (!keepsGoing) {
+            piece.stream().forEach(uncounted::add);
+        }
+        return piece.first() <= last;
+    }
+
     private synchronized void addRun(Tally run) {
-        if (!isOver) {
-            unfinished.put(run.seeds().first(), run);
-            last = keepsGoing || run.failures().isEmpty() ? last : Math.min(last, run.seeds().first());
+        if (isOver) {
+            return;
+        }
+        long number = run.seeds().first();
+        unfinished.put(number, run);
+        if (keepsGoing) {
             failed += run.worst().ending().isFailure() ? 1 : 0;
             progress.update(++ran, failed);
+            return;
+        }
+        last = run.failures().isEmpty() ? last : Math.min(last, number);
+        ended.add(number);
+        while (uncounted.peek() instanceof Long next && next <= last && ended.remove(next)) {
+            progress.update(++ran, uncounted.remove() == last ? 1 : 0);
         }
     }
 
@@ -66,7 +85,7 @@ public final class SeriesRunner {
 
     /** The result so far, after a signal. That reaches the workers, too, and may have broken their last runs. */
     public synchronized Result interrupt() {
-        pieces.removeIf(piece -> piece.failures().stream().anyMatch(Tally.Failure::mayBeInterrupted));
+        pieces.removeIf(piece -> piece.ran() == 1 && piece.failures().stream().anyMatch(Tally.Failure::mayBeInterrupted));
         unfinished.values().stream().filter(run -> run.worst().ending() != Status.BROKEN).forEach(pieces::add);
         return end();
     }

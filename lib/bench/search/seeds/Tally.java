@@ -13,6 +13,7 @@ import bench.run.result.Reason;
 import bench.run.result.RunResult;
 import bench.run.result.StricterCheck;
 import bench.search.pool.SeedPool;
+import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmSearch;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonReadFeature;
@@ -40,6 +41,7 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
                     SortedMap<Long, String> warnings) {
 
     private static final Pattern SOAK = Pattern.compile("\"command\"\\s*:\\s*\\[\\s*\"soak\"");
+    private static final String MAY_BE_CHANCE = "a single duplicate can be chance";
     private static final int MOST_NAMED = 10;
     private static final int SHOWN_CHARACTERS = 60;
     private static final JsonMapper JSON = JsonMapper.builder().enable(JsonReadFeature.ALLOW_TRAILING_COMMA).build();
@@ -99,11 +101,13 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
     /** What one run has shown. */
     public static Tally of(long seed, RunResult played, Series.Origin origin) {
         RunResult run = origin == Series.Origin.REQUEST ? played : played.asVariant();
-        boolean saysNothing = origin == Series.Origin.SEARCH && !SwarmSearch.status(run).isFailure();
+        boolean hasLongIds = origin == Series.Origin.SEARCH_OF_LONG_IDS;
+        boolean saysNothing = (origin == Series.Origin.SEARCH || hasLongIds) && !SwarmSearch.status(run).isFailure();
+        String cause = hasLongIds && RunsPerWorkload.canBeChance(run) ? MAY_BE_CHANCE : cause(run);
         Reason reason = saysNothing ? Reason.valid() : run.reason();
         String warning = !reason.isValid() ? "" : run.failure().isPresent() ? "the simulator gave up" : run.warning();
         return new Tally(List.of(), Seeds.only(seed), 1, reason.isValid() ? List.of() : List.of(new Failure(seed,
-                reason, null, cause(run))), Counts.of(run),
+                reason, null, cause)), Counts.of(run),
                 new TreeMap<>(warning.isEmpty() ? Map.of() : Map.of(seed, warning)));
     }
 
@@ -139,6 +143,16 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
         return new Tally(command, seeds, parts.stream().mapToLong(Tally::ran).sum(),
                 parts.stream().flatMap(part -> part.failures.stream()).toList(),
                 parts.stream().map(Tally::counts).reduce(Counts.NONE, Counts::plus), warnings);
+    }
+
+    /** Makes a warning of a failure that can be chance, if it is the only one. A level's search does the same. */
+    public Tally excusingChance() {
+        if (failures.size() != 1 || !failures.getFirst().cause.equals(MAY_BE_CHANCE)) {
+            return this;
+        }
+        SortedMap<Long, String> more = new TreeMap<>(warnings);
+        more.put(failures.getFirst().seed, "an id was handed out twice, which can be chance");
+        return new Tally(command, seeds, ran, List.of(), counts, more);
     }
 
     /** Whether {@code test --seeds} has run these seeds. Those of a soak are the numbers of its runs. */

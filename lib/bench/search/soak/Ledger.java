@@ -56,6 +56,7 @@ public final class Ledger {
 
     /** The sum of each challenge, in the order in which they came. All have the runs up to the last of any of them. */
     public List<Tally> totals() {
-        return accounts.values().stream().map(account -> Tally.sum(new Seeds(1, end, 1, 1), account.pieces)).toList();
+        return accounts.values().stream().map(account -> Tally.sum(new Seeds(1, end, 1, 1), account.pieces))
+                .map(Tally::excusingChance).toList();
     }
 }

@@ -26,7 +26,7 @@ public record RunsPerWorkload(List<TestOptions> tests, List<TestOptions> chaos, 
     }
 
     /** Whether a correct node can fail like this, however rarely. */
-    static boolean canBeChance(RunResult run) {
+    public static boolean canBeChance(RunResult run) {
         return run.failure().isEmpty() && run.cause().anomalies().equals(List.of("duplicate-id"));
     }
 

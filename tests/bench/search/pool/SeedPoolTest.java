@@ -11,6 +11,7 @@ import bench.search.pool.SeedPool;
 import bench.search.pool.WorkerMessage;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Series;
+import bench.search.seeds.SeriesRunner;
 import bench.search.seeds.Tally;
 import bench.search.seeds.Variants;
 import org.junit.jupiter.api.Test;
@@ -99,5 +100,25 @@ class SeedPoolTest {
                         throw bug;
                     })).getCause());
         }
+    }
+
+    @Test
+    void progressCountsNoRunThatTheFirstFailureDiscards() throws Exception {
+        List<Long> shown = new ArrayList<>();
+        SeriesRunner runner = new SeriesRunner(false, (runs, _) -> shown.add(runs));
+        try (SeedPool pool = pool("read -r order; printf %%s '%s'".formatted(READY))) { // each run ends its worker
+            runner.run(pool, LongStream.rangeClosed(1, 9).mapToObj(Seeds::only), UnaryOperator.identity(), _ -> { });
+        }
+        assertEquals(List.of(1L), shown);
+        assertEquals(1, runner.end().ran());
+    }
+
+    @Test
+    void anInterruptKeepsThePiecesThatWereReported() throws Exception {
+        SeriesRunner runner = new SeriesRunner(true, (_, _) -> { });
+        try (SeedPool pool = pool("read -r order; printf %%s '%s'".formatted(READY))) {
+            runner.run(pool, Stream.of(Seeds.parse("1..3")), UnaryOperator.identity(), _ -> { });
+        }
+        assertEquals(3, runner.interrupt().ran());
     }
 }

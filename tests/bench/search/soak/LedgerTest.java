@@ -152,4 +152,18 @@ class LedgerTest {
                 + "broken", pieces -> LedgerFile.read("soak.txt", line.formatted("wrong").getBytes(), pieces::add,
                 _ -> { }));
     }
+
+    @Test
+    void aSingleDuplicateOfALongIdIsAWarningAndTwoAreViolations() {
+        String line = """
+                {"command":["soak","unique-ids"],"seeds":"%1$d..%1$d","shard":"1/1","ran":1,"failures":[{"seed":%1$d,\
+                "reason":"invalid: duplicate-id","cause":"a single duplicate can be chance"}],\
+                "operations":9,"messages":18,"faults":0}""";
+        Ledger ids = new Ledger();
+        ids.add(Tally.parse(line.formatted(1)));
+        assertEquals(List.of(), ids.totals().getFirst().failures());
+        assertEquals(Set.of(1L), ids.totals().getFirst().warnings().keySet());
+        ids.add(Tally.parse(line.formatted(2)));
+        assertEquals(2, ids.totals().getFirst().failures().size());
+    }
 }
