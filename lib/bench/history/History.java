@@ -69,6 +69,10 @@ public final class History {
         private final List<Op> ops = new ArrayList<>();
         private History latest = new History(List.of());
 
+        public Op get(int index) {
+            return ops.get(index);
+        }
+
         public Op last() {
             return ops.getLast();
         }

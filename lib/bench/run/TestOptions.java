@@ -231,7 +231,7 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
     }
 
     public QuietRun newQuietRun() {
-        return new QuietRun(Workloads.create(workload(), settings()), get(TestOption.NODES), availability() != null);
+        return new QuietRun(Workloads.create(workload(), settings()), settings(), availability() != null);
     }
 
     /** The operations of this generator that the test has. */

@@ -36,6 +36,7 @@ import bench.run.stress.Stress;
 import bench.workload.Backlog;
 import bench.workload.ReplicaAudit;
 import bench.workload.Workload;
+import bench.workload.model.Exchange;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -236,8 +237,10 @@ public final class TestRun {
         phase = "working";
         options.newQuietRun().drive((pause, node, request) -> {
             Plan.Call call = new Plan.Call(loop.now() + pause.toNanos(), node, 0, request);
+            int begin = recorder.size();
             complete(List.of(next -> interpreter.play(List.of(call), next)));
-            return broken == null ? Optional.of(recorder.last()) : Optional.empty();
+            return broken == null ? Optional.of(Exchange.of(node, recorder.get(begin), recorder.last()))
+                    : Optional.empty();
         });
         complete(List.of(this::awaitLateCrashes));
     }

@@ -10,9 +10,8 @@ import bench.history.Op;
 import bench.history.format.EdnMap;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
-import bench.workload.model.Due;
+import bench.workload.model.EchoModel;
 import bench.workload.model.Model;
-import bench.workload.model.QuietClient;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Sends a text and expects it back. */
@@ -50,13 +49,7 @@ public record Echo(Settings settings) implements Workload {
 
     @Override
     public Model model() {
-        return client -> {
-            int number = 0;
-            for (String node : client.turns()) {
-                String text = "Please echo " + ++number;
-                client.ask(node, QuietClient.body("echo", "echo", text), Due.value("echo", text));
-            }
-        };
+        return new EchoModel();
     }
 
     @Override

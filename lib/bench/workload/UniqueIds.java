@@ -8,9 +8,8 @@ import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
-import bench.workload.model.Due;
+import bench.workload.model.IdModel;
 import bench.workload.model.Model;
-import bench.workload.model.QuietClient;
 
 /** Asks nodes for ids. No two may be equal, and any two must have an order, because Maelstrom reports their range. */
 public record UniqueIds(Settings settings) implements Workload {
@@ -58,11 +57,7 @@ public record UniqueIds(Settings settings) implements Workload {
 
     @Override
     public Model model() {
-        Set<Object> ids = new HashSet<>();
-        Due unused = Due.like("id", new Due.Description("an unused id"), ids::add)
-                .inForm(new Due.Description("an id that can be sorted: " + ORDERED_IDS),
-                        id -> ids.stream().allMatch(other -> haveOrder(id, other)));
-        return client -> client.turns().forEach(node -> client.ask(node, QuietClient.body("generate"), unused));
+        return new IdModel(UniqueIds::haveOrder, ORDERED_IDS);
     }
 
     @Override

@@ -3,12 +3,26 @@ package bench.workload.model;
 import module java.base;
 import bench.base.text.Printable;
 import bench.check.Phrases;
+import bench.check.RequestExpectation;
+import bench.check.linear.RegisterCall;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.history.format.Json;
 
 /** A request of the quiet run, and the operation with which it has ended. */
-record Exchange(String node, Map<String, Object> request, Op end) {
+public record Exchange(Request request, Op end) {
+
+    private static final int TEMPORARILY_UNAVAILABLE = 11;
+
+    /** @param begin the invocation of a {@link RequestExpectation} */
+    public static Exchange of(String node, Op begin, Op end) {
+        return new Exchange(new Request(node, (Map<?, ?>) RequestExpectation.of(begin.value()).body(), begin.time()),
+                end);
+    }
+
+    String node() {
+        return request.node();
+    }
 
     /** Empty if none came in time. */
     Map<?, ?> reply() {
@@ -18,8 +32,22 @@ record Exchange(String node, Map<String, Object> request, Op end) {
         return end.isOk() ? (Map<?, ?>) end.value() : Map.of();
     }
 
+    /** Two errors are answers, too: that a key is missing, and that it has another value. */
+    boolean isAnswered() {
+        return end.isOk() || hasError(RegisterCall.NO_SUCH_KEY) || hasError(RegisterCall.PRECONDITION_FAILED);
+    }
+
+    /** Whether the reply is the error of a follower, or of a node that waits for an election. */
+    boolean isRefused() {
+        return hasError(TEMPORARILY_UNAVAILABLE);
+    }
+
+    private boolean hasError(long code) {
+        return end.error() instanceof OpError.Reply error && error.code() == code;
+    }
+
     String describeRequest() {
-        return node + ": " + describe(request);
+        return node() + ": " + describe(request.body());
     }
 
     String describeReply() {

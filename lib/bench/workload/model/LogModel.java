@@ -3,116 +3,257 @@ package bench.workload.model;
 import static bench.workload.model.QuietClient.body;
 
 import module java.base;
+import bench.workload.model.Expected.Description;
+import bench.workload.model.Expected.Kind;
 
 /**
  * A log and a committed offset for each key. Offsets may have gaps, polls may be short and late, and a commit need be
- * known only to the node that has acknowledged it.
+ * known only to the node that has acknowledged it. A client commits, and polls from, only as far as polls of the same
+ * node have reached.
  */
 public final class LogModel implements Model {
 
     /** Enough keys that each node of a small cluster owns some, however it divides them. */
     private static final int MIN_ROUNDS = 6;
+    /** So that no message looks like its offset. */
+    private static final long FIRST_MESSAGE = 101;
 
-    /** The keys of one round, each with its messages by offset. */
-    private final SortedMap<String, NavigableMap<Long, Long>> logs = new TreeMap<>();
-    private final Map<String, Long> lastPolled = new HashMap<>();
-    private final Map<String, Long> committed = new TreeMap<>();
-    private long lastMessage = 100; // so that no message looks like its offset
+    private final Map<String, Log> logs = new HashMap<>();
+    private int sends;
+
+    /** What is known about one key. */
+    private static final class Log {
+
+        final NavigableMap<Long, Long> messages = new TreeMap<>();
+        /** For each node, the offset after the highest one that its polls have returned. */
+        final Map<String, Long> polledEnds = new HashMap<>();
+        /** Null until the first commit. */
+        Long committed;
+        String committedAt;
+
+        long polledEnd(String node) {
+            return polledEnds.getOrDefault(node, 0L);
+        }
+
+        /** The messages from this offset on, as a poll returns them. */
+        List<List<Long>> from(long offset) {
+            return messages.tailMap(offset).entrySet().stream().map(each -> List.of(each.getKey(), each.getValue()))
+                    .toList();
+        }
+    }
+
+    private Log log(String key) {
+        return logs.computeIfAbsent(key, _ -> new Log());
+    }
 
     @Override
     public void exercise(QuietClient client) {
         for (int round = 0; round < Math.max(MIN_ROUNDS, client.nodes().size()); round++) {
             List<String> keys = List.of(Integer.toString(2 * round), Integer.toString(2 * round + 1));
             String node = client.node(round);
-            client.forgetChanges();
-            logs.clear();
-            committed.clear();
-            keys.forEach(key -> logs.put(key, new TreeMap<>()));
+            Map<String, Object> list = body("list_committed_offsets", "keys", keys.stream().sorted().toList());
 
             send(client, node, keys.getFirst());
-            pollEverywhere(client, _ -> 0);
-            list(client, node);
+            pollEverywhere(client, keys, _ -> 0);
+            client.ask(node, list);
             for (int turn = round; turn < round + 3; turn++) {
                 for (String key : keys) {
                     send(client, client.node(turn), key);
                 }
             }
-            pollEverywhere(client, _ -> 0);
-            pollEverywhere(client, log -> log.firstKey() + 1);
-            commit(client, node, keys, log -> log.lowerKey(log.lastKey()));
-            commit(client, node, keys.subList(0, 1), NavigableMap::lastKey);
-            pollEverywhere(client, _ -> 0);
-            pollEverywhere(client, log -> log.lastKey() + 1);
+            pollEverywhere(client, keys, _ -> 0);
+            pollEverywhere(client, keys, log -> log.firstKey() + 1);
+            client.ask(node, body("commit_offsets", "offsets", choose(keys, log -> log.lowerKey(log.lastKey()))));
+            client.ask(node, list);
+            client.ask(node, body("commit_offsets", "offsets", choose(keys.subList(0, 1), NavigableMap::lastKey)));
+            client.ask(node, list);
+            pollEverywhere(client, keys, _ -> 0);
+            pollEverywhere(client, keys, log -> log.lastKey() + 1);
         }
     }
 
     private void send(QuietClient client, String node, String key) {
-        NavigableMap<Long, Long> log = logs.get(key);
-        long lowest = lastPolled.getOrDefault(key, -1L) + 1;
-        Due unused = Due.like("offset", new Due.Description("an unused offset from " + lowest + " on"),
-                value -> value instanceof Long offset && offset >= lowest && !log.containsKey(offset));
-        long message = ++lastMessage;
-        log.put((Long) client.change(node, body("send", "key", key, "msg", message), unused), message);
+        client.ask(node, body("send", "key", key, "msg", FIRST_MESSAGE + sends));
     }
 
-    private void pollEverywhere(QuietClient client, ToLongFunction<NavigableMap<Long, Long>> start) {
-        client.nodes().forEach(node -> pollToEnd(client, node, offsets(logs.keySet(), start)));
+    /** Polls each node until it has returned all messages. */
+    private void pollEverywhere(QuietClient client, List<String> keys, ToLongFunction<NavigableMap<Long, Long>> start) {
+        for (String node : client.nodes()) {
+            Map<String, Long> from = choose(keys, start);
+            do {
+                Map<?, ?> reply = client.ask(node, body("poll", "offsets", new TreeMap<>(from)));
+                from.replaceAll((key, offset) -> endOf(pairs(reply.get("msgs"), key)).orElse(offset));
+            } while (!messages(from).isEmpty());
+        }
     }
 
-    private void pollToEnd(QuietClient client, String node, Map<String, Long> from) {
-        do {
-            Map<String, List<List<Long>>> rest = messages(from);
-            Map<?, ?> polled = (Map<?, ?>) client.await(node, body("poll", "offsets", new TreeMap<>(from)),
-                    Due.like("msgs", rest, value -> value instanceof Map<?, ?> some && isStartOf(rest, some)));
-            rest.forEach((key, messages) -> messages.stream().limit(pairs(polled, key).size()).forEach(message -> {
-                from.put(key, message.getFirst() + 1);
-                lastPolled.merge(key, message.getFirst(), Math::max);
-            }));
-        } while (!messages(from).isEmpty());
+    private Map<String, Long> choose(List<String> keys, ToLongFunction<NavigableMap<Long, Long>> offset) {
+        Map<String, Long> offsets = new TreeMap<>();
+        keys.forEach(key -> offsets.put(key, offset.applyAsLong(log(key).messages)));
+        return offsets;
     }
 
-    /** The whole reply to a poll. */
+    @Override
+    public Optional<Expected> expect(Request request) {
+        if (keys(request).isEmpty()) {
+            return Optional.empty();
+        }
+        return switch (request.type()) {
+            case "send" -> expectSend(request);
+            case "poll" -> expectPoll(request);
+            case "commit_offsets" -> expectCommit(request);
+            default -> expectList(request);
+        };
+    }
+
+    /** Maelstrom's clients never send a message to the same key twice. */
+    private Optional<Expected> expectSend(Request request) {
+        Log log = log(keys(request).getFirst());
+        if (!(request.get("msg") instanceof Long message) || log.messages.containsValue(message)) {
+            return Optional.empty();
+        }
+        long lowest = log.polledEnds.values().stream().reduce(0L, Math::max);
+        return Optional.of(Expected.like(Kind.CHANGE, "offset",
+                new Description("an unused offset from " + lowest + " on"),
+                value -> value instanceof Long offset && offset >= lowest && !log.messages.containsKey(offset)));
+    }
+
+    private Optional<Expected> expectPoll(Request request) {
+        Map<String, Long> from = offsets(request);
+        if (from.keySet().stream().anyMatch(key -> from.get(key) > log(key).polledEnd(request.node()))) {
+            return Optional.empty();
+        }
+        return Optional.of(Expected.like(Kind.LAGGING_READ, "msgs", messages(from),
+                polled -> polled instanceof Map && wrongKeys(from, polled).isEmpty()));
+    }
+
+    /** The longest correct reply to a poll. */
     private Map<String, List<List<Long>>> messages(Map<String, Long> from) {
         Map<String, List<List<Long>>> all = new TreeMap<>();
-        from.forEach((key, start) -> logs.get(key).tailMap(start).forEach((offset, message) ->
-                all.computeIfAbsent(key, _ -> new ArrayList<>()).add(List.of(offset, message))));
+        from.forEach((key, offset) -> all.put(key, log(key).from(offset)));
+        all.values().removeIf(List::isEmpty);
         return all;
     }
 
-    /** Whether a poll has nothing but the first messages of each log, and has one if there is any. */
-    private boolean isStartOf(Map<String, List<List<Long>>> all, Map<?, ?> polled) {
-        return logs.keySet().stream()
-                .allMatch(key -> Collections.indexOfSubList(pairs(all, key), pairs(polled, key)) == 0)
-                && (all.isEmpty() || all.keySet().stream().anyMatch(key -> !pairs(polled, key).isEmpty()));
+    /** A poll must have nothing but the first messages of each log, and must have one if there is any. */
+    private Set<String> wrongKeys(Map<String, Long> from, Object polled) {
+        Map<String, List<List<Long>>> all = messages(from);
+        if (from.keySet().stream().allMatch(key -> pairs(polled, key).isEmpty())) {
+            return all.keySet();
+        }
+        return from.keySet().stream()
+                .filter(key -> Collections.indexOfSubList(pairs(all, key), pairs(polled, key)) != 0)
+                .collect(Collectors.toSet());
     }
 
-    private static List<?> pairs(Map<?, ?> byKey, String key) {
-        return byKey.get(key) instanceof List<?> pairs ? pairs : List.of();
-    }
-
-    private void commit(QuietClient client, String node, List<String> keys,
-                        ToLongFunction<NavigableMap<Long, Long>> offset) {
-        client.change(node, body("commit_offsets", "offsets", offsets(keys, offset)), Due.OK);
-        committed.putAll(offsets(keys, offset));
-        list(client, node);
+    /** If a commit went backwards, a node could keep either offset. */
+    private Optional<Expected> expectCommit(Request request) {
+        boolean isPlausible = offsets(request).entrySet().stream().allMatch(commit -> {
+            Log log = log(commit.getKey());
+            long offset = commit.getValue();
+            return log.messages.containsKey(offset) && offset < log.polledEnd(request.node())
+                    && (log.committed == null || offset >= log.committed);
+        });
+        return isPlausible ? Optional.of(Expected.ACKNOWLEDGED_CHANGE) : Optional.empty();
     }
 
     /** Many nodes list 0 or -1 for a key without a commit, which the protocol leaves out. */
-    private void list(QuietClient client, String node) {
-        client.await(node, body("list_committed_offsets", "keys", List.copyOf(logs.keySet())),
-                Due.like("offsets", new TreeMap<>(committed), offsets -> hasCommits(offsets, Objects::isNull))
-                        .warningOf(reply -> hasCommits(reply.get("offsets"),
+    private Optional<Expected> expectList(Request request) {
+        List<String> keys = keys(request);
+        Map<String, Long> committed = new TreeMap<>();
+        keys.stream().filter(key -> log(key).committed != null).forEach(key -> committed.put(key, log(key).committed));
+        if (committed.keySet().stream().anyMatch(key -> !log(key).committedAt.equals(request.node()))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                Expected.like(Kind.LAGGING_READ, "offsets", committed,
+                                offsets -> hasCommits(offsets, keys, Objects::isNull))
+                        .warningOf(reply -> hasCommits(reply.get("offsets"), keys,
                                 none -> none == null || none instanceof Long offset && offset <= 0)));
     }
 
-    private boolean hasCommits(Object offsets, Predicate<Object> meansNone) {
-        return offsets instanceof Map<?, ?> listed && logs.keySet().stream().allMatch(key -> committed.containsKey(key)
-                ? committed.get(key).equals(listed.get(key)) : meansNone.test(listed.get(key)));
+    private boolean hasCommits(Object offsets, List<String> keys, Predicate<Object> meansNone) {
+        return offsets instanceof Map<?, ?> listed && keys.stream().allMatch(key -> log(key).committed == null
+                ? meansNone.test(listed.get(key)) : log(key).committed.equals(listed.get(key)));
     }
 
-    private Map<String, Long> offsets(Collection<String> keys, ToLongFunction<NavigableMap<Long, Long>> offset) {
+    @Override
+    public void apply(Exchange exchange) {
+        Request request = exchange.request();
+        for (String key : keys(request)) {
+            Log log = log(key);
+            switch (request.type()) {
+                case "send" -> {
+                    log.messages.put((Long) exchange.reply().get("offset"), (Long) request.get("msg"));
+                    sends++;
+                }
+                case "poll" -> endOf(pairs(exchange.reply().get("msgs"), key))
+                        .ifPresent(end -> log.polledEnds.merge(request.node(), end, Math::max));
+                case "commit_offsets" -> {
+                    log.committed = offsets(request).get(key);
+                    log.committedAt = request.node();
+                }
+                default -> { }
+            }
+        }
+    }
+
+    /** The changes of the same keys. If a poll has missed a message, then its send is the only send among them. */
+    @Override
+    public List<Exchange> causes(Exchange failed, List<Exchange> changes) {
+        if (!failed.request().type().equals("poll")) {
+            return changesOf(keys(failed.request()), changes);
+        }
+        Map<String, Long> from = offsets(failed.request());
+        Object polled = failed.reply().get("msgs");
+        List<Exchange> related = changesOf(wrongKeys(from, polled), changes);
+        Optional<Exchange> missed = related.stream().filter(change -> isMissed(change, from, polled)).findFirst();
+        if (missed.isEmpty()) {
+            return related;
+        }
+        return changesOf(keys(missed.get().request()), related).stream()
+                .filter(change -> change == missed.get() || !change.request().type().equals("send")).toList();
+    }
+
+    private static List<Exchange> changesOf(Collection<String> keys, List<Exchange> changes) {
+        return changes.stream().filter(change -> !Collections.disjoint(keys, keys(change.request()))).toList();
+    }
+
+    private static boolean isMissed(Exchange change, Map<String, Long> from, Object polled) {
+        return change.request().get("key") instanceof String key
+                && change.reply().get("offset") instanceof Long offset && offset >= from.get(key)
+                && !pairs(polled, key).contains(List.of(offset, change.request().get("msg")));
+    }
+
+    /** The keys that a request names; empty if it is malformed, or of an unknown type. */
+    private static List<String> keys(Request request) {
+        Object named = switch (request.type()) {
+            case "send" -> Collections.singleton(request.get("key"));
+            case "poll", "commit_offsets" -> offsets(request).keySet();
+            case "list_committed_offsets" -> request.get("keys");
+            default -> null;
+        };
+        return named instanceof Collection<?> keys && keys.stream().allMatch(String.class::isInstance)
+                ? keys.stream().map(String.class::cast).toList() : List.of();
+    }
+
+    /** The offsets of a poll or a commit; empty if they are malformed. */
+    private static Map<String, Long> offsets(Request request) {
         Map<String, Long> offsets = new TreeMap<>();
-        keys.forEach(key -> offsets.put(key, offset.applyAsLong(logs.get(key))));
+        if (request.get("offsets") instanceof Map<?, ?> given
+                && given.values().stream().allMatch(value -> value instanceof Long offset && offset >= 0)) {
+            given.forEach((key, offset) -> offsets.put((String) key, (Long) offset));
+        }
         return offsets;
+    }
+
+    /** The offsets and messages that a poll's reply has for a key. */
+    private static List<?> pairs(Object byKey, String key) {
+        return byKey instanceof Map<?, ?> map && map.get(key) instanceof List<?> pairs ? pairs : List.of();
+    }
+
+    /** The offset after the last of these correct pairs. */
+    private static Optional<Long> endOf(List<?> pairs) {
+        return pairs.isEmpty() ? Optional.empty() : Optional.of((Long) ((List<?>) pairs.getLast()).getFirst() + 1);
     }
 }

@@ -4,10 +4,9 @@ import module java.base;
 import bench.check.RequestExpectation;
 import bench.check.liveness.Coordination;
 import bench.check.liveness.LivenessChecker;
-import bench.history.Op;
 import bench.workload.Workload.Invocation;
 
-/** The one client of a quiet run. It sends a model's requests, and compares each reply with the one that is due. */
+/** The one client of a quiet run. It sends the requests of a model's script, and repeats those that may be retried. */
 public final class QuietClient {
 
     /** Three times what the official tests allow for an election, or for a value to spread. */
@@ -19,41 +18,39 @@ public final class QuietClient {
     private static final Duration SETTLING_TIME = Duration.ofMillis(100);
     /** A node that fails every tenth request of a kind shows it within this many. */
     private static final int MIN_TURNS = 12;
-    private static final Due UNAVAILABLE = Due.error(11);
 
-    final List<Mismatch> tolerated = new ArrayList<>();
     private final List<String> nodes;
     private final Coordination coordination;
     private final QuietRun.Transport transport;
-    private final List<Exchange> changes = new ArrayList<>();
+    private final ExchangeChecker checker;
     private Duration pause = Duration.ZERO;
-    private boolean hasBeenServed;
 
-    /** Ends a model's requests: after a mismatch, or because the run has ended. */
+    /** Ends a script: after a mismatch, or because the run has ended. */
     static final class StopException extends RuntimeException {
-        final Optional<Mismatch> mismatch;
-
-        private StopException(Optional<Mismatch> mismatch) {
-            this.mismatch = mismatch;
-        }
     }
 
-    QuietClient(List<String> nodes, Coordination coordination, QuietRun.Transport transport) {
+    QuietClient(List<String> nodes, Coordination coordination, QuietRun.Transport transport, ExchangeChecker checker) {
         this.nodes = nodes;
         this.coordination = coordination;
         this.transport = transport;
+        this.checker = checker;
         if (coordination != Coordination.NONE) { // the nodes may elect a leader
             pause(Duration.ofNanos(LivenessChecker.RECOVERY_NANOS));
         }
     }
 
     /** The body of a message. Names and values of its fields alternate. */
-    public static Map<String, Object> body(String type, Object... fields) {
+    static Map<String, Object> body(String type, Object... fields) {
         Map<String, Object> body = new LinkedHashMap<>(Map.of("type", type));
         for (int i = 0; i < fields.length; i += 2) {
             body.put((String) fields[i], fields[i + 1]);
         }
         return body;
+    }
+
+    /** The pause after a change. */
+    static Duration settlingTime(Coordination coordination) {
+        return coordination == Coordination.NONE ? Duration.ZERO : SETTLING_TIME;
     }
 
     List<String> nodes() {
@@ -66,7 +63,7 @@ public final class QuietClient {
     }
 
     /** All nodes in order, and again if they are few. */
-    public List<String> turns() {
+    List<String> turns() {
         return IntStream.range(0, Math.max(MIN_TURNS, nodes.size())).mapToObj(this::node).toList();
     }
 
@@ -75,75 +72,36 @@ public final class QuietClient {
         pause = pause.plus(time);
     }
 
-    /** Says that the changes so far explain no later reply: that is about other keys, or all nodes have them. */
-    void forgetChanges() {
-        changes.clear();
-    }
-
-    /** Sends a request that changes the model. Returns the due field of its reply. */
-    Object change(String node, Map<String, Object> request, Due due) {
-        changes.add(expect(node, request, due, 0));
-        if (coordination != Coordination.NONE) {
-            pause(SETTLING_TIME);
-        }
-        return changes.getLast().reply().get(due.field());
-    }
-
-    /** Sends a request whose first reply must be right. */
-    public void ask(String node, Map<String, Object> request, Due due) {
-        expect(node, request, due, 0);
-    }
-
-    /** Repeats a request while the reply may lag behind. Returns the due field of the right one. */
-    Object await(String node, Map<String, Object> request, Due due) {
-        return expect(node, request, due, MAX_WAIT_NANOS).reply().get(due.field());
-    }
-
-    private Exchange expect(String node, Map<String, Object> request, Due due, long maxLagNanos) {
-        Exchange exchange = sendToLeader(node, request);
-        long firstNanos = exchange.end().time();
-        for (Duration retry = FIRST_RETRY; !due.isMetBy(exchange); retry = doubled(retry)) {
-            long waitedNanos = exchange.end().time() - firstNanos;
-            Mismatch mismatch = new Mismatch(List.copyOf(changes), exchange, due, waitedNanos);
-            if (due.tolerates().test(exchange.reply())) {
-                tolerated.add(mismatch);
-                break;
+    /** Sends a request until it gets the expected reply, and returns that reply. */
+    Map<?, ?> ask(String node, Map<String, Object> request) {
+        String target = node;
+        Duration retry = FIRST_RETRY;
+        while (true) {
+            Exchange exchange = send(target, request);
+            switch (checker.check(exchange)) {
+                case CHANGED -> {
+                    pause(settlingTime(coordination));
+                    return exchange.reply();
+                }
+                case READ -> {
+                    return exchange.reply();
+                }
+                case TRY_NEXT_NODE -> target = node(nodes.indexOf(target) + 1);
+                case TRY_LATER -> {
+                    pause(retry);
+                    retry = Collections.min(List.of(retry.multipliedBy(2), MAX_RETRY));
+                    target = node;
+                }
+                case STOP -> throw new StopException();
             }
-            boolean mayLag = exchange.end().isOk() && waitedNanos < maxLagNanos;
-            boolean mayElect = coordination != Coordination.NONE && UNAVAILABLE.isMetBy(exchange) && !hasBeenServed
-                    && waitedNanos < MAX_WAIT_NANOS;
-            if (!mayLag && !mayElect) {
-                throw new StopException(Optional.of(mismatch));
-            }
-            pause(retry);
-            exchange = sendToLeader(node, request);
         }
-        hasBeenServed = true;
-        return exchange;
-    }
-
-    private static Duration doubled(Duration retry) {
-        return Collections.min(List.of(retry.multipliedBy(2), MAX_RETRY));
-    }
-
-    /** If a follower refuses the request, the other nodes get it in turn. */
-    private Exchange sendToLeader(String node, Map<String, Object> request) {
-        Exchange exchange = send(node, request);
-        for (int i = 1; i < nodes.size() && isFromFollower(exchange); i++) {
-            exchange = send(node(nodes.indexOf(node) + i), request);
-        }
-        return exchange;
-    }
-
-    private boolean isFromFollower(Exchange exchange) {
-        return coordination == Coordination.CONSENSUS && UNAVAILABLE.isMetBy(exchange);
     }
 
     private Exchange send(String node, Map<String, Object> request) {
         Invocation invocation = new Invocation(RequestExpectation.REQUEST,
                 new RequestExpectation(request, List.of(), false).value());
-        Op end = transport.perform(pause, node, invocation).orElseThrow(() -> new StopException(Optional.empty()));
+        Exchange exchange = transport.perform(pause, node, invocation).orElseThrow(StopException::new);
         pause = Duration.ZERO;
-        return new Exchange(node, request, end);
+        return exchange;
     }
 }

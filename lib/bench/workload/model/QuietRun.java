@@ -1,6 +1,7 @@
 package bench.workload.model;
 
 import module java.base;
+import bench.check.RequestExpectation;
 import bench.check.Requirement;
 import bench.check.Violation;
 import bench.check.liveness.Coordination;
@@ -14,36 +15,59 @@ import bench.workload.Workload.Invocation;
  *
  * @param isAlwaysAvailable whether the test demands availability, which leaves no room for elections and followers
  */
-public record QuietRun(Workload workload, List<String> nodes, boolean isAlwaysAvailable) {
+public record QuietRun(Workload workload, Workload.Settings settings, boolean isAlwaysAvailable) {
 
     /** Gets requests to the nodes. */
     public interface Transport {
 
-        /** Waits, performs an operation, and returns its completion; empty if the run is over. */
-        Optional<Op> perform(Duration pause, String node, Invocation request);
+        /** Waits, and performs an operation. Returns empty if the run is over. */
+        Optional<Exchange> perform(Duration pause, String node, Invocation request);
     }
 
-    /** @param violations at most one, because the run ends with it */
-    public record Deviations(Map<Requirement, Violation> violations, Optional<Violation> warning) {
+    /**
+     * @param violations at most one, because checking ends with it
+     * @param checked    how many requests were compared with the model, from the first one on
+     */
+    public record Deviations(Map<Requirement, Violation> violations, Optional<Violation> warning, int checked) {
     }
 
-    public Deviations drive(Transport transport) {
-        QuietClient client = new QuietClient(nodes, isAlwaysAvailable ? Coordination.NONE : workload.coordination(),
-                transport);
-        Map<Requirement, Violation> violations = new EnumMap<>(Requirement.class);
+    /** Sends the requests of the model's script, up to the first mismatch. {@link #check} gives the verdict. */
+    public void drive(Transport transport) {
+        Model model = workload.model();
         try {
-            workload.model().exercise(client);
-        } catch (QuietClient.StopException stop) {
-            stop.mismatch.ifPresent(mismatch -> violations.put(mismatch.requirement(), mismatch.violation()));
+            model.exercise(new QuietClient(settings.nodes(), coordination(), transport, checker(model)));
+        } catch (QuietClient.StopException _) {
+            // the history shows why
         }
-        return new Deviations(violations, client.tolerated.stream().findFirst().map(Mismatch::warning));
     }
 
-    /** Gives the model the replies of a history, as far as that has the model's requests. */
+    /**
+     * Checks the history of a quiet run, or of a scenario with some of its requests. Checking ends without a violation
+     * at two requests that overlap, because either may affect the other, and at one that no client would send.
+     */
     public Deviations check(History history) {
-        Queue<Op> begun = history.invocations().collect(Collectors.toCollection(ArrayDeque::new));
-        return drive((_, _, request) -> Optional.ofNullable(begun.poll())
-                .filter(op -> request.value().equals(op.value())).map(history::completionOf)
-                .filter(end -> !end.isInvoke()));
+        ExchangeChecker checker = checker(workload.model());
+        List<Op> begins = history.invocations().toList();
+        for (int i = 0; i < begins.size(); i++) {
+            Op begin = begins.get(i);
+            Op end = history.completionOf(begin);
+            boolean overlapsNext = i + 1 < begins.size() && begins.get(i + 1).time() < end.time();
+            if (!begin.f().equals(RequestExpectation.REQUEST) || end.isInvoke() || overlapsNext) {
+                break;
+            }
+            Exchange exchange = Exchange.of(settings.nodeOf(begin.process()), begin, end);
+            if (checker.check(exchange) == ExchangeChecker.Outcome.STOP) {
+                break;
+            }
+        }
+        return checker.deviations();
+    }
+
+    private ExchangeChecker checker(Model model) {
+        return new ExchangeChecker(model, settings.nodes(), coordination());
+    }
+
+    private Coordination coordination() {
+        return isAlwaysAvailable ? Coordination.NONE : workload.coordination();
     }
 }
