@@ -28,12 +28,21 @@ final class TrialProcess implements AutoCloseable {
         args = List.of(LevelTrial.class.getName(), level, script);
     }
 
-    /** Which run on this seed has convicted these classes, and of what; empty if they have survived all. */
-    Optional<String> convict(String seed, Path classes) throws IOException, InterruptedException {
+    /** Has an {@link ExplanationTrial} explain mutants. Its runs are stored in this folder. */
+    TrialProcess(Path folder) {
+        args = List.of(ExplanationTrial.class.getName(), folder.toString());
+    }
+
+    /**
+     * What the trial says against these classes; empty if they have survived all its runs.
+     *
+     * @param job a seed, or a level for an {@link ExplanationTrial}
+     */
+    Optional<String> convict(String job, Path classes) throws IOException, InterruptedException {
         if (process == null) {
             start();
         }
-        new PrintWriter(process.outputWriter(), true).println(seed + " " + classes);
+        new PrintWriter(process.outputWriter(), true).println(job + " " + classes);
         String run = "";
         while (true) {
             String line = lines.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);

@@ -76,7 +76,8 @@ public record Anomaly(String name, String noun, String meaning, List<String> hin
     }
 
     public String describe() {
-        return meaning == null ? name : name + " (" + meaning + ")";
+        return meaning == null ? name
+                : Character.toUpperCase(meaning.charAt(0)) + meaning.substring(1) + " (" + name + ")";
     }
 
     /**

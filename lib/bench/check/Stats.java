@@ -9,6 +9,9 @@ import bench.history.format.Keyword;
 /** Jepsen's {@code stats}: how operations ended. Each kind must succeed once, unless it is exempt like a crash. */
 public record Stats(Set<String> exempt) implements Checker {
 
+    /** The anomaly of a kind of operation that always fails. */
+    public static final String NEVER_SUCCEEDED = "never-succeeded";
+
     @Override
     public Verdict check(History history) {
         List<Op> completions = history.clientOps().filter(op -> !op.isInvoke()).toList();
@@ -30,7 +33,7 @@ public record Stats(Set<String> exempt) implements Checker {
 
     private static Violation violation(String f, List<Op> ops) {
         Op first = ops.getFirst();
-        return new Violation("never-succeeded", List.of(f), List.of(first), clients -> List.of(
+        return new Violation(NEVER_SUCCEEDED, List.of(f), List.of(first), clients -> List.of(
                 "No %s ever succeeded; %d %s tried.".formatted(f, ops.size(), ops.size() == 1 ? "was" : "were"),
                 "The first came from %s%s.".formatted(clients.at(first), Phrases.because(first))));
     }

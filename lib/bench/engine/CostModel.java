@@ -18,14 +18,14 @@ import bench.run.stress.Stress;
  */
 public enum CostModel {
 
-    IN_JVM(1, 0.5, 0.075, 6_000, 2_000, 750),
-    PATCHED_GO(7, 1, 0.1, 5_000, 2_500, 750),
+    IN_JVM(1, 0.5, 0.075, 6_000, 6_000, 750),
+    PATCHED_GO(7, 1, 0.1, 5_000, 10_000, 750),
     /** Machine code with the preloaded library, such as C or Rust. */
-    NATIVE(12, 2, 0.125, 5_000, 2_000, 650),
+    NATIVE(12, 2, 0.125, 5_000, 8_000, 650),
     /** Python, JavaScript and the like. Starting them is most of a short run, so they get more time. */
-    INTERPRETED(110, 2, 0.175, 8_000, 6_000, 550),
+    INTERPRETED(110, 2, 0.175, 8_000, 20_000, 550),
     /** A JVM or .NET, which takes longer still to start. */
-    MANAGED(700, 3, 0.25, 15_000, 2_000, 0);
+    MANAGED(700, 3, 0.25, 15_000, 20_000, 0);
 
     private static final Pattern VIRTUAL_MACHINE = Pattern.compile("java|dotnet");
     private static final Pattern INTERPRETER = Pattern.compile(
@@ -84,7 +84,7 @@ public enum CostModel {
         return searchMillis;
     }
 
-    /** What shrinking a failure may cost. That is little, because the user is waiting for the explanation. */
+    /** What shrinking a failure may cost at most. The user has the verdict, and is waiting for the trace. */
     public double shrinkMillis() {
         return shrinkMillis;
     }

@@ -49,6 +49,11 @@ public final class NodeDisks implements AutoCloseable {
         }
     }
 
+    /** The folder of a node, if it has asked for one. */
+    public Optional<Path> ifUsed(String node) {
+        return Optional.of(root.resolve(node)).filter(_ -> cleaner != null).filter(Files::isDirectory);
+    }
+
     private void end() {
         starts.lock(); // and never unlocks it: the JVM is ending, and no node starts any more
         FileTree.delete(root);

@@ -12,6 +12,11 @@ public interface NodeFactory {
         return Thread.ofVirtual();
     }
 
+    /** Makes the same nodes so that they report their lines, if that takes another factory. */
+    default NodeFactory reportingLines() {
+        return this;
+    }
+
     /** Makes nodes of the same kind in another way. */
     default NodeFactory madeBy(Function<NodeContext, SimulatedNode> maker) {
         return of(maker, this::thread);

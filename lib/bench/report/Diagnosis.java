@@ -147,22 +147,18 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         return incident.kind() == Kind.MISUSE ? 0 : incident.nanos().orElseThrow();
     }
 
-    /** Whether an incident came before a violation was proven. An exceeded limit follows from no single event. */
-    private boolean mayHaveCaused(Finding incident, Finding violation) {
+    /**
+     * Whether an incident has stopped work that the proof of a violation depends on: the request that failed, or the
+     * node's part in passing a value on. An exceeded limit follows from no single event.
+     */
+    private static boolean mayHaveCaused(Finding incident, Finding violation) {
+        ViolationDetail detail = violation.detail(ViolationDetail.class).orElseThrow();
+        boolean stopsNode = incident.kind() == Kind.DEAF_NODE || incident.detail() == Detail.Plain.ENDED_THREAD;
         return incident.kind().isCause() && incident.severity() != Severity.NOTE
                 && !violation.code().equals(Judge.LIMITS)
                 && since(incident) <= violation.nanos().orElse(Long.MAX_VALUE)
-                && (violation.detail(ViolationDetail.class).orElseThrow().failed().isPresent()
-                        || incident.detail() != Detail.Plain.HANDLER_WARNING && !hasOnlyFailedItsRequest(incident));
-    }
-
-    /** Whether an exception has ended a request, and the node lived on. Checkers allow for such an operation. */
-    private boolean hasOnlyFailedItsRequest(Finding incident) {
-        return incident.kind() == Kind.EXCEPTION && incident.detail() != Detail.Plain.ENDED_THREAD
-                && run.history().clientOps()
-                .filter(op -> op.error() != null && incident.nodes().getFirst().equals(explainer.run.nodeOf(op)))
-                .anyMatch(op -> op.time() == since(incident)
-                        || run.history().invocationOf(op).time() == since(incident));
+                && (detail.failed().isPresent() || detail.violation().operations().isEmpty()
+                        || stopsNode && detail.needsOthers());
     }
 
     /** Whether an incident is the malformed reply that ended one of a violation's operations. */

@@ -3,6 +3,7 @@ package bench.report;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.BackgroundTask;
+import bench.check.Stats;
 import bench.check.Status;
 import bench.finding.Code;
 import bench.finding.Finding;
@@ -96,6 +97,14 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
 
     public Path folder() {
         return run.store().orElseThrow().folder();
+    }
+
+    /** In a shrunk run, a kind of operation may never succeed only because it is tried once. */
+    public RunReport asPartOf(RunResult original) {
+        Explanations rest = new Explanations(findings.ranked().stream()
+                .filter(each -> !each.finding().code().equals(Stats.NEVER_SUCCEEDED)).toList());
+        return rest.errors().isEmpty() || original.reason().anomalies().contains(Stats.NEVER_SUCCEEDED) ? this
+                : with(rest);
     }
 
     public RunReport with(Explanations other) {

@@ -3,14 +3,24 @@ package bench.run;
 import module java.base;
 import bench.check.RequestExpectation;
 import bench.history.FaultTarget;
+import bench.history.Op;
+import bench.net.nemesis.CausalMishap;
 import bench.net.nemesis.Fates.Mishap;
 import bench.workload.Workload.Invocation;
+import bench.workload.Workload.Settings;
 
 /**
  * The steps of a run, in the order of time, in place of those that clients and the nemesis would draw. From its fork
  * on, if it has one, the run may go differently.
+ *
+ * @param causalMishaps empty, except in the candidates of the shrinker
  */
-public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mishaps, Fork fork) {
+public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mishaps, Fork fork,
+                   List<CausalMishap> causalMishaps) {
+
+    public Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mishaps, Fork fork) {
+        this(calls, faults, mishaps, fork, List.of());
+    }
 
     /** An operation at this time, or once its worker is free: that of the node's clients, from 0. */
     public record Call(long nanos, String node, int worker, Invocation invocation) {
@@ -58,6 +68,11 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
         return isActive.keySet().stream().filter(isActive::get).toList();
     }
 
+    public boolean losesMessages() {
+        return mishaps.stream().anyMatch(Mishap.Loss.class::isInstance)
+                || causalMishaps.stream().anyMatch(mishap -> mishap.kind() == CausalMishap.Kind.LOSS);
+    }
+
     /** Whether clients also ask what no workload does. */
     public boolean hasOwnRequests() {
         return calls.stream().anyMatch(call -> call.invocation().f().equals(RequestExpectation.REQUEST));
@@ -78,19 +93,49 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
                         change.target.renamed(newName))).toList(),
                 mishaps.stream().map(mishap ->
                         mishap.between(newName.apply(mishap.src()), newName.apply(mishap.dest()))).toList(),
-                fork);
+                fork,
+                causalMishaps.stream().map(mishap -> mishap.with(mishap.message().renamed(newName))).toList());
+    }
+
+    /** This plan with other times. Its numbered mishaps keep theirs. */
+    public Plan retimed(LongUnaryOperator newTime) {
+        return new Plan(
+                calls.stream().map(call ->
+                        new Call(newTime.applyAsLong(call.nanos), call.node, call.worker, call.invocation)).toList(),
+                faults.stream().map(change -> new FaultChange(newTime.applyAsLong(change.nanos), change.fault,
+                        change.begins, change.target)).toList(),
+                mishaps, fork, causalMishaps.stream().map(mishap -> mishap.retimed(newTime)).toList());
+    }
+
+    /** Tells which call an invocation of a replay is. It must be given all invocations, in their order. */
+    public ToIntFunction<Op> callIndexer(Settings settings) {
+        List<String> nodes = settings.nodes();
+        Map<Integer, Queue<Integer>> byThread = new HashMap<>();
+        for (int i = 0; i < calls.size(); i++) {
+            int thread = calls.get(i).worker * nodes.size() + nodes.indexOf(calls.get(i).node);
+            byThread.computeIfAbsent(thread, _ -> new ArrayDeque<>()).add(i);
+        }
+        return invocation -> byThread.get(invocation.process() % settings.concurrency()).remove();
     }
 
     public Plan withCalls(List<Call> others) {
-        return new Plan(others, faults, mishaps, fork);
+        return new Plan(others, faults, mishaps, fork, causalMishaps);
+    }
+
+    public Plan withFaults(List<FaultChange> others) {
+        return new Plan(calls, others, mishaps, fork, causalMishaps);
     }
 
     public Plan withMishaps(List<Mishap> others) {
-        return new Plan(calls, faults, others, fork);
+        return new Plan(calls, faults, others, fork, causalMishaps);
+    }
+
+    public Plan withCausalMishaps(List<CausalMishap> others) {
+        return new Plan(calls, faults, mishaps, fork, others);
     }
 
     public Plan withFork(long nanos, long seed) {
-        return new Plan(calls, faults, mishaps, new Fork(nanos, seed));
+        return new Plan(calls, faults, mishaps, new Fork(nanos, seed), causalMishaps);
     }
 
     /** Whether a fault that is planned for this time still begins. */

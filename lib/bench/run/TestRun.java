@@ -59,7 +59,7 @@ public final class TestRun {
     private static final long LATE_MILLIS = 5;
 
     /** Calibrated on the real Maelstrom. */
-    private static final long SIMULATED_DELIVERY_NANOS = 300_000;
+    public static final long SIMULATED_DELIVERY_NANOS = 300_000;
 
     private final TestOptions options;
     private final Workload workload;
@@ -134,8 +134,11 @@ public final class TestRun {
         this.fates = new Fates(options.latency(), seeds.nextLong());
         this.deliveryCost = new DeliveryCost(isSimulated ? SIMULATED_DELIVERY_NANOS : 0, workload::beginsFinalPhase);
         this.safety = workload.safetyChecker();
+        Journal causalNemesis = options.hasPlan() && !options.plan().causalMishaps().isEmpty()
+                ? new CausalNemesis(options, fates) : Journal.NOBODY;
         this.journal = (nanos, event) -> {
             journal.record(nanos, event);
+            causalNemesis.record(nanos, event);
             deliveryCost.record(nanos, event);
             safety.record(nanos, event);
             serviceUse.record(nanos, event);
@@ -175,6 +178,19 @@ public final class TestRun {
         RandomGenerator random = new SplittableRandom(options.seed()).split();
         options.newWorkload().generator(random);
         return Faults.drawPartition(options.get(TestOption.NODES), random).isEmpty();
+    }
+
+    /** Whether all messages of a scenario take the same time, apart from its mishaps. */
+    public static boolean hasFixedLatency(TestOptions scenario) {
+        return scenario.latency().distribution() == Fates.Latency.Distribution.CONSTANT && scenario.plan().faults()
+                .stream().noneMatch(change -> change.fault().equals("reorder") || change.fault().equals("slow"));
+    }
+
+    /** How long a simulated message between nodes takes at least. */
+    static long minTransitNanos(TestOptions options) {
+        Fates.Latency latency = options.latency();
+        return SIMULATED_DELIVERY_NANOS + (latency.distribution() != Fates.Latency.Distribution.CONSTANT ? 0
+                : TimeUnit.MILLISECONDS.toNanos(latency.meanMillis()));
     }
 
     /** The same test, whose clients wait for ever. */
@@ -334,13 +350,23 @@ public final class TestRun {
         }
         long lastHealNanos = plan.faults().stream().filter(change -> !change.begins())
                 .mapToLong(Plan.FaultChange::nanos).max().orElse(0);
-        interpreter.play(plan.calls(), () -> {
+        BiConsumer<List<Plan.Call>, Runnable> player = options.isQuietRun() ? this::playOneAtATime : interpreter::play;
+        player.accept(plan.calls(), () -> {
             if (lastHealNanos > loop.now() && workload.audit(recorder.history()) != null) {
                 loop.at(lastHealNanos, next); // replicas cannot converge before that
             } else {
                 next.run();
             }
         });
+    }
+
+    /** A call of a quiet run waits for the reply to the one before it, also if the node has become slower. */
+    private void playOneAtATime(List<Plan.Call> calls, Runnable done) {
+        if (calls.isEmpty()) {
+            done.run();
+        } else {
+            interpreter.play(calls.subList(0, 1), () -> playOneAtATime(calls.subList(1, calls.size()), done));
+        }
     }
 
     /** Waits a moment, which reveals a node that dies after its last reply. */

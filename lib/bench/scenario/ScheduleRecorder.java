@@ -40,6 +40,11 @@ public final class ScheduleRecorder implements Journal {
         }
     }
 
+    /** The messages that were lost, duplicated or late. */
+    public List<Mishap> mishaps() {
+        return mishaps;
+    }
+
     /** @param history of the run, which has ended */
     public Plan plan(TestOptions options, History history) {
         Settings settings = options.settings();

@@ -3,6 +3,7 @@ package bench.search;
 import module java.base;
 import bench.engine.sim.Player;
 import bench.history.Event;
+import bench.history.Journal;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.scenario.ScheduleRecorder;
@@ -19,10 +20,27 @@ public record RecordedRun(RunResult result, ScheduleRecorder schedule, List<Even
 
     /** Simulates a test and records its schedule. */
     public static RecordedRun of(TestOptions test, Player player) {
+        return of(test, player, Journal.NOBODY);
+    }
+
+    /** @param also gets the events of the run, too */
+    public static RecordedRun of(TestOptions test, Player player, Journal also) {
+        return record(journal -> player.play(test, Journal.all(List.of(journal, also))));
+    }
+
+    /** Reads the schedule of a run from its stored journal. */
+    public static RecordedRun ofStored(RunResult run) {
+        return record(journal -> {
+            run.store().orElseThrow().recording().replay(journal);
+            return run;
+        });
+    }
+
+    private static RecordedRun record(Function<Journal, RunResult> run) {
         ScheduleRecorder schedule = new ScheduleRecorder();
         List<Event.Log> log = new ArrayList<>();
         AtomicLong logged = new AtomicLong();
-        RunResult result = player.play(test, (nanos, event) -> {
+        RunResult result = run.apply((nanos, event) -> {
             schedule.record(nanos, event);
             if (event instanceof Event.Log line && logged.addAndGet(line.line().length() + 1) <= MAX_LOG_CHARACTERS) {
                 log.add(line);

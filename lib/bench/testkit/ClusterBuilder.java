@@ -78,7 +78,7 @@ public final class ClusterBuilder {
                     .forEach(fallback -> context.out().println(FindingText.of(fallback).asNote()));
             SimEngine sim = service.engines().sim();
             return new ClusterRun(context, spec, sim.player(test.request()).nodes(),
-                    Optional.of(new SourceLocator(sim, test.request())), invariants);
+                    Optional.of(explainer -> new SourceLocator(sim, test.request(), explainer)), invariants);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -35,7 +35,7 @@ final class ClusterRun {
 
     private final Context context;
     private final TestSpec spec;
-    private final Optional<SourceLocator> locator;
+    private final Optional<Function<RunExplainer, SourceLocator>> locator;
     private final Queue<Entry> events = new ConcurrentLinkedQueue<>();
     private final SteppedRun steps;
     private final Set<List<Object>> reported = new HashSet<>();
@@ -43,8 +43,8 @@ final class ClusterRun {
     private record Entry(long nanos, Event event) {
     }
 
-    ClusterRun(Context context, TestSpec spec, NodeFactory nodes, Optional<SourceLocator> locator,
-               List<Invariant> invariants) {
+    ClusterRun(Context context, TestSpec spec, NodeFactory nodes,
+               Optional<Function<RunExplainer, SourceLocator>> locator, List<Invariant> invariants) {
         this.context = context;
         this.spec = spec;
         this.locator = locator;
@@ -82,7 +82,8 @@ final class ClusterRun {
         Explanation traced = mistakes.explainer().trace(FindingText.of(Finding.of(Code.FAILED_TEST)
                 .with("reason", failure)).withOperations(mistakes.run().history().invocations().toList().reversed()
                 .stream().limit(1).toList()));
-        Explanation failed = locator.map(lines -> lines.annotate(traced, this::replay)).orElse(traced);
+        Explanation failed = locator.map(lines -> lines.apply(mistakes.explainer()).annotate(traced, this::replay))
+                .orElse(traced);
         EdnMap results = EdnMap.NONE.with("valid?", false);
         Store store = Store.create(context.absoluteFolder(), STORE_FOLDER);
         try (Recording recording = store.recording(); RunLogs.NodeLogs logs = new RunLogs.NodeLogs(store)) {

@@ -9,8 +9,6 @@ import bench.engine.SimEngine;
 import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
-import bench.history.Op;
-import bench.run.InvariantChecker;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.TestRun;
@@ -18,7 +16,6 @@ import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 import bench.search.SearchProgress;
 import bench.search.pool.SimulationPool;
-import bench.search.shrink.CounterexampleSearch;
 import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
@@ -118,10 +115,15 @@ final class FailureSearch {
         return found.hasWrongAnswer() || replayed.filter(run -> !run.result().cause().isOnlyLimits()).isPresent();
     }
 
-    /** What leads: a wrong answer, then the official run's failure, then an exceeded limit in another run. */
-    SearchResult conclude(TestResult official) {
+    /**
+     * What leads: a wrong answer, then the official run's failure, then an exceeded limit in another run.
+     *
+     * @param toShrink the official run, if it has failed and can be shrunk
+     */
+    SearchResult conclude(TestResult official, Optional<RecordedRun> toShrink) {
         if (!hasWrongAnswer() && !official.isValid()) {
-            return afterFailure(official.run().orElseThrow());
+            SearchResult rest = afterFailure(official.run().orElseThrow());
+            return toShrink.map(rest::withFailure).orElse(rest);
         } else if (replayed.isPresent() && !found.hasWrongAnswer()) {
             return found.withoutFailure().withRemembered(stillFails(), replayed);
         }
@@ -132,9 +134,7 @@ final class FailureSearch {
     private SearchResult afterFailure(RunResult official) {
         SearchResult rest = found.withoutFailure();
         boolean fails = official.ending().isFailure() && !official.gaveUp();
-        if (needsShrinking(official)) {
-            return rest.withFailure(RecordedRun.of(official.test(), engine.player(request)));
-        } else if (isOfficialRemembered) {
+        if (isOfficialRemembered) {
             return rest.withRemembered(fails ? stillFails() : undecided(), Optional.empty());
         } else if (fails) {
             memory.ifPresent(kept -> kept.keep(official.test(), official.test(), spec.args()));
@@ -142,27 +142,9 @@ final class FailureSearch {
         return rest;
     }
 
-    /** No command could shrink a broken invariant later. And a proof of final reads alone gives no useful trace. */
-    private boolean needsShrinking(RunResult official) {
-        List<Op> proof = official.verdicts().values().stream().flatMap(verdict -> verdict.violations().stream())
-                .flatMap(violation -> violation.operations().stream()).toList();
-        return official.verdicts().containsKey(InvariantChecker.BROKEN_INVARIANT)
-                || spec.level().isPresent() && !proof.isEmpty() && proof.stream().allMatch(Op::isFinal);
-    }
-
-    Counterexample shrink(RecordedRun run) {
-        Counterexample small = Counterexample.of(run.result(), CounterexampleSearch.withWork(run,
-                engine.player(request.withOptions(run.test())),
-                (operations, count) -> runs.listener.on(new TestEvent.Shrinking(operations, count)),
-                CostModel.of(engine, request)));
-        runs.listener.on(new TestEvent.Idle());
-        return small;
-    }
-
-    /** Gives the verdict on a counterexample, and remembers it. Not so for stalls: an edit moves their lines. */
+    /** Remembers a counterexample. Not so for stalls: an edit moves their lines. */
     TestResult remember(Counterexample small, TestResult shown) {
-        TestResult result = !shown.isValid() ? shown
-                : shown.and(List.of(Finding.of(Code.VALID_REPLAY).with("cause", small.original().cause())));
+        TestResult result = shown;
         if (hasFailedEarly) { // the official run includes this check
             result = runs.confirmed(result);
         }

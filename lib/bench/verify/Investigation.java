@@ -44,11 +44,10 @@ public final class Investigation {
 
     /** The smallest scenario that fails as this run does, and that can be found in the test's time for shrinking. */
     public ShrinkResult shrink(RecordedRun large) {
-        ShrinkResult result = CounterexampleSearch.until(large, player(),
-                (operations, count) -> runs.listener.on(new TestEvent.Shrinking(operations, count)),
-                Deadline.in(runs.test.spec().shrinkTime().orElse(DEFAULT_SHRINK_TIME))).thoroughly();
+        Optional<ShrinkResult> result = CounterexampleSearch.until(large, player(), runs::showShrinking,
+                Deadline.in(runs.test.spec().shrinkTime().orElse(DEFAULT_SHRINK_TIME))).shrink();
         runs.listener.on(new TestEvent.Idle());
-        return result;
+        return result.orElseGet(() -> new ShrinkResult(large.scenario(), large.scenario(), 0, 0));
     }
 
     /** Explains a run, and leaves no files. */

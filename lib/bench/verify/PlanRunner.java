@@ -14,6 +14,7 @@ import bench.node.NodeFailure;
 import bench.report.RunReport;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
+import bench.search.RecordedRun;
 import bench.verify.TestSpec.Policy;
 
 /** Carries out the steps of a {@link TestPlan}. A failure ends the test, unless {@link #replan} adds another step. */
@@ -48,6 +49,14 @@ final class PlanRunner {
     /** Empty if a run has failed only beside others: correct nodes may use a fixed file or port. */
     Optional<TestResult> run() throws IOException, InterruptedException {
         plan.fallbacks().forEach(runs::noticeOnceStarted);
+        try {
+            return carryOutAll();
+        } finally {
+            runs.awaitPages();
+        }
+    }
+
+    private Optional<TestResult> carryOutAll() throws IOException, InterruptedException {
         while (!remaining.isEmpty()) {
             Step step = remaining.removeFirst();
             TestResult before = result;
@@ -60,6 +69,9 @@ final class PlanRunner {
                 } else if (!concludeSearch()) {
                     return Optional.empty();
                 }
+            } else if (runs.takeUnshrunk(result).orElse(null) instanceof RecordedRun failed) {
+                Counterexample small = runs.shrink(failed);
+                result = show(small, replay(small));
             }
             if (!result.isValid()) {
                 replan(step, before);
@@ -95,22 +107,38 @@ final class PlanRunner {
 
     /** Shrinks, explains and stores the run that shows a bug. Returns false if that run does not fail alone. */
     private boolean concludeSearch() throws IOException, InterruptedException {
-        found = search.conclude(result);
+        found = search.conclude(result, runs.takeUnshrunk(result));
+        listener.on(new TestEvent.Searched(found));
         if (found.failure().isEmpty()) {
-            listener.on(new TestEvent.Searched(found));
             result = result.and(found.problems());
             return true;
         }
-        Counterexample small = search.shrink(found.failure().get());
-        RunResult replay = runs.simulate(small.test());
-        RunReport report = runs.store(runs.explain(replay));
+        Counterexample small = runs.shrink(found.failure().get());
+        RunResult replay = replay(small);
         if (!small.isShownBy(replay) && cores > 1) {
             return false;
         }
-        listener.on(new TestEvent.Searched(found));
-        listener.on(new TestEvent.Shrunk(small, report, runs.isRace(report)));
-        result = search.remember(small, runs.resultOf(report).withFiguresOf(result));
+        result = search.remember(small, show(small, replay));
         return true;
+    }
+
+    /** The stored run that shows a counterexample. */
+    private RunResult replay(Counterexample small) throws IOException, InterruptedException {
+        if (small.shrunk().isPresent() || small.original().store().isEmpty()) {
+            return runs.simulate(small.test());
+        }
+        runs.awaitPages();
+        return small.original();
+    }
+
+    /** Explains a counterexample, and gives the verdict on it. The metrics stay those of the official run. */
+    private TestResult show(Counterexample small, RunResult replay) throws IOException {
+        RunReport report = runs.explain(replay).asPartOf(small.original()).storeResults();
+        listener.on(new TestEvent.Shrunk(small, report, runs.isRace(report)));
+        runs.storePage(report);
+        TestResult shown = runs.resultOf(report).withFiguresOf(result);
+        return !shown.isValid() ? shown
+                : shown.and(List.of(Finding.of(Code.VALID_REPLAY).with("cause", small.original().cause())));
     }
 
     /** Drops the remaining steps after one has failed, and may add an official run on another engine. */
@@ -168,7 +196,7 @@ final class PlanRunner {
         RunReport report = runs.store(runs.explain(runs.simulate(test.withoutFaults())));
         if (report.run().isRunaway()) {
             listener.on(TestEvent.Restart.WITHOUT_FAULTS);
-            listener.on(new TestEvent.RunEnded(report));
+            listener.on(new TestEvent.RunEnded(report, false));
             result = runs.resultOf(report);
         }
         return report.run().isRunaway();

@@ -14,7 +14,8 @@ public sealed interface TestEvent {
     /** An official run begins, or a quiet run that is shown. */
     record RunBegan(Engine engine, Engine.Request request) implements TestEvent { }
 
-    record RunEnded(RunReport report) implements TestEvent { }
+    /** @param getsShrunk whether a {@link Shrunk} will follow, with the explanation */
+    record RunEnded(RunReport report, boolean getsShrunk) implements TestEvent { }
 
     /** An event of an official run's journal, if the test has a flag that logs them. */
     record Recorded(long nanos, Event event) implements TestEvent { }

@@ -71,7 +71,8 @@ public record TestResult(String test, String program, String engine, Status endi
     }
 
     TestResult withFiguresOf(TestResult official) {
-        return with(ending, findings, official.figures, run);
+        return new TestResult(test, program, engine, ending, findings, time, store, results, official.figures, search,
+                official.cases.isEmpty() ? cases : official.cases, run);
     }
 
     /** Replaces a verdict that does not count. */

@@ -3,7 +3,9 @@ package bench.verify;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.TemporaryFolder;
+import bench.base.os.BackgroundTask;
 import bench.check.Status;
+import bench.engine.CostModel;
 import bench.engine.Engine;
 import bench.engine.Engine.Request;
 import bench.engine.Engines;
@@ -17,7 +19,10 @@ import bench.report.explain.Explanations;
 import bench.report.explain.source.SourceLocator;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
+import bench.search.RecordedRun;
+import bench.search.shrink.CounterexampleSearch;
 import bench.search.why.RaceDiagnosis;
+import bench.verify.TestSpec.Policy;
 
 /** Makes, explains and stores the runs of a test that a user gets to see. */
 final class TestRuns {
@@ -33,6 +38,11 @@ final class TestRuns {
     private final long beginNanos = System.nanoTime();
     private final Set<Finding> fallbacks = new LinkedHashSet<>();
     private final Queue<Finding> untilStarted = new ConcurrentLinkedQueue<>();
+
+    /** The last run that was shown, if its explanation waits until it has been shrunk. */
+    private Optional<RunResult> unshrunk = Optional.empty();
+    /** Writes the report of that run meanwhile. */
+    private Optional<BackgroundTask<Optional<Finding>>> unshrunkPage = Optional.empty();
 
     TestRuns(Engines engines, TestPlan test, TestListener listener) {
         this.engines = engines;
@@ -168,10 +178,52 @@ final class TestRuns {
     }
 
     private TestResult show(Engine engine, RunResult run) throws IOException {
-        RunReport report = (engine.isRepeatable() ? explain(run) : explainWithoutReplay(run)).storeResults();
-        listener.on(new TestEvent.RunEnded(report));
-        storePage(report); // last, so that the verdict does not wait for it
+        unshrunk = Optional.of(run).filter(_ -> engine.isRepeatable() && getsShrunk(run));
+        boolean getsReplay = engine.isRepeatable() && unshrunk.isEmpty();
+        RunReport report = (getsReplay ? explain(run) : explainWithoutReplay(run)).storeResults();
+        listener.on(new TestEvent.RunEnded(report, unshrunk.isPresent()));
+        if (unshrunk.isPresent()) {
+            unshrunkPage = Optional.of(BackgroundTask.start(() -> report.storePage(context.installation())));
+        } else {
+            storePage(report); // last, so that the verdict does not wait for it
+        }
         return TestResult.of(test.spec(), engine, report);
+    }
+
+    /** Somebody who names a run by its seed or its scenario gets to see that run, except at a level. */
+    private boolean getsShrunk(RunResult run) {
+        TestSpec spec = test.spec();
+        boolean isNamed = run.test().hasPlan() || spec.policy() == Policy.SEEDED && spec.level().isEmpty();
+        return !isNamed && spec.policy() != Policy.DEBUG && spec.shrinkTime().isEmpty() && run.ending().isFailure()
+                && !run.cause().isOnlyLimits() && Counterexample.canBeShrunk(run);
+    }
+
+    /** The run of this result, if it waits to be shrunk. Each run is returned only once. */
+    Optional<RecordedRun> takeUnshrunk(TestResult result) {
+        Optional<RunResult> run = unshrunk.filter(each -> each == result.run().orElse(null));
+        unshrunk = Optional.empty();
+        return run.map(each -> each.store().orElseThrow().recording().failure().isEmpty() ? RecordedRun.ofStored(each)
+                : RecordedRun.of(each.test(), engines.sim().player(test.request())));
+    }
+
+    Counterexample shrink(RecordedRun run) {
+        Counterexample small = Counterexample.of(run.result(), CounterexampleSearch.withWork(run,
+                engines.sim().player(test.request().withOptions(run.test())), this::showShrinking,
+                CostModel.of(engines.sim(), test.request())));
+        listener.on(new TestEvent.Idle());
+        return small;
+    }
+
+    void showShrinking(long operations, int candidates) {
+        listener.on(new TestEvent.Shrinking(operations, candidates));
+    }
+
+    /** Waits until all files of the runs that were shown are written. */
+    void awaitPages() throws IOException {
+        if (unshrunkPage.isPresent()) {
+            unshrunkPage.get().await().ifPresent(this::notice);
+            unshrunkPage = Optional.empty();
+        }
     }
 
     /** Runs and checks a variant of the test on the simulator. */
@@ -182,7 +234,7 @@ final class TestRuns {
     /** Explains a simulated run, and replays it for the source lines. */
     RunReport explain(RunResult run) throws IOException {
         RunReport report = explainWithoutReplay(run);
-        return report.with(new SourceLocator(engines.sim(), test.request().withOptions(run.test()))
+        return report.with(new SourceLocator(engines.sim(), test.request().withOptions(run.test()), report.explainer())
                 .locate(report.findings(), run));
     }
 
@@ -196,7 +248,7 @@ final class TestRuns {
         return stored;
     }
 
-    private void storePage(RunReport report) {
+    void storePage(RunReport report) {
         try (var _ = context.activities().begin("writing the report")) {
             report.storePage(context.installation()).ifPresent(this::notice);
         }

@@ -39,14 +39,19 @@ public record TestService(Engines engines, int cores) {
 
     /** Runs a whole test. */
     public TestResult run(TestSpec spec, TestListener listener) throws IOException, InterruptedException {
-        TestPlan plan = prepare(spec);
-        listener.on(new TestEvent.Built(plan));
-        Optional<TestResult> result = new PlanRunner(engines, plan, listener, cores).run();
+        Optional<TestResult> result = carryOut(prepare(spec), listener);
         if (result.isPresent()) {
             return result.get();
         }
         listener.on(TestEvent.Restart.SERIAL);
         return new TestService(engines, 1).run(spec, listener);
+    }
+
+    /** Runs a test that is prepared. Empty if a run has failed only in parallel with others. */
+    public Optional<TestResult> carryOut(TestPlan plan, TestListener listener)
+            throws IOException, InterruptedException {
+        listener.on(new TestEvent.Built(plan));
+        return new PlanRunner(engines, plan, listener, cores).run();
     }
 
     /** Looks into the one run that the plan's options name. */

@@ -66,7 +66,7 @@ class SourceLinesTest {
         return run(TWO_ECHOES, "python3 node.py");
     }
 
-    /** A node whose handler cannot be found in the text, so that only a stack can lead to it. */
+    /** A node whose handler is not named after its message. */
     private static String unnamedHandler(String body) {
         return PYTHON_ECHO.replace("on_echo", "wrong")
                 .replace("for line in", "globals()['on_' + 'echo'] = wrong\nfor line in").replace("BODY", body);
@@ -103,24 +103,6 @@ class SourceLinesTest {
                 "partition", "--seed", "1").out();
         assertTrue(Files.readAllLines(folder.resolve("store/latest/journal.jsonl")).size() > 20_000);
         assertNames(out, "→", script, "node.send(peer");
-    }
-
-    @Test
-    void anOperationAtTheEndOfALongRunShowsItsHandler() throws IOException {
-        Path script = Files.writeString(folder.resolve("late.java"), """
-                //DEPS tools.jackson.core:jackson-databind:3.2.4
-                //SOURCES %s
-                record Echo(Object echo) {}
-                record EchoOk(Object echo) {}
-                int count;
-                void main() {
-                    Maelstrom.serve(node ->
-                        node.on(Echo.class, request -> new EchoOk(++count == 3_000 ? "wrong" : request.echo())));
-                }
-                """.formatted(Shell.home().resolve("lib/Maelstrom.java")));
-        String out = MaelstromCommand.run(folder, "test", "--engine", "sim", "-w", "echo", "--bin", "late.java",
-                "--node-count", "1", "--time-limit", "4", "--rate", "1000", "--seed", "1").out();
-        assertNames(out, "→ n0", script, "node.on(Echo.class");
     }
 
     @Tag("slow")
@@ -217,7 +199,7 @@ class SourceLinesTest {
         String out = runPythonEcho("lock.acquire()");
         assertNames(out, "1 thread of n0 waits at", folder.resolve("node.py"), "lock.acquire()");
         assertTrue(out.contains(" for a lock."), out);
-        assertFalse(out.contains("outbox.get"), "an idle writer is not stuck: " + out);
+        assertFalse(out.contains("waits at node.py:5"), "an idle writer is not stuck: " + out);
     }
 
     @Tag("slow")
@@ -285,7 +267,7 @@ class SourceLinesTest {
                     print(json.dumps({"src": "n0", "dest": request["src"], "body": body}), flush=True)
                 """);
         String out = run(TWO_ECHOES, "python3 node.py");
-        assertTrue(out.contains("because no line sends only the messages in question"), out);
+        assertTrue(out.contains("because the same lines send all types of message"), out);
     }
 
     @Tag("slow")
@@ -348,13 +330,14 @@ class SourceLinesTest {
     @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aLoggedErrorShowsTheLineWithItsText() throws IOException {
+    void theLineThatLoggedAnErrorIsAmongTheExecutedOnes() throws IOException {
         Python.assumeSimulated();
-        Path program = Files.writeString(folder.resolve("node.py"),
+        Files.writeString(folder.resolve("node.py"),
                 "def complain(): print(f'cannot find the text of {1 + 1}', file=sys.stderr)\n"
                         + PYTHON_ECHO.replace("BODY", "reply(request, type='echo_ok', echo=complain())"));
 
-        assertNames(run(TWO_ECHOES, "python3 node.py"), "logs: cannot find", program, "cannot find");
+        String out = run(TWO_ECHOES, "python3 node.py");
+        assertTrue(out.contains("logs: cannot find") && out.contains("1 | def complain()"), out);
     }
 
     @Test

@@ -69,7 +69,7 @@ class ClockBackTest {
                 .map(line -> line.group(1) + " " + (Long.parseLong(line.group(2)) - EPOCH_MILLIS)
                         + Objects.requireNonNullElse(line.group(3), "")).toList();
         assertEquals(List.of("start 0", "now 1100 1100", "now 1100 2100", "start 3000", "now 6100 2100"), clocks);
-        assertTrue(result.out().contains("1.500          clock-back n0 by 1000 ms"), result.out());
+        assertTrue(Pattern.compile("1.500 +clock-back n0 by 1000 ms").matcher(result.out()).find(), result.out());
     }
 
     @Tag("slow")

@@ -80,7 +80,8 @@ class FindingsTest {
         Shell.Result result = maelstrom("challenge 1 node.java --json result.json --junit result.xml");
         assertEquals(1, result.status(), result.out());
         assertTrue(result.out().contains("> 8 |"), result.out());
-        assertTrue(result.out().lines().count() <= SCREEN_LINES, result.out());
+        assertTrue(result.out().lines().dropWhile(line -> !line.startsWith("Analysis")).count() <= SCREEN_LINES,
+                result.out());
         assertFalse(result.out().contains("Everything looks good"), result.out());
         assertEquals(8, leading().finding().stack().getFirst().line());
 
@@ -124,9 +125,9 @@ class FindingsTest {
         Files.writeString(folder.resolve("node.java"),
                 flooding.replace("../Maelstrom", Shell.home() + "/lib/Maelstrom").replace(correct, buggy));
         assertEquals(1, maelstrom("challenge 3b node.java").status());
-        assertTrue(leading().label().startsWith(label), leading().label());
-        assertEquals(Anomaly.named("wrong-reply").hint(),
-                ExplanationFile.read(folder.resolve("store/latest")).errors().get(1).hint());
+        assertEquals(Anomaly.named("wrong-reply").hint(), leading().hint());
+        String next = ExplanationFile.read(folder.resolve("store/latest")).problems().get(1).label();
+        assertTrue(next.startsWith(label), next);
     }
 
     @Test

@@ -1,5 +1,4 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.Status;
@@ -8,9 +7,7 @@ import bench.history.format.Edn;
 import bench.run.TestOptions;
 import bench.scenario.Scenario;
 import bench.scenario.Steps;
-import bench.search.shrink.Shrinker;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,15 +67,5 @@ class ScenarioTest {
     private static List<String> outcomes(Scripts.Run run) {
         return run.outcome().history().clientOps().map(op ->
                 op.time() + " " + op.process() + " " + op.type() + " " + op.f() + " " + Edn.write(op.value())).toList();
-    }
-
-    @Test
-    void shrinkingStopsWhenItsTimeIsOver() {
-        TestOptions large = record(ONCE, CUT, 1).scenario;
-        int[] runs = {0};
-        TestOptions small = new Shrinker(scenario -> ++runs[0] > 0 && fails(scenario), () -> runs[0] >= 5)
-                .shrink(large);
-        assertTrue(runs[0] <= 6, runs[0] + " runs");
-        assertTrue(fails(small));
     }
 }

@@ -51,7 +51,8 @@ class BlindSpotsTest {
     void theFindingsOfACommand(String command, String habit, int status, String codes) throws IOException {
         Shell.Result run = run(command, habit);
         assertEquals(status, run.status(), run.out() + run.err());
-        List<String> found = JsonMapper.shared().readTree(folder.resolve("out.json")).findValuesAsString("code");
+        List<String> found = JsonMapper.shared().readTree(folder.resolve("out.json")).path("findings").valueStream()
+                .map(finding -> finding.path("code").asString()).toList();
         assertEquals(codes, status == 0 ? String.join(" ", found) : found.getFirst());
     }
 

@@ -102,7 +102,8 @@ class FailureMemoryTest {
     void anOfficialRunIsRepeatedWithItsSeed() throws IOException {
         write("lib/examples/flooding.java");
         run(1, "challenge 3c node.java --search-seed 7");
-        assertEquals(List.of(folder.resolve(".maelstrom-failures/node.java/3c.command")), remembered());
+        Path memory = folder.resolve(".maelstrom-failures/node.java");
+        assertEquals(List.of(memory.resolve("3c.command"), memory.resolve("3c.scenario")), remembered());
         String again = run(1, "challenge 3c node.java");
         assertTrue(again.contains("--seed 7 repeats this run") && again.contains("still fails"), again);
 

@@ -330,7 +330,6 @@ class QuietRunTest {
         String write = "n0 {'type':'txn','txn':[['w',0,5]]}; ";
         String read = "n0 {'type':'txn','txn':[['r',0,null]]}; ";
         return Stream.of(
-                arguments("4", 0, "12 s n1 {'type':'read'}; 12.0001 s n0 {'type':'add','delta':1}"),
                 arguments("4", 1, "n0 {'type':'read'}; n0 {'type':'add','delta':'x'}"),
                 arguments("4", 1, "n0 {'type':'read'}; n0 add 1"),
                 arguments("5b", 1, send + send),
@@ -351,6 +350,15 @@ class QuietRunTest {
 
         assertEquals(Map.of(), run.test().newQuietRun().check(run.history()).violations());
         assertEquals(expectedChecked, checked(run));
+    }
+
+    @Test
+    void aRequestWaitsForTheReplyToTheOneBefore() {
+        RunResult run = replay("4", "none", "12 s n1 {'type':'read'}; 12.0001 s n0 {'type':'add','delta':1}");
+
+        List<Op> calls = run.history().invocations().toList();
+        assertTrue(calls.get(1).time() >= run.history().completionOf(calls.getFirst()).time());
+        assertEquals(2, checked(run));
     }
 
     @Test

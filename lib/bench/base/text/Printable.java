@@ -11,6 +11,9 @@ public final class Printable {
     /** About two lines of a terminal. */
     private static final int LONGEST = 240;
 
+    /** A longer run of letters is no word, and may be cut anywhere. */
+    private static final int LONGEST_WORD = 24;
+
     /**
      * Control characters, characters that change the writing direction, lone surrogates, and other line ends. A tab can
      * be printed: Java indents stack traces with it. So can what joins letters and emoji, or keeps them apart.
@@ -52,26 +55,28 @@ public final class Printable {
             return text;
         }
         int head = length / 2;
-        int tail = text.length() - (length - 1 - head);
-        while (isInsideUnit(text, tail)) {
-            tail++;
-        }
+        int tail = boundary(text, text.length() - (length - 1 - head), 1);
         return truncated(text, head + 1) + text.substring(tail);
     }
 
     /** The beginning of the text, with at most this length. */
     public static String truncated(String text, int length) {
-        int end = length - 1;
-        while (isInsideUnit(text, end)) {
-            end--;
-        }
-        return text.length() <= length ? text : text.substring(0, end) + "…";
+        return text.length() <= length ? text : text.substring(0, boundary(text, length - 1, -1)) + "…";
     }
 
-    /** Half of a number would look like another number. */
-    private static boolean isInsideUnit(String text, int index) {
+    /** The nearest place in a direction at which to cut: between words, or else between numbers or characters. */
+    private static int boundary(String text, int from, int direction) {
+        IntPredicate isLetter = character -> Character.isLetterOrDigit(character)
+                || "_-".indexOf(character) >= 0;
+        return IntStream.iterate(from, index -> index + direction).limit(LONGEST_WORD)
+                .filter(index -> !isInside(text, index, isLetter)).findFirst()
+                .orElseGet(() -> IntStream.iterate(from, index -> index + direction)
+                        .filter(index -> !isInside(text, index, Character::isDigit)).findFirst().orElseThrow());
+    }
+
+    private static boolean isInside(String text, int index, IntPredicate isPart) {
         return index > 0 && index < text.length() && (Character.isLowSurrogate(text.charAt(index))
-                || Character.isDigit(text.charAt(index - 1)) && Character.isDigit(text.charAt(index)));
+                || isPart.test(text.charAt(index - 1)) && isPart.test(text.charAt(index)));
     }
 
     /** At most how many columns of a terminal the text takes. East Asian letters take two, and so may symbols. */

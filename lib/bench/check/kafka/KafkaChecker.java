@@ -201,8 +201,8 @@ public final class KafkaChecker implements Checker {
         }
 
         Violation violation(int cases) {
-            return new Violation(type, List.of(key), operations, clients -> List.of("Key %s, %s: %s.".formatted(
-                    Json.write(key), type, claim.apply(clients))),
+            return new Violation(type, List.of(key), operations, clients -> List.of("Key %s: %s (%s).".formatted(
+                    Json.write(key), claim.apply(clients), type)),
                     new Violation.Others(cases - 1, "case of " + type, List.of()));
         }
     }

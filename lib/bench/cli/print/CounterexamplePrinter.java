@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.finding.Finding;
+import bench.net.nemesis.Fates.Mishap;
 import bench.program.ShellWords;
 import bench.report.RunReport;
 import bench.run.Plan;
@@ -34,15 +35,27 @@ public final class CounterexamplePrinter {
     public void shrunk(ShrinkResult result) {
         TestOptions before = result.before();
         TestOptions after = result.after();
-        out.printf("%nShrunk      operations %d to %d, nodes %d to %d, faults %d to %d, in %s%n",
-                before.plan().calls().size(), after.plan().calls().size(), before.settings().nodes().size(),
-                after.settings().nodes().size(), faults(before.plan()), faults(after.plan()),
-                Nouns.count(result.runs(), "run"));
+        int mishaps = before.plan().mishaps().size();
+        out.println();
+        new Summary(context).figure("Shrunk", List.of("operations %d to %d, nodes %d to %d, %s%sin %s".formatted(
+                result.operationsBefore(), result.operationsAfter(), before.settings().nodes().size(),
+                after.settings().nodes().size(),
+                faults(before) == 0 ? "" : "faults %d to %d, ".formatted(faults(before), faults(after)),
+                mishaps == 0 ? "" : "%s messages %d to %d, ".formatted(kindsOfMishaps(before.plan()), mishaps,
+                        after.plan().mishaps().size()),
+                Nouns.count(result.runs(), "run"))));
     }
 
-    /** The number of faults that begin, plus the number of messages lost, late or duplicated. */
-    private static long faults(Plan plan) {
-        return plan.faults().stream().filter(Plan.FaultChange::begins).count() + plan.mishaps().size();
+    private static long faults(TestOptions scenario) {
+        return scenario.plan().faults().stream().filter(Plan.FaultChange::begins).count();
+    }
+
+    private static String kindsOfMishaps(Plan plan) {
+        return plan.mishaps().stream().map(mishap -> switch (mishap) {
+            case Mishap.Loss _ -> "lost";
+            case Mishap.Duplication _ -> "duplicated";
+            case Mishap.Delay _ -> "late";
+        }).distinct().sorted().collect(Collectors.joining(" or "));
     }
 
     /** Prints a scenario, and a warning if its replay did not fail for the expected reason. */

@@ -12,9 +12,10 @@ import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.ViolationDetail;
+import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.TraceTable;
 
-/** Prints errors and warnings on one screen: the first with its trace, and a line for each further one. */
+/** Prints errors and warnings: the first with its trace, and a line for each further one. */
 public record FindingPrinter(TerminalStream out) {
 
     /** For what follows: the next step or the keys of a watch session, and the prompt. */
@@ -31,7 +32,8 @@ public record FindingPrinter(TerminalStream out) {
         Explanation first = problems.getFirst();
         List<String> titles = titles(problems.subList(1, problems.size()));
         int room = out.rows() - RESERVED_ROWS - titles.size() - printTitle(first);
-        int traceRows = Math.min(table(first).within(room).size(), room / 2);
+        boolean isWhole = first.trace().extent() == Trace.Extent.WHOLE && first.finding().severity() == Severity.ERROR;
+        int traceRows = isWhole ? 0 : Math.min(table(first).within(room).size(), room / 2);
         for (String line : details(first)) {
             if (height(line) >= room - traceRows) {
                 break;
@@ -39,7 +41,14 @@ public record FindingPrinter(TerminalStream out) {
             out.println(fitted(line));
             room -= height(line);
         }
-        printTrace(table(first).within(first.finding().severity() == Severity.ERROR ? room - 1 : traceRows));
+        if (isWhole) {
+            printTrace(out.isTerminal() ? table(first).forWindow(room - 1) : table(first).forScreen(room));
+        } else {
+            printTrace(table(first).within(first.finding().severity() == Severity.ERROR ? room - 1 : traceRows));
+        }
+        if (isWhole && !titles.isEmpty()) {
+            out.println();
+        }
         titles.forEach(out::println);
     }
 

@@ -80,16 +80,24 @@ record SearchPrinter(Context context, TestSpec spec) {
         }
     }
 
-    void print(TestEvent.Shrunk event, LocalDateTime commandBegan) {
+    /** @param isVerdictPrinted whether the original run was shown */
+    void print(TestEvent.Shrunk event, boolean isVerdictPrinted, LocalDateTime commandBegan) {
         CounterexamplePrinter printer = new CounterexamplePrinter(context);
         Counterexample small = event.counterexample();
         RunResult original = small.original();
         boolean isRepeated = small.isShownBy(event.replay().run());
+        if (small.shrunk().isPresent() && !isVerdictPrinted) {
+            context.out().println("\n" + new Summary(context).verdict(original.cause()));
+        }
         small.shrunk().ifPresent(printer::shrunk);
         if (!isRepeated) {
             printer.notRepeated(original.cause(), "different");
         }
-        new Summary(context).print(event.replay(), commandBegan);
+        if (small.shrunk().isPresent() || isVerdictPrinted) {
+            new Summary(context).printCounterexample(event.replay());
+        } else {
+            new Summary(context).print(event.replay(), commandBegan, false);
+        }
         if (original.cause().isOnlyLimits() && !original.test().limits().equals(spec.options().limits())) {
             printer.metrics(original, spec.options().limits());
         }

@@ -41,8 +41,9 @@ public final class Summary {
      * Prints a run, without the closing line and its errors: those come last, where they stay on the screen.
      *
      * @param commandBegan the run is compared only with one that began before this time
+     * @param getsShrunk   whether a counterexample will follow, with the notes and the report
      */
-    public void print(RunReport report, LocalDateTime commandBegan) {
+    public void print(RunReport report, LocalDateTime commandBegan, boolean getsShrunk) {
         RunResult run = report.run();
         if (run.upstream().isPresent()) {
             addToUpstream(report, run.upstream().get(), commandBegan);
@@ -52,6 +53,18 @@ public final class Summary {
         findings(report);
         if (run.failure().isEmpty() && !run.test().isQuietRun()) {
             figures(run, run.verdicts(), report, commandBegan);
+        }
+        if (getsShrunk) {
+            file("Whole run", report.folder());
+        } else {
+            notesAndFiles(report);
+        }
+    }
+
+    /** Prints a shrunk run. Its metrics would say nothing about the node, and its trace has its faults. */
+    void printCounterexample(RunReport report) {
+        if (report.findings().errors().isEmpty()) {
+            new FindingPrinter(out).print(report.findings());
         }
         notesAndFiles(report);
     }
@@ -144,7 +157,7 @@ public final class Summary {
     }
 
     /** Such as {@code ✗ Invalid: lost}, in the names of the anomalies. */
-    private String verdict(Reason reason) {
+    String verdict(Reason reason) {
         return switch (reason.ending()) {
             case VALID -> out.good("✓ Valid");
             case UNKNOWN -> out.doubtful("? No verdict");

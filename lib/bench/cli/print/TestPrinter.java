@@ -21,6 +21,7 @@ import bench.program.ShellWords;
 import bench.report.RunReport;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
+import bench.report.explain.trace.Trace;
 import bench.run.TestOption;
 import bench.run.result.Judge;
 import bench.run.result.RunResult;
@@ -50,6 +51,10 @@ public final class TestPrinter implements TestListener {
     private Optional<Status> official = Optional.empty();
     /** Present if no official run has begun since the search. */
     private Optional<SearchResult> search = Optional.empty();
+    /** Whether the run that is being shrunk has been printed with its verdict. */
+    private boolean isVerdictPrinted;
+    /** Whether the last run that was printed is a counterexample. */
+    private boolean isShrunk;
     private boolean isInterrupted;
     /** The findings of the last run, until its errors are printed. */
     private Explanations pending = Explanations.NONE;
@@ -89,16 +94,16 @@ public final class TestPrinter implements TestListener {
     }
 
     /**
-     * Says how to learn more about a failure of the official run. A search has shrunk its own.
+     * Says how to learn more about a failure that was not shrunk.
      *
      * @param why the command that explains a run of this test, without a seed
      */
     public void printCommands(TestResult result, Arguments why) {
-        if (result.ending() != Status.INVALID || search.filter(SearchResult::showsBug).isPresent()) {
+        if (result.ending() != Status.INVALID || isShrunk || search.filter(SearchResult::showsBug).isPresent()) {
             return;
         }
         RunResult run = result.run().orElseThrow();
-        if (run.test().isQuietRun()) {
+        if (run.test().isQuietRun() && !run.test().hasPlan()) {
             out.println("Repeat      " + new SearchPrinter(context, test.spec())
                     .command(result.ranOn(EngineKind.SIM) ? run.test() : run.test().reset(TestOption.SEED)));
         } else if (Judge.exceedsOnlyLimits(result.results())) {
@@ -112,8 +117,10 @@ public final class TestPrinter implements TestListener {
     /** Prints the last line of a command whose test has failed. */
     public static void printNextStep(TerminalStream out, TestSpec spec, TestResult result) {
         List<String> commands = new ArrayList<>();
-        if (result.ending() == Status.INVALID && !result.findings().trace().steps().isEmpty()) {
-            commands.add("maelstrom " + (result.ranOn(EngineKind.SIM) ? "why" : "report") + " shows all steps");
+        boolean endsWithTrace = result.ending() == Status.INVALID && !result.findings().trace().steps().isEmpty();
+        if (endsWithTrace && spec.shrinkTime().isEmpty()) { // --shrink has printed another run since
+            commands.add(result.findings().trace().extent() == Trace.Extent.WHOLE ? "maelstrom report draws these steps"
+                    : "maelstrom " + (result.ranOn(EngineKind.SIM) ? "why" : "report") + " shows more steps");
         }
         if (!result.hasFailedToStart()) {
             spec.level().ifPresent(level -> commands.add("maelstrom hint " + level + " gives a hint"));
@@ -150,8 +157,9 @@ public final class TestPrinter implements TestListener {
             case TestEvent.RunBegan(Engine engine, Request request) -> runBegan(engine, request);
             case TestEvent.UpstreamOutput(byte[] bytes, boolean isError) ->
                     (isError ? context.err() : out).writeBytes(bytes);
-            case TestEvent.RunEnded(RunReport report) -> {
-                new Summary(context).print(report, began);
+            case TestEvent.RunEnded(RunReport report, boolean getsShrunk) -> {
+                new Summary(context).print(report, began, getsShrunk);
+                isVerdictPrinted = getsShrunk;
                 pending = report.findings();
                 official = Optional.of(report.run().ending());
             }
@@ -163,7 +171,8 @@ public final class TestPrinter implements TestListener {
                 new SearchPrinter(context, test.spec()).print(result, official);
             }
             case TestEvent.Shrunk shrunk -> {
-                new SearchPrinter(context, test.spec()).print(shrunk, began);
+                new SearchPrinter(context, test.spec()).print(shrunk, isVerdictPrinted, began);
+                isShrunk = true;
                 pending = shrunk.replay().findings();
             }
             case TestEvent.Noticed(Finding finding) -> new FindingPrinter(out).printAlone(FindingText.of(finding));
@@ -191,6 +200,7 @@ public final class TestPrinter implements TestListener {
                     "\n! Warning: the node fails in simulated runs. Upstream Maelstrom may still accept it.\n"));
         }
         search = Optional.empty();
+        isShrunk = false;
         if (request.options().isQuietRun()) {
             out.println("Quiet run: no faults, and one request at a time");
         }

@@ -2,12 +2,13 @@ package bench.engine.replay;
 
 import module java.base;
 import bench.engine.replay.NodeTrace.Step;
+import bench.engine.replay.Turn.Trigger;
 import bench.history.Event;
-import bench.history.format.Json;
 import bench.net.Body;
 import bench.net.Message;
 import bench.net.Node;
 import bench.net.StdoutLine;
+import bench.node.NodeDisks;
 import bench.node.SimulatedNode;
 import bench.run.SimulatedLauncher;
 
@@ -27,20 +28,23 @@ final class NodeReplay {
     private final SimulatedLauncher launcher;
     private final Runnable onEnd;
     private final Set<Long> repeated = new HashSet<>();
-    private final Set<Long> wanted;
-    private final FieldRecorder fields;
-    /** Whether the node handles a message at the moment. */
-    private boolean isReceiving;
+    private final ReplayPlan plan;
+    private final RecordedStacks stacks;
+    private final NodeDisks disks;
+    /** What the node had when it was killed, until its next init. */
+    private Optional<NodeState> beforeKill = Optional.empty();
+    private boolean isRestarting;
     private Optional<SimulatedNode> node = Optional.empty();
     private boolean hasDiverged;
     private boolean isOver;
 
-    NodeReplay(String id, List<Step> steps, SimulatedLauncher launcher, Runnable onEnd, Set<Long> wanted,
-               Consumer<FieldRecorder.Turn> turns) {
-        this.wanted = wanted;
-        this.fields = new FieldRecorder(id, turns);
+    NodeReplay(String id, ReplayPlan plan, SimulatedLauncher launcher, NodeDisks disks, RecordedStacks stacks,
+               Runnable onEnd) {
         this.id = id;
-        this.remaining = new ArrayDeque<>(steps);
+        this.plan = plan;
+        this.remaining = new ArrayDeque<>(plan.steps.get(id));
+        this.stacks = stacks;
+        this.disks = disks;
         this.launcher = launcher;
         this.onEnd = onEnd;
     }
@@ -69,38 +73,59 @@ final class NodeReplay {
 
     private void apply(Event input) {
         if (input instanceof Event.Send(long number, String src, String dest, String body, String claimedSrc)) {
-            if (wanted.contains(number)) {
-                fields.beginTurn(node.orElseThrow(), number, Json.tree(body).path("type").asString("").equals("init"));
-            }
-            isReceiving = true;
+            isRestarting = beforeKill.isPresent() && Body.of(body).type().equals("init");
+            beginTurn(Trigger.MESSAGE, OptionalLong.of(number), plan.watches(number));
             node.orElseThrow().receive(new Message(number, src, dest, Body.of(body), claimedSrc));
-            isReceiving = false;
+            stacks.endTurn(id, Optional.empty()); // a paused node has taken none
             return;
         }
         switch (((Event.NodeChange) input).state()) {
             case STARTED -> start();
             case PAUSED -> node.orElseThrow().pause();
-            case RESUMED -> node.orElseThrow().resume();
+            case RESUMED -> {
+                beginTurn(Trigger.END_OF_PAUSE, OptionalLong.empty(), watchesTimer());
+                node.orElseThrow().resume();
+            }
             default -> {
-                node.ifPresent(fields::beforeKill);
+                beforeKill = beforeKill.or(() -> node.map(_ -> state()));
                 kill();
             }
         }
     }
 
     private void start() {
+        TurnRecorder first = new TurnRecorder(id, launcher.loop.now(), Trigger.START, OptionalLong.empty());
+        stacks.beginTurn(id, first);
         SimulatedNode started = launcher.launch(id, this::hear);
+        stacks.endTurn(id, Optional.of(first.end(false)));
         node = Optional.of(started);
-        started.onWakeUp(() -> nextWanted().ifPresent(message -> fields.beginTurn(started, message, false)));
-        started.afterTurn(() ->
-                fields.endTurn(started, message -> !hasDiverged && (isReceiving || repeated.contains(message))));
+        started.onWakeUp(() -> beginTurn(Trigger.TIMER, OptionalLong.empty(), watchesTimer()));
+        started.afterTurn(() -> stacks.endTurn(id,
+                stacks.recorder(id).filter(_ -> !hasDiverged).map(recorder -> recorder.end(isRestarting))));
     }
 
-    /** The first wanted message that the node is due to send now. */
-    private Optional<Long> nextWanted() {
-        return remaining.stream().takeWhile(step -> step.isOwn() && step.nanos() <= launcher.loop.now())
-                .flatMap(step -> step.event() instanceof Event.Send send ? Stream.of(send.id()) : Stream.empty())
-                .filter(wanted::contains).findFirst();
+    private void beginTurn(Trigger trigger, OptionalLong message, boolean watchesState) {
+        if (node.isEmpty()) {
+            return; // the alarm of a node that was killed
+        }
+        isRestarting &= message.isPresent();
+        TurnRecorder recorder = new TurnRecorder(id, launcher.loop.now(), trigger, message);
+        if (watchesState) {
+            recorder.watchState(this::state, isRestarting ? beforeKill : Optional.empty());
+        }
+        beforeKill = isRestarting ? Optional.empty() : beforeKill;
+        stacks.beginTurn(id, recorder);
+    }
+
+    private NodeState state() {
+        return NodeState.of(id, node.orElseThrow(), disks.ifUsed(id));
+    }
+
+    /** In a large run, the state is read only around timers that send a message of the trace. */
+    private boolean watchesTimer() {
+        return plan.watchesAll() || remaining.stream()
+                .takeWhile(step -> step.isOwn() && step.nanos() <= launcher.loop.now())
+                .anyMatch(step -> step.event() instanceof Event.Send send && plan.watches(send.id()));
     }
 
     private void hear(StdoutLine line) {
@@ -108,8 +133,10 @@ final class NodeReplay {
             return;
         }
         hasDiverged = !repeats(line, remaining.peek());
-        if (!hasDiverged && remaining.remove().event() instanceof Event.Send send) {
-            repeated.add(send.id());
+        if (!hasDiverged) {
+            long number = remaining.remove().event() instanceof Event.Send send ? send.id() : -1;
+            repeated.add(number);
+            stacks.recorder(id).ifPresent(recorder -> recorder.sent(number));
         }
         launcher.loop.soon(this::advance);
     }

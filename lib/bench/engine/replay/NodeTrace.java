@@ -23,6 +23,7 @@ final class NodeTrace {
     int decisiveSteps;
 
     private final CostModel costs;
+    private final double budgetMillis;
     private double millis;
 
     /**
@@ -33,7 +34,8 @@ final class NodeTrace {
     record Step(long nanos, Event event, boolean isOwn, double millis) {
     }
 
-    NodeTrace(CostModel costs) {
+    NodeTrace(CostModel costs, double budgetMillis) {
+        this.budgetMillis = budgetMillis;
         this.costs = costs;
     }
 
@@ -43,7 +45,7 @@ final class NodeTrace {
         } else if (event instanceof Event.NodeChange change && change.state() == Event.State.STARTED) {
             millis += costs.startMillis();
         }
-        isWhole &= millis <= costs.replayMillis() && !isDeaf; // the journal lacks what a deaf node prints
+        isWhole &= millis <= budgetMillis && !isDeaf; // the journal lacks what a deaf node prints
         if (isWhole) {
             steps.add(new Step(nanos, event, isOwn, millis));
         }
@@ -59,8 +61,8 @@ final class NodeTrace {
         return count == 0 ? 0 : steps.get(count - 1).millis;
     }
 
-    int stepsWithin(double budgetMillis) {
-        return (int) steps.stream().takeWhile(step -> step.millis <= budgetMillis).count();
+    int stepsWithin(double availableMillis) {
+        return (int) steps.stream().takeWhile(step -> step.millis <= availableMillis).count();
     }
 
     /** Whether it has left a request unanswered, or has fallen silent. */

@@ -5,10 +5,12 @@ import bench.finding.Frame;
 import bench.finding.Mistake.Type;
 import bench.history.Event;
 import bench.net.StdoutLine;
+import bench.node.stack.LineListener;
 import bench.node.stack.StackListener;
+import bench.node.stack.Stall;
 import bench.node.stack.ThreadState;
 
-/** Collects the stacks and fields of the nodes of one run, and matches them with the messages of its journal. */
+/** Collects the stacks and turns of the nodes of one run, and matches them with the messages of its journal. */
 public final class RecordedStacks {
 
     private final Map<Content, Deque<List<Frame>>> stacks = new HashMap<>();
@@ -16,7 +18,11 @@ public final class RecordedStacks {
     /** By node, the stack of the first line for each reason for which the network may refuse a line. */
     private final Map<String, Map<String, List<Frame>>> firstLines = new HashMap<>();
     private final Set<Long> confirmed = new HashSet<>();
-    private final Map<Long, List<FieldRecorder.Turn>> turns = new HashMap<>();
+    private final List<Turn> turns = new ArrayList<>();
+    /** By node, the index of its last turn. */
+    private final Map<String, Integer> lastTurns = new HashMap<>();
+    private final Map<String, TurnRecorder> recorders = new ConcurrentHashMap<>();
+    private final List<Stall> stalls = new CopyOnWriteArrayList<>();
 
     /** What a line on stdout and a message in the journal have in common. */
     private record Content(String src, String dest, String body) {
@@ -41,6 +47,16 @@ public final class RecordedStacks {
                         line.write(next);
                     }
                 }
+            }
+
+            @Override
+            public LineListener lines() {
+                return recorders.get(node) instanceof LineListener recorder ? recorder : LineListener.NONE;
+            }
+
+            @Override
+            public void stalled(Stall stall) {
+                stalls.add(stall);
             }
 
             @Override
@@ -91,16 +107,41 @@ public final class RecordedStacks {
         return new TreeMap<>(threads);
     }
 
-    synchronized void add(FieldRecorder.Turn turn) {
-        turns.computeIfAbsent(turn.message(), _ -> new ArrayList<>()).add(turn);
+    /** Makes this the recorder of a node's lines. */
+    void beginTurn(String node, TurnRecorder recorder) {
+        recorders.put(node, recorder);
     }
 
-    /** Removes and returns the first turn of each node for a message. A duplicated message has more. */
-    public synchronized List<FieldRecorder.Turn> takeTurns(long message) {
-        List<FieldRecorder.Turn> all = turns.getOrDefault(message, List.of());
-        Set<String> nodes = new HashSet<>();
-        List<FieldRecorder.Turn> first = all.stream().filter(turn -> nodes.add(turn.node())).toList();
-        first.forEach(all::remove);
-        return first;
+    /** Empty between the turns of the node. */
+    Optional<TurnRecorder> recorder(String node) {
+        return Optional.ofNullable(recorders.get(node));
+    }
+
+    /** @param turn empty if it has differed from the original run */
+    synchronized void endTurn(String node, Optional<Turn> turn) {
+        recorders.remove(node);
+        turn.ifPresent(next -> {
+            if (next.trigger() == Turn.Trigger.TIMER && lastTurns.get(node) instanceof Integer last
+                    && turns.get(last).nanos() == next.nanos()) {
+                turns.set(last, turns.get(last).followedBy(next));
+            } else {
+                lastTurns.put(node, turns.size());
+                turns.add(next);
+            }
+        });
+    }
+
+    /** In the order of time. */
+    public synchronized List<Turn> turns() {
+        return List.copyOf(turns);
+    }
+
+    /** Drops the stalls of a node whose replay has differed. */
+    void forgetStalls(String node) {
+        stalls.removeIf(stall -> stall.node().equals(node));
+    }
+
+    public List<Stall> stalls() {
+        return List.copyOf(stalls);
     }
 }

@@ -16,6 +16,9 @@ import bench.net.Message;
 public final class ReplayPlan {
 
     private static final int MAX_NODES = 5;
+
+    /** A run whose trace is complete gets this many times the budget, so that each of its steps has lines. */
+    private static final int COMPLETE_TRACE_FACTOR = 6;
     /** The sender and the receiver of the first decisive message get their share before all others. */
     private static final int MAIN_NODES = 2;
     /** The messages after a decisive one hold its reply, and show which functions other types of message share. */
@@ -34,14 +37,23 @@ public final class ReplayPlan {
     private final CostModel costs;
     private final Map<String, NodeTrace> traces = new LinkedHashMap<>();
     private final Map<Long, Event.Send> sent = new HashMap<>();
+    private final boolean watchesAll;
+    private final double budgetMillis;
     private boolean hasCrashed;
     private double millisLeft;
 
-    /** @param culprit the node that has broken the run, if one has */
-    public ReplayPlan(Consumer<Journal> events, List<Long> wanted, Optional<String> culprit, CostModel costs) {
+    /**
+     * @param wanted     the messages of the trace, the most important first
+     * @param watchesAll whether the trace has all events of the run, so that each turn of each node matters
+     * @param culprit    the node that has broken the run, if one has
+     */
+    public ReplayPlan(Consumer<Journal> events, List<Long> wanted, boolean watchesAll, Optional<String> culprit,
+                      CostModel costs) {
         this.events = events;
         this.costs = costs;
-        this.millisLeft = costs.replayMillis();
+        this.watchesAll = watchesAll;
+        this.budgetMillis = costs.replayMillis() * (watchesAll ? COMPLETE_TRACE_FACTOR : 1);
+        this.millisLeft = budgetMillis;
         wanted.forEach(id -> messages.put(id, List.of()));
         events.accept(this::read);
         culprit.filter(traces::containsKey).ifPresentOrElse(this::extendToEnd, this::choose);
@@ -82,7 +94,7 @@ public final class ReplayPlan {
     }
 
     private void readChange(long nanos, Event.NodeChange change) {
-        NodeTrace trace = traces.computeIfAbsent(change.node(), _ -> new NodeTrace(costs));
+        NodeTrace trace = traces.computeIfAbsent(change.node(), _ -> new NodeTrace(costs, budgetMillis));
         hasCrashed = change.state() == Event.State.CRASHED;
         trace.add(hasCrashed ? nanos + CRASH_DELAY_NANOS : nanos, change, change.state() == Event.State.DEAF);
         if (change.state() == Event.State.DEAF) {
@@ -135,10 +147,20 @@ public final class ReplayPlan {
     private void extend(String node, int count) {
         NodeTrace trace = traces.get(node);
         double millis = trace.millis(count) - trace.millis(planned(node));
-        if (count > planned(node) && millis <= millisLeft && (steps.size() < MAX_NODES || steps.containsKey(node))) {
+        if (count > planned(node) && millis <= millisLeft && (watchesAll || steps.size() < MAX_NODES
+                || steps.containsKey(node))) {
             steps.put(node, trace.steps.subList(0, count));
             millisLeft -= millis;
         }
+    }
+
+    /** Whether the state of a node is read around the turn that this message begins. */
+    boolean watches(long message) {
+        return watchesAll || messages.containsKey(message);
+    }
+
+    boolean watchesAll() {
+        return watchesAll;
     }
 
     private int planned(String node) {
@@ -157,7 +179,8 @@ public final class ReplayPlan {
     /** Whether every node is replayed up to its last message in the trace. */
     public boolean coversTrace() {
         return traces.entrySet().stream().allMatch(node -> planned(node.getKey()) >= node.getValue().decisiveSteps
-                && (node.getValue().isWhole || node.getValue().decisiveSteps < node.getValue().steps.size()));
+                && (node.getValue().isWhole || node.getValue().isDeaf
+                        || node.getValue().decisiveSteps < node.getValue().steps.size()));
     }
 
     /** Whether the replay of some node stops early. */

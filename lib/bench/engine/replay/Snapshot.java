@@ -7,7 +7,7 @@ import bench.base.text.Printable;
 public sealed interface Snapshot {
 
     /** The longest text of a value in a change, and in a list of all fields. */
-    int MAX_CHANGE_LENGTH = 48;
+    int MAX_CHANGE_LENGTH = 72;
     int MAX_FIELD_LENGTH = 200;
 
     record Scalar(String text) implements Snapshot { }
@@ -29,10 +29,28 @@ public sealed interface Snapshot {
         }
     }
 
+    /** @param subject the path of a value, such as {@code n0.pending["n1"]} */
+    record Change(String subject, String difference) {
+
+        /** Whether one path is the other, or a part of it. */
+        boolean overlaps(String path) {
+            return isWithin(subject, path) || isWithin(path, subject);
+        }
+
+        private static boolean isWithin(String part, String whole) {
+            return part.equals(whole) || part.startsWith(whole + ".") || part.startsWith(whole + "[");
+        }
+
+        @Override
+        public String toString() {
+            return subject + ": " + difference;
+        }
+    }
+
     String text();
 
     /** How this differs from an earlier value at the same path, such as {@code seen: +7} or {@code term: 1 → 2}. */
-    default Stream<String> changesSince(Snapshot before, String path) {
+    default Stream<Change> changesSince(Snapshot before, String path) {
         if (equals(before)) {
             return Stream.empty();
         } else if (this instanceof Parts now && before instanceof Parts old) {
@@ -42,9 +60,10 @@ public sealed interface Snapshot {
                             now.isMap ? path + "[" + brief(name) + "]" : path + "." + name));
         } else if (this instanceof Items now && before instanceof Items old) {
             String difference = surplus(" −", old.items, now.items) + surplus(" +", now.items, old.items);
-            return Stream.of(path + ":" + (difference.isEmpty() ? " reordered to " + brief(text()) : difference));
+            return Stream.of(new Change(path, difference.isEmpty() ? "reordered to " + brief(text())
+                    : difference.strip()));
         }
-        return Stream.of(path + ": " + brief(before.text()) + " → " + brief(text()));
+        return Stream.of(new Change(path, brief(before.text()) + " → " + brief(text())));
     }
 
     /** The items that the first list has more often than the second, behind a sign; empty if there are none. */

@@ -29,11 +29,11 @@ public final class StackReplay {
     /** The journal names the target of a fault only where it begins. */
     private final Map<String, FaultTarget> targets = new HashMap<>();
 
-    private StackReplay(ReplayPlan plan, SimulatedLauncher launcher, RecordedStacks stacks) {
+    private StackReplay(ReplayPlan plan, SimulatedLauncher launcher, NodeDisks disks, RecordedStacks stacks) {
         this.plan = plan;
         this.launcher = launcher;
-        plan.steps.forEach((id, steps) -> nodes.put(id, new NodeReplay(id, steps, launcher, this::stopIfAllAreOver,
-                plan.messages.keySet(), stacks::add)));
+        plan.steps.keySet().forEach(id ->
+                nodes.put(id, new NodeReplay(id, plan, launcher, disks, stacks, this::stopIfAllAreOver)));
     }
 
     /**
@@ -43,16 +43,19 @@ public final class StackReplay {
      */
     public static boolean play(ReplayPlan plan, TestOptions options, Player player, RecordedStacks stacks,
                                Optional<String> loopingTurn) {
-        NodeFactory recording = player.nodes()
-                .madeBy(around -> player.nodes().create(around.with(stacks.listener(around.id()))));
+        NodeFactory probed = player.nodes().reportingLines();
+        NodeFactory recording = probed.madeBy(around -> probed.create(around.with(stacks.listener(around.id()))));
         try (NodeDisks disks = NodeDisks.temporary()) {
             StackReplay replay = new StackReplay(plan,
                     new SimulatedLauncher(options, recording, disks::of, Journal.NOBODY, player.patience(), List.of()),
-                    stacks);
+                    disks, stacks);
             boolean endsAlike = Simulator.watch(replay.launcher, TestRun.Observer.NOBODY, replay::run, Optional::of)
                     .flatMap(NodeFailure::loopingTurn).equals(loopingTurn);
             replay.nodes.forEach((id, node) -> {
                 stacks.confirm(node.repeated());
+                if (!node.isSame()) {
+                    stacks.forgetStalls(id);
+                }
                 if (!endsAlike || !node.isSame() || !plan.reachesEnd(id)) {
                     stacks.forgetThreads(id);
                 }

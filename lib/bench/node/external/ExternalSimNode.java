@@ -126,11 +126,17 @@ public final class ExternalSimNode extends SimulatedNode {
             if (question == Question.UNASKED) { // one that waits before its first message gets it at the same moment
                 settle();
                 output.buffer();
+                if (trace.isPresent()) {
+                    trace.get().skipLines();
+                }
             }
             if (question != null) {
                 input.write(process.stdin(), question.unread(), lines);
                 answer();
                 settle();
+            }
+            if (trace.isPresent()) {
+                trace.get().reportLines();
             }
             boolean hasMore = output.hear(question == null) || peek() != null || input.hasRest();
             if (question == null) {

@@ -47,6 +47,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
     private final String node;
     private final boolean stalls;
     private final LongSupplier wallLag;
+    private final LongSupplier runTime;
     private final Process process;
     private final InputStream questions;
     private final ByteQueue spoken = new ByteQueue();
@@ -70,7 +71,8 @@ public final class GoRuntimeProcess implements SteppedProcess {
         node = around.id();
         stalls = around.stalls();
         wallLag = around.wallLag();
-        trace = around.stacks().map(GoTrace::new);
+        trace = around.stacks().map(listener -> new GoTrace(node, listener));
+        runTime = around.loop()::now;
         ProcessBuilder builder = launch.builder(around.disk().get());
         PreloadProcess.calmGo(builder.environment());
         process = Children.start(builder);
@@ -124,6 +126,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
         awaitsAnswer = false;
         try {
             if (trace.isPresent()) {
+                trace.get().beginTurn(runTime.getAsLong());
                 process.getOutputStream().write(REPORT_EVENTS);
             }
             process.getOutputStream().write(answer.array(), 0, size);

@@ -40,7 +40,9 @@ final class GoTrace {
         /** It is alive at the end, and the text is Go's reason why it waits. */
         STATE,
         /** All goroutines have been listed. */
-        END
+        END,
+        /** It has slept from the last turn until this one. */
+        SLEEP
     }
 
     /** A call of {@code Lock} or {@code RLock}. It has succeeded, unless the goroutine still waits in it. */
@@ -64,10 +66,20 @@ final class GoTrace {
     private final Map<Long, SequencedSet<Attempt>> attempts = new HashMap<>();
     private final Map<Long, Attempt> lastAttempts = new HashMap<>();
     private final Map<Long, Goroutine> alive = new LinkedHashMap<>();
+    private final Map<Long, Long> startNanos = new HashMap<>();
+    private final StallObserver stalls;
     private long attemptCount;
+    private long nanos;
 
-    GoTrace(StackListener listener) {
+    GoTrace(String node, StackListener listener) {
         this.listener = listener;
+        this.stalls = new StallObserver(node, listener::stalled);
+    }
+
+    /** The following events happen at this time of the run. */
+    void beginTurn(long turnNanos) {
+        nanos = turnNanos;
+        stalls.beginTurn(turnNanos);
     }
 
     /** Reads the event that follows a mark. Returns false if it was the last one, or if the program has ended. */
@@ -101,13 +113,20 @@ final class GoTrace {
             case PLACE -> places.put(key, new Frame(new String(text, StandardCharsets.UTF_8), (int) goroutine));
             case WRITE -> listener.wrote(text, stack, Stream.of(senders, starters)
                     .flatMap(origins -> origins.getOrDefault(goroutine, List.of()).stream()).toList());
-            case START -> starters.put(key, stack);
+            case START -> {
+                starters.put(key, stack);
+                startNanos.put(key, nanos);
+            }
             case PUT -> queued.put(key, stack);
             case TAKE -> senders.put(goroutine, queued.getOrDefault(key, List.of()));
             case LOCK, READ_LOCK, BUSY_READ_LOCK -> note(new Attempt(attemptCount++, goroutine, key, kind, stack));
             case WAKE -> note(lastAttempts.get(goroutine));
             case STATE -> alive.put(goroutine, new Goroutine(state(new String(text, StandardCharsets.UTF_8)), stack));
-            case END -> listener.threadsAtEnd(threads());
+            case SLEEP -> stalls.sleeps(goroutine, startNanos.getOrDefault(goroutine, 0L), stack);
+            case END -> {
+                stalls.end();
+                listener.threadsAtEnd(threads());
+            }
         }
     }
 
@@ -133,7 +152,8 @@ final class GoTrace {
         blocked.keySet().removeIf(id -> !alive.containsKey(id) || alive.get(id).state != ThreadState.Kind.LOCK);
         blocked.values().forEach(attempt -> attempts.get(attempt.lock).remove(attempt));
         return alive.entrySet().stream().map(each -> new ThreadState(each.getValue().state, each.getValue().stack,
-                Optional.ofNullable(blocked.get(each.getKey())).flatMap(this::holder))).toList();
+                Optional.ofNullable(blocked.get(each.getKey())).flatMap(this::holder),
+                OptionalLong.of(startNanos.getOrDefault(each.getKey(), 0L)))).toList();
     }
 
     /**

@@ -61,6 +61,7 @@ const (
 	virtualEventWake
 	virtualEventState
 	virtualEventEnd
+	virtualEventSleep
 )
 
 // An event is followed by the addresses of its stack, and by its text.
@@ -202,6 +203,11 @@ func virtualTraceObeyBody() {
 	if command == virtualListGoroutines {
 		virtualTraceList()
 		exit(0)
+	}
+	for _, gp := range allgs {
+		if virtualTrace.isOn && readgstatus(gp) == _Gwaiting && gp.waitreason == waitReasonSleep {
+			virtualTraceReport(virtualEventSleep, gp, 0, "")
+		}
 	}
 }
 

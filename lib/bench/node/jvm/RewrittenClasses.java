@@ -7,13 +7,15 @@ import bench.node.jvm.rewrite.ClassRewriter;
 final class RewrittenClasses {
 
     private final List<URLClassLoader> entries;
+    private final UnaryOperator<byte[]> scriptRewriter;
     private final Map<String, Optional<Definition>> definitions = new ConcurrentHashMap<>();
 
     record Definition(byte[] bytes, CodeSource source, Optional<Manifest> manifest) {
     }
 
     /** @param classpath the script's own jar, followed by its dependencies */
-    RewrittenClasses(URL[] classpath) {
+    RewrittenClasses(URL[] classpath, UnaryOperator<byte[]> scriptRewriter) {
+        this.scriptRewriter = scriptRewriter;
         entries = Stream.of(classpath).map(entry -> new URLClassLoader(new URL[] {entry}, null)).toList();
     }
 
@@ -32,7 +34,7 @@ final class RewrittenClasses {
                 byte[] original = in.readAllBytes();
                 Optional<Manifest> manifest = connection instanceof JarURLConnection jar
                         ? Optional.ofNullable(jar.getManifest()) : Optional.empty();
-                return new Definition(isScript ? ClassRewriter.ofScript(original) : ClassRewriter.ofLibrary(original),
+                return new Definition(isScript ? scriptRewriter.apply(original) : ClassRewriter.ofLibrary(original),
                         new CodeSource(entry.getURLs()[0], (CodeSigner[]) null), manifest);
             }
         } catch (IOException e) {

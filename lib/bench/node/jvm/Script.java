@@ -4,6 +4,7 @@ import module java.base;
 import bench.node.NodeContext;
 import bench.node.NodeFactory;
 import bench.node.SimulatedNode;
+import bench.node.jvm.rewrite.ClassRewriter;
 import bench.node.jvm.rewrite.Machine;
 import bench.program.java.HelperClasses;
 import java.sql.Driver;
@@ -35,7 +36,7 @@ public final class Script implements NodeFactory {
     /** @param classpath the script's own jar, followed by its dependencies */
     public Script(List<Path> classpath, String mainClass, List<String> args, JavaOptions options) {
         this.classpath = classpath.stream().map(Script::url).toArray(URL[]::new);
-        this.classes = new RewrittenClasses(this.classpath);
+        this.classes = new RewrittenClasses(this.classpath, ClassRewriter::ofScript);
         this.mainClass = mainClass;
         this.args = args;
         this.options = options;
@@ -49,6 +50,22 @@ public final class Script implements NodeFactory {
         }
         Loader loader = scriptLoader();
         this.shared = hasStaticState(classpath, loader) ? null : loader;
+    }
+
+    private Script(Script plain) {
+        this.classpath = plain.classpath;
+        this.classes = new RewrittenClasses(classpath, ClassRewriter::withProbes);
+        this.mainClass = plain.mainClass;
+        this.args = plain.args;
+        this.options = plain.options;
+        this.helper = plain.helper;
+        this.shared = plain.sharesClasses() ? scriptLoader() : null;
+    }
+
+    /** Loads the classes again, with probes. Other runs keep the plain ones. */
+    @Override
+    public NodeFactory reportingLines() {
+        return new Script(this);
     }
 
     /**

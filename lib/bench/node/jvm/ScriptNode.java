@@ -13,6 +13,7 @@ import bench.node.NodeFailure;
 import bench.node.SimulatedNode;
 import bench.node.SimulationAbortedException;
 import bench.node.jvm.rewrite.Machine;
+import bench.node.stack.LineListener;
 import bench.program.java.HelperClasses;
 import java.lang.reflect.Proxy;
 
@@ -68,7 +69,7 @@ final class ScriptNode extends SimulatedNode {
     public void start() {
         Thread first = Thread.ofVirtual().name(around.id()).start(() -> {
             scriptsTurn.acquireUninterruptibly();
-            console = NodeConsole.connect(this::print, around.log());
+            console = NodeConsole.connect(this::print, (String line) -> log(line));
             try {
                 Machine machine = new NodeMachine();
                 Machine.call(() -> machine, () -> host().call(() -> script.run(main -> state = Optional.of(main))));
@@ -245,11 +246,17 @@ final class ScriptNode extends SimulatedNode {
                 new Semaphore(0).acquireUninterruptibly(); // until the garbage collector removes this thread
             }
             case Throwable failure -> failure.printStackTrace();
-            default -> around.log().accept((String) what);
+            default -> log((String) what);
         }
     }
 
+    private void log(String line) {
+        stacks.ifPresent(recorded -> recorded.logs(line));
+        around.log().accept(line);
+    }
+
     private String receive(long deadlineNanos) {
+        stacks.ifPresent(ScriptStacks::idles);
         blockedReplies.reset();
         boolean needsRest = ++turnsAtOnce > MOST_TURNS_AT_ONCE;
         long deadline = needsRest ? Math.max(deadlineNanos, clock.now() + REST_NANOS) : deadlineNanos;
@@ -384,6 +391,11 @@ final class ScriptNode extends SimulatedNode {
         @Override
         protected int salt() {
             return salt;
+        }
+
+        @Override
+        protected LineListener lines() {
+            return stacks.isPresent() ? stacks.get() : LineListener.NONE;
         }
 
         @Override

@@ -2,19 +2,59 @@ package bench.node.jvm;
 
 import module java.base;
 import bench.finding.Frame;
+import bench.node.stack.LineListener;
 import bench.node.stack.StackListener;
 import bench.node.stack.ThreadState;
 import bench.node.stack.ThreadState.Kind;
 import bench.program.java.HelperClasses;
 
-/** Reports the stacks of a script that runs in this JVM. */
-record ScriptStacks(StackListener listener) {
+/** Reports the stacks of a script that runs in this JVM, and the lines that its probes name. */
+final class ScriptStacks implements LineListener {
+    private final StackListener listener;
+    /** The last line that was executed for the current message or timer. */
+    private Optional<Frame> lastLine = Optional.empty();
 
-    /** Reports that the current thread sends this line. */
+    ScriptStacks(StackListener listener) {
+        this.listener = listener;
+    }
+
+    @Override
+    public void executes(Frame line) {
+        lastLine = Optional.of(line);
+        listener.lines().executes(line);
+    }
+
+    @Override
+    public void branches(Frame line) {
+        listener.lines().branches(line);
+    }
+
+    @Override
+    public void acted(Frame line) {
+        executes(line);
+        listener.lines().acted(line);
+    }
+
+    @Override
+    public void caught(Throwable exception) {
+        listener.lines().caught(exception);
+    }
+
+    /** The script waits for its next message or timer. */
+    void idles() {
+        lastLine = Optional.empty();
+    }
+
+    void logs(String text) {
+        lastLine.ifPresent(line -> listener.lines().logged(text, line));
+    }
+
+    /** Reports that the current thread sends this line. A reply comes from the line at which its handler has ended. */
     void sent(String line) {
-        listener.wrote((line + "\n").getBytes(StandardCharsets.UTF_8),
-                frames(Stream.of(new Throwable().getStackTrace()).takeWhile(inHelper("loop").negate()).toList()),
-                List.of());
+        List<StackTraceElement> stack = Stream.of(new Throwable().getStackTrace())
+                .takeWhile(inHelper("loop").negate()).filter(frame -> !HelperClasses.contains(frame.getClassName()))
+                .toList();
+        listener.wrote((line + "\n").getBytes(StandardCharsets.UTF_8), frames(stack), lastLine.stream().toList());
     }
 
     /** Reports the handlers and timers that wait, without the loop that called them. The other threads are idle. */

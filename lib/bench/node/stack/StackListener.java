@@ -6,9 +6,6 @@ import bench.finding.Frame;
 /**
  * Receives the stacks of one node. Recording them must not change what the node does: the bench names a line only if
  * a run with stacks has the same journal as the run without.
- *
- * <p>A node does not report which handler receives a message. The bench derives that from the stack of the reply, and
- * from the source text.
  */
 public interface StackListener {
 
@@ -27,4 +24,10 @@ public interface StackListener {
      * stuck in a loop, {@code kill} is called by another thread during the node's turn.
      */
     void threadsAtEnd(List<ThreadState> threads);
+
+    /** What takes the lines that the node executes at the moment. */
+    LineListener lines();
+
+    /** Reports a stall, some time after its end. */
+    void stalled(Stall stall);
 }

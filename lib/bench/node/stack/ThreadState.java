@@ -6,9 +6,10 @@ import bench.finding.Frame;
 /**
  * What one thread, goroutine or waiting handler of a node is doing when the node is killed.
  *
- * @param holder who holds the lock that the thread waits for; empty if that is not known, or it waits for no lock
+ * @param holder       who holds the lock that the thread waits for; empty if that is not known, or there is none
+ * @param startedNanos when the thread was started; empty if that is not known
  */
-public record ThreadState(Kind kind, List<Frame> stack, Optional<LockHolder> holder) {
+public record ThreadState(Kind kind, List<Frame> stack, Optional<LockHolder> holder, OptionalLong startedNanos) {
 
     public enum Kind {
         /** Waits for a mutex. */
@@ -45,6 +46,6 @@ public record ThreadState(Kind kind, List<Frame> stack, Optional<LockHolder> hol
     }
 
     public ThreadState(Kind kind, List<Frame> stack) {
-        this(kind, stack, Optional.empty());
+        this(kind, stack, Optional.empty(), OptionalLong.empty());
     }
 }

@@ -12,6 +12,8 @@ import bench.history.History;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.format.Json;
+import bench.report.explain.trace.Replay;
+import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.Tracer;
 import bench.run.result.Judge;
 
@@ -24,6 +26,8 @@ public final class RunExplainer {
     private static final int FEW_ATTEMPTS = 5;
 
     public final Run run;
+    /** By the code and the proof of a finding. Making one takes a pass over the journal. */
+    private final Map<List<Object>, Tracer> tracers = new HashMap<>();
 
     /** @param events replays all events of the run to a journal, any number of times */
     public RunExplainer(History history, Consumer<Journal> events) {
@@ -40,7 +44,10 @@ public final class RunExplainer {
         Set<String> found = violations.stream().map(Violation::anomaly).collect(Collectors.toSet());
         Set<Op> neverSucceeded = violations.stream().filter(violation -> violation.anomaly().equals("never-succeeded"))
                 .flatMap(violation -> violation.operations().stream()).collect(Collectors.toSet());
+        Set<List<Object>> proofs = new HashSet<>(); // two checkers may find the same
         List<Violation> explained = violations.stream().filter(violation -> !isToldBy(neverSucceeded, violation))
+                .filter(violation -> violation.operations().isEmpty()
+                        || proofs.add(List.of(violation.anomaly(), violation.operations())))
                 .filter(violation -> found.size() == 1 || !violation.anomaly().equals(Violation.NOTHING_TO_JUDGE))
                 .filter(violation -> Collections.disjoint(Anomaly.named(violation.anomaly()).causes(), found))
                 .sorted(Comparator.comparingInt(this::rank)).toList();
@@ -56,10 +63,12 @@ public final class RunExplainer {
         }
         Optional<Op> failed = proof.stream().reduce((_, last) -> last).filter(op -> op.error() != null);
         Finding.Kind kind = failed.filter(run::wasStuck).isPresent() ? Finding.Kind.HANG : Finding.Kind.VIOLATION;
+        List<String> nodes = proof.stream().map(run::nodeOf).filter(Objects::nonNull).distinct().toList();
+        boolean needsOthers = !proof.isEmpty() && run.nodes().size() > 1
+                && (nodes.size() > 1 || proof.getLast().isFinal() || Anomaly.named(violation.anomaly()).showsAtEnd());
         return Finding.of(violation.anomaly(), kind, Finding.Severity.ERROR)
-                .with(new ViolationDetail(violation, failed, workload, isSlowest, false))
-                .at(proof.stream().map(run::nodeOf).filter(Objects::nonNull).distinct().toList(),
-                        proof.stream().mapToLong(Op::time).max())
+                .with(new ViolationDetail(violation, failed, needsOthers, workload, isSlowest, false))
+                .at(nodes, proof.stream().mapToLong(Op::time).max())
                 .provenBy(proof.stream().map(Op::index).toList(), violation.messages());
     }
 
@@ -95,9 +104,7 @@ public final class RunExplainer {
         List<String> facts = new ArrayList<>(Traffic.behind(violation, run));
         detail.failed().flatMap(this::whyNoReply).ifPresent(facts::add);
         if (detail.failed().isEmpty() && !finding.operations().isEmpty()) {
-            boolean needsOthers = finding.nodes().size() > 1 || violation.operations().getLast().isFinal()
-                    || Anomaly.named(finding.code()).showsAtEnd();
-            run.silence().filter(_ -> needsOthers).ifPresent(facts::add);
+            run.silence().filter(_ -> detail.needsOthers()).ifPresent(facts::add);
             run.leftOver().filter(_ -> !violation.anomaly().equals("left-over"))
                     .ifPresent(value -> facts.add(value.proof().lines(run.clients(false)).getFirst()));
         }
@@ -131,10 +138,16 @@ public final class RunExplainer {
     /** Adds the steps that led to a finding of any kind. */
     public Explanation trace(Explanation explanation) {
         Finding finding = explanation.finding();
-        Explanation traced = explanation.with(new Tracer(run, finding).trace());
+        Explanation traced = explanation.with(trace(finding, Replay.NONE));
         return finding.detail() instanceof ViolationDetail detail && detail.isStaleRead()
                 ? traced.and(List.of("The store answered with stale data, which accounts for the difference."))
                 : traced;
+    }
+
+    /** The steps that led to a finding, with what a replay of the run has recorded. */
+    public Trace trace(Finding finding, Replay replay) {
+        return tracers.computeIfAbsent(List.of(finding.code(), finding.operations(), finding.messages()),
+                _ -> new Tracer(run, finding)).trace(replay);
     }
 
     /**

@@ -46,6 +46,11 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
         return results.isEmpty() ? Status.BROKEN : Status.of(results);
     }
 
+    /** A scenario, such as a shrunk run, has too few operations for rates and latencies to describe the node. */
+    private boolean hasRates() {
+        return command.map(test -> test.command().indexOf("--scenario") != 1).orElse(true);
+    }
+
     /** The figures, in reading order. */
     public List<Fact> facts() {
         List<Fact> facts = new ArrayList<>();
@@ -54,11 +59,11 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
         }
         results.get(RunReport.WARNING, String.class).ifPresent(warning -> facts.add(new Fact("warning", warning)));
         Figures figures = Figures.of(results);
-        if (figures.msgsPerOp() != null) {
+        if (hasRates() && figures.msgsPerOp() != null) {
             facts.add(new Fact("messages",
                     Figures.digits(figures.msgsPerOp()) + " server messages per operation"));
         }
-        if (figures.medianMillis() != null && figures.maxMillis() != null) {
+        if (hasRates() && figures.medianMillis() != null && figures.maxMillis() != null) {
             facts.add(new Fact("reads could be stale for", "median " + span(figures.medianMillis()) + ", at most "
                     + span(figures.maxMillis())));
         }
@@ -147,7 +152,7 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
                 "stories", ExplanationFile.toMaps(findings.problems()), "why", why, "steps", steps,
                 "leftOut", omission.words(), "nodesHearAll", omission.nodesHearAll(), "omitted", omitted,
                 "valueFields", omission.nodesHearAll() ? known.valueFields().all() : List.of(),
-                "faults", known.faults.shown(known.nodes())))
+                "hasRates", hasRates(), "faults", known.faults.shown(known.nodes())))
                 .replace("<", "\\u003c");
     }
 

@@ -58,6 +58,9 @@ public final class Judge {
         TestOptions.Limits limits = options.isQuietRun() ? TestOptions.Limits.NONE : options.limits();
         verdicts.put(LIMITS, limits(limits, traffic.serverMessagesPerOp(operations),
                 millis(latencies.get(0.5)), millis(latencies.get(1))));
+        if (options.hasPlan() && Reason.of(verdicts).anomalies().equals(List.of(Violation.NOTHING_TO_JUDGE))) {
+            verdicts.put("workload", Verdict.of(Map.of(), List.of())); // a scenario may be a single transaction
+        }
         return verdicts;
     }
 

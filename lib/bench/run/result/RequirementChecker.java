@@ -12,7 +12,6 @@ import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.OpError;
-import bench.net.nemesis.Fates.Mishap;
 import bench.run.TestOptions;
 import bench.workload.model.QuietRun;
 
@@ -94,7 +93,7 @@ public final class RequirementChecker {
     /** Whether requests failed, and the history has all faults. It lacks the single messages that a scenario loses. */
     private boolean hasFailuresToCheck() {
         return history.clientOps().anyMatch(op -> op.error() != null) && !options.hasOwnRequests()
-                && (!options.hasPlan() || options.plan().mishaps().stream().noneMatch(Mishap.Loss.class::isInstance));
+                && (!options.hasPlan() || !options.plan().losesMessages());
     }
 
     private Optional<LivenessChecker> liveness() {

@@ -111,6 +111,12 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
         return failure.filter(broken -> broken.kind().isRunaway()).isPresent();
     }
 
+    /** Whether a watchdog or a budget ended the run, which takes long: a node loops, hangs or floods. */
+    public boolean wasStopped() {
+        return failure.filter(broken -> broken.kind() != NodeFailure.Kind.CRASH
+                && broken.kind() != NodeFailure.Kind.PROTOCOL).isPresent();
+    }
+
     /**
      * Whether the nodes have sent too many messages to meet the test's limit, even if they sent no more in the rest of
      * an unfinished run. Pauses between operations are random, so this allows for twice the expected operations.
@@ -146,7 +152,7 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
     /** The failure to shrink and explain. Variants of the run must show it too, so stats is the last choice. */
     public Reason cause() {
         Reason other = asVariant().reason();
-        return other.isValid() ? reason() : other;
+        return other.ending().isFailure() ? other : reason();
     }
 
     /**

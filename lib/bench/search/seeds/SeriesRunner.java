@@ -85,7 +85,8 @@ public final class SeriesRunner {
 
     /** The result so far, after a signal. That reaches the workers, too, and may have broken their last runs. */
     public synchronized Result interrupt() {
-        pieces.removeIf(piece -> piece.ran() == 1 && piece.failures().stream().anyMatch(Tally.Failure::mayBeInterrupted));
+        pieces.removeIf(piece -> piece.ran() == 1 // a larger piece has other runs, and has been reported
+                && piece.failures().stream().anyMatch(Tally.Failure::mayBeInterrupted));
         unfinished.values().stream().filter(run -> run.worst().ending() != Status.BROKEN).forEach(pieces::add);
         return end();
     }

@@ -1,12 +1,11 @@
 package bench.search.shrink;
 
 import module java.base;
-import bench.check.Status;
-import bench.check.Violation;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
-import bench.history.Op;
+import bench.net.nemesis.Fates.Mishap;
 import bench.run.TestOptions;
+import bench.run.TestRun;
 import bench.run.result.RunResult;
 import bench.search.Deadline;
 import bench.search.RecordedRun;
@@ -17,35 +16,27 @@ import bench.search.RecordedRun;
  * shows the same bug.
  */
 public final class CounterexampleSearch {
-
     /** However slow the nodes are, this many candidates are tried. */
     private static final int FIRST_GUESSES = 3;
-
-    /** Nodes that send much cost more than was estimated. They may take this many times as long. */
-    private static final int MAX_OVERRUN = 2;
+    /** The budget allows for this many candidates whose nodes loop or hang until a watchdog stops them. */
+    private static final int MAX_STOPPED_RUNS = 3;
 
     private final RecordedRun large;
     /** The large run as a scenario. */
     private final TestOptions whole;
     /** False if somebody wrote a scenario that asks more than a run does. That is shrunk as it was written. */
     private final boolean staysFair;
-    /** The steps that candidates are chosen from. */
-    private final TestOptions steps;
     private final Symptoms symptoms;
     private final Player player;
     private final Listener listener;
-    /** Whether each candidate fails as the large run does. */
-    private final Map<TestOptions, Boolean> tried = new LinkedHashMap<>();
-    private final Budget budget;
+    private final ToDoubleFunction<RunResult> budgetShare;
+    private final BooleanSupplier isLate;
+    /** The result of each test that has run; empty unless it fails as the large run does. */
+    private final Map<TestOptions, Optional<Failure>> tried = new HashMap<>();
+    private double spentShare;
 
-    private interface Budget {
-
-        /** Whether these runs together are more than the budget allows. */
-        boolean isExceededBy(Stream<TestOptions> runs);
-
-        default void note(RunResult ended) {
-        }
-    }
+    /** @param mishaps those that happened, with the numbers that the messages had in this run */
+    private record Failure(Evidence evidence, List<Mishap> mishaps) { }
 
     /** Is told about each candidate before it runs. */
     public interface Listener {
@@ -54,107 +45,78 @@ public final class CounterexampleSearch {
 
     /** A search that ends at a moment in real time. */
     public static CounterexampleSearch until(RecordedRun large, Player player, Listener listener, Deadline end) {
-        return new CounterexampleSearch(large, player, listener, _ -> end.isOver());
+        return new CounterexampleSearch(large, player, listener, _ -> 0, end::isOver);
     }
 
     /** A search that ends after an estimated processor time, and so finds the same on every machine. */
     public static CounterexampleSearch withWork(RecordedRun large, Player player, Listener listener, CostModel costs) {
-        return new CounterexampleSearch(large, player, listener, new Budget() {
-            private double spentMillis;
-
-            @Override
-            public boolean isExceededBy(Stream<TestOptions> runs) {
-                return runs.mapToDouble(costs::millis).sum() > costs.shrinkMillis()
-                        || spentMillis > MAX_OVERRUN * costs.shrinkMillis();
-            }
-
-            @Override
-            public void note(RunResult ended) {
-                spentMillis += costs.millis(ended);
-            }
-        });
+        return new CounterexampleSearch(large, player, listener,
+                run -> run.wasStopped() ? 1.0 / MAX_STOPPED_RUNS : costs.millis(run) / costs.shrinkMillis(),
+                () -> false);
     }
 
-    private CounterexampleSearch(RecordedRun large, Player player, Listener listener, Budget budget) {
+    private CounterexampleSearch(RecordedRun large, Player player, Listener listener,
+                                 ToDoubleFunction<RunResult> budgetShare, BooleanSupplier isLate) {
         this.large = large;
         this.whole = large.scenario();
         this.staysFair = !large.test().hasPlan() || Fairness.isFair(whole, whole.settings().nodes());
-        this.steps = staysFair ? Fairness.shrinkablePart(whole) : whole;
         this.symptoms = Symptoms.of(large);
         this.player = player;
         this.listener = listener;
-        this.budget = budget;
+        this.budgetShare = budgetShare;
+        this.isLate = isLate;
     }
 
     /**
-     * Whether the run is seen to fail again within the budget. A slice of it shows that sooner, unless the run broke:
-     * with fewer nodes, a program may end for another reason.
+     * Empty if no scenario is seen to fail. A scenario does not repeat a run that broke before its first operation.
+     * And a run that broke must first do so again: with fewer nodes, a program may end for another reason.
      */
-    public boolean failsAgain() {
-        return large.result().cause().ending() == Status.INVALID && slices().anyMatch(this::fails)
-                || !budget.isExceededBy(Stream.concat(tried.keySet().stream(), Stream.of(large.test())))
-                && showsSameBug(large.test());
+    public Optional<ShrinkResult> shrink() {
+        MishapRecorder recorder = new MishapRecorder(whole);
+        boolean isBroken = large.result().failure().isPresent();
+        boolean needsFingerprints = !whole.plan().mishaps().isEmpty() || !TestRun.hasFixedLatency(whole);
+        if ((isBroken || needsFingerprints) && play(whole, recorder).isEmpty() && isBroken) {
+            return Optional.empty();
+        }
+        TestOptions byCause = whole.withPlan(whole.plan().withMishaps(List.of()).withCausalMishaps(recorder.mishaps()));
+        TestOptions small = new Shrinker(candidate -> attempt(candidate).map(Failure::evidence), this::isOver).shrink(
+                staysFair ? Fairness.shrinkablePart(byCause) : byCause,
+                Evidence.of(whole, large.result(), large.result().cause(), recorder::timetable));
+        return attempt(small).map(failure -> numbered(completed(small), failure)).flatMap(scenario -> run(scenario)
+                .map(failure -> new ShrinkResult(whole, scenario, Math.max(0, failure.evidence.tries().size() - 1),
+                        tried.size())));
     }
 
-    /**
-     * Shrinks the first slice that fails. Empty if no scenario fails: a scenario does not repeat a run that broke
-     * before its first operation.
-     */
-    public Optional<ShrinkResult> quickly() {
-        TestOptions small = new Shrinker(this::fails, this::isOver)
-                .shrink(slices().filter(this::fails).findFirst().orElse(steps));
-        return ifSeenToFail(small).map(this::result);
+    /** A candidate that has failed, as a scenario that can be stored: with the numbers that its messages had. */
+    private static TestOptions numbered(TestOptions candidate, Failure failure) {
+        return candidate.withPlan(candidate.plan().withCausalMishaps(List.of()).withMishaps(failure.mishaps));
     }
 
-    /** Shrinks the whole run. */
-    public ShrinkResult thoroughly() {
-        TestOptions small = new Shrinker(this::fails, () -> budget.isExceededBy(tried.keySet().stream())).shrink(steps);
-        return result(ifSeenToFail(small).orElse(whole));
-    }
-
-    private Optional<TestOptions> ifSeenToFail(TestOptions candidate) {
-        return Optional.of(completed(candidate)).filter(scenario -> tried.getOrDefault(scenario, false));
+    /** Whether the budget is used up. */
+    public boolean isOver() {
+        return isLate.getAsBoolean() || tried.size() >= FIRST_GUESSES && spentShare > 1;
     }
 
     private TestOptions completed(TestOptions candidate) {
         return staysFair ? Fairness.complete(candidate, whole.settings().nodes()) : candidate;
     }
 
-    private ShrinkResult result(TestOptions small) {
-        return new ShrinkResult(whole, small, tried.size());
+    private Optional<Failure> attempt(TestOptions candidate) {
+        return staysFair && !Fairness.hasTimeToRecover(candidate.plan()) ? Optional.empty() : run(completed(candidate));
     }
 
-    /** The slices that were tried, and as many more as the budget allows. */
-    private Stream<TestOptions> slices() {
-        return WitnessSlices.of(steps, large.result().history(), witnesses(large.result()))
-                .takeWhile(slice -> tried.containsKey(completed(slice)) || !isOver());
+    private Optional<Failure> run(TestOptions test) {
+        return tried.containsKey(test) ? tried.get(test) : play(test, new MishapRecorder(test));
     }
 
-    /** The operations that prove the failure. If a node has broken the run, that is the last one. */
-    private static List<Op> witnesses(RunResult run) {
-        return run.failure().isPresent() ? run.history().invocations().reduce((_, later) -> later).stream()
-                .toList()
-                : run.cause().shownBy(run.verdicts()).values().stream().flatMap(each -> each.violations().stream())
-                        .findFirst().map(Violation::operations).orElse(List.of());
-    }
-
-    /** Whether the budget is used up. */
-    public boolean isOver() {
-        return tried.size() >= FIRST_GUESSES && budget.isExceededBy(tried.keySet().stream());
-    }
-
-    private boolean fails(TestOptions candidate) {
-        return (!staysFair || Fairness.hasTimeToRecover(candidate.plan())) && showsSameBug(completed(candidate));
-    }
-
-    private boolean showsSameBug(TestOptions test) {
-        return tried.computeIfAbsent(test, _ -> {
-            listener.trying(!test.hasPlan() ? large.result().operations() : test.plan().calls().size(),
-                    tried.size() + 1);
-            RecordedRun run = RecordedRun.of(test, player);
-            RunResult result = run.result();
-            budget.note(result);
-            return large.result().failsLike(result) && symptoms.areKeptBy(Symptoms.of(run));
-        });
+    private Optional<Failure> play(TestOptions test, MishapRecorder recorder) {
+        listener.trying(test.plan().calls().size(), tried.size() + 1);
+        RecordedRun run = RecordedRun.of(test, player, recorder);
+        spentShare += budgetShare.applyAsDouble(run.result());
+        boolean isSameBug = large.result().failsLike(run.result()) && symptoms.areKeptBy(Symptoms.of(run));
+        tried.put(test, !isSameBug ? Optional.empty() : Optional.of(new Failure(
+                Evidence.of(test, run.result(), large.result().cause(), recorder::timetable),
+                run.schedule().mishaps())));
+        return tried.get(test);
     }
 }

@@ -2,6 +2,7 @@ package bench.search.shrink;
 
 import module java.base;
 import bench.history.FaultTarget;
+import bench.net.nemesis.CausalMishap;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.TestRun;
@@ -57,7 +58,19 @@ public final class Fairness {
         List<String> nodes = part.settings().nodes();
         Plan plan = part.plan().endsWithFinalRead() ? part.plan() : withFinalPhase(part);
         return part.withNodes(cluster.subList(0, nodes.size()))
-                .withPlan(plan.renamed(name -> nodes.contains(name) ? cluster.get(nodes.indexOf(name)) : name));
+                .withPlan(plan.withCausalMishaps(beforeRecovery(part.plan()))
+                        .renamed(name -> nodes.contains(name) ? cluster.get(nodes.indexOf(name)) : name));
+    }
+
+    /** The mishaps that do not fall into the quiet time before a final read, or after the end. */
+    private static List<CausalMishap> beforeRecovery(Plan plan) {
+        NavigableSet<Long> ends = plan.calls().stream().filter(Plan.Call::isFinal).map(Plan.Call::nanos)
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (ends.isEmpty()) {
+            ends.add(plan.workAndFaultNanos().max().orElse(0) + TestRun.RECOVERY_NANOS);
+        }
+        return plan.causalMishaps().stream().filter(mishap ->
+                ends.ceiling(mishap.nanos()) instanceof Long end && end - mishap.nanos() >= MIN_QUIET_NANOS).toList();
     }
 
     /** Whether it is quiet before each final read: no fault is active, and none has just ended, nor has any work. */
@@ -86,8 +99,7 @@ public final class Fairness {
         long nanos = plan.workAndFaultNanos().max().orElse(0) + TestRun.RECOVERY_NANOS;
         Stream<Plan.FaultChange> ends = plan.faultsAt(nanos).stream()
                 .map(fault -> new Plan.FaultChange(nanos, fault, false, FaultTarget.ALL));
-        return new Plan(plan.calls(), Stream.concat(plan.faults().stream(), ends).toList(), plan.mishaps(),
-                plan.fork());
+        return plan.withFaults(Stream.concat(plan.faults().stream(), ends).toList());
     }
 
     private static List<Invocation> finalOperations(TestOptions scenario) {

@@ -5,12 +5,17 @@ import bench.run.TestOptions;
 /**
  * A failing run before and after shrinking, both as tests with a plan.
  *
- * @param runs how many candidates were tried
+ * @param retries how many calls afterwards only repeat the last request of a quiet run
+ * @param runs    how many candidates were tried
  */
-public record ShrinkResult(TestOptions before, TestOptions after, int runs) {
+public record ShrinkResult(TestOptions before, TestOptions after, int retries, int runs) {
 
-    /** How many operations are left that more shrinking could remove. */
-    public int shrinkableOperations() {
-        return Fairness.shrinkablePart(after).plan().calls().size();
+    /** Final reads count, but not a longer final phase, which follows from the other operations. */
+    public int operationsBefore() {
+        return Fairness.shrinkablePart(before).plan().calls().size() - retries;
+    }
+
+    public int operationsAfter() {
+        return Fairness.shrinkablePart(after).plan().calls().size() - retries;
     }
 }

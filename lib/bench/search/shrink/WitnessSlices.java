@@ -1,108 +1,89 @@
 package bench.search.shrink;
 
 import module java.base;
-import bench.history.History;
-import bench.history.Op;
 import bench.run.Plan;
 import bench.run.TestOptions;
 
 /**
- * Guesses which steps a failure needs: the operations that prove it, and those around them. The {@link Shrinker} needs
- * dozens of runs to find these, and a node that starts slowly has time for five.
+ * Guesses which steps a failure needs: the operations that prove it, and those before them that use the same keys.
+ * Delta debugging needs dozens of large runs to find these, and a guess needs one small run.
  */
 public final class WitnessSlices {
-
-    /** Each guess has so many times more operations than the one before. */
+    /** Each guess has this many times more operations than the one before. */
     private static final int GROWTH = 4;
 
     private final TestOptions scenario;
+    private final Evidence evidence;
     private final List<Plan.Call> calls;
-    /** Places among the calls: those of the proof that are not final, or else the first that is. */
+    /** The calls of the proof that are not final. */
     private final List<Integer> suspects;
-    /** The final operations that follow them next, on the nodes that the proof asks at the end, if it asks any. */
+    /** The next final reads, on the nodes that the proof asks at the end, if it asks any. */
     private final List<Integer> finals;
 
-    private WitnessSlices(TestOptions scenario, List<Integer> proof) {
+    private WitnessSlices(TestOptions scenario, Evidence evidence) {
         this.scenario = scenario;
-        calls = scenario.plan().calls();
-        List<Integer> early = proof.stream().filter(call -> !isFinal(call)).toList();
-        suspects = early.isEmpty() ? proof.subList(0, 1) : early;
-        Set<String> asked = nodes(proof.stream().filter(this::isFinal).map(calls::get).toList());
-        finals = IntStream.range(suspects.getLast(), calls.size()).dropWhile(call -> !isFinal(call))
-                .takeWhile(this::isFinal).filter(call -> asked.isEmpty() || asked.contains(calls.get(call).node()))
-                .boxed().toList();
+        this.evidence = evidence;
+        this.calls = scenario.plan().calls();
+        List<Integer> proof = evidence.proof().stream().filter(call -> call < calls.size()).toList();
+        List<Integer> provingReads = proof.stream().filter(this::isFinal).toList();
+        this.suspects = proof.stream().filter(call -> !isFinal(call)).toList();
+        this.finals = !provingReads.isEmpty() ? provingReads
+                : IntStream.range(suspects.isEmpty() ? 0 : suspects.getLast(), calls.size())
+                        .dropWhile(call -> !isFinal(call)).takeWhile(this::isFinal).boxed().toList();
     }
 
-    /**
-     * Smaller scenarios that may fail in the same way, the smallest first. No message is late or lost in them: a plan
-     * knows a message by its number, which changes when operations before it are left out.
-     *
-     * @param history of the run that the scenario repeats. If the scenario ends before all operations of the proof, its
-     *                last one stands for them.
-     */
-    public static Stream<TestOptions> of(TestOptions scenario, History history, List<Op> proof) {
-        List<Op> begun = history.invocations().toList();
-        List<Integer> places = proof.stream().map(history::invocationOf).map(begun::indexOf).distinct().sorted()
-                .toList();
-        int size = scenario.plan().calls().size();
-        List<Integer> planned = places.stream().filter(place -> place < size).toList();
-        return places.isEmpty() ? Stream.empty()
-                : new WitnessSlices(scenario, planned.isEmpty() ? List.of(size - 1) : planned).all();
+    /** Smaller scenarios that may fail in the same way, the smallest first. */
+    public static Stream<TestOptions> of(TestOptions scenario, Evidence evidence) {
+        return evidence.proof().isEmpty() ? Stream.empty() : new WitnessSlices(scenario, evidence).all();
     }
 
     private Stream<TestOptions> all() {
-        List<Integer> nearest = IntStream.range(0, finals.isEmpty() ? calls.size() : finals.getFirst()).boxed()
-                .filter(call -> !suspects.contains(call) && !isFinal(call))
+        List<Integer> earlier = IntStream.range(0, calls.size())
+                .filter(call -> !isFinal(call) && calls.get(call).nanos() <= evidence.endNanos()).boxed()
+                .filter(Predicate.not(new HashSet<>(suspects)::contains))
                 .sorted(Comparator.comparingInt(this::distance)).toList();
-        Stream<TestOptions> wider = IntStream.iterate(GROWTH, count -> count < nearest.size(), count -> GROWTH * count)
-                .mapToObj(count -> with(nearest.subList(0, count)));
-        return Stream.concat(Stream.of(withoutIdleNodes(with(List.of()))), wider);
+        List<Integer> sameKeys = earlier.stream().filter(call -> !evidence.otherKeys().contains(call)).toList();
+        Stream<TestOptions> least = suspects.isEmpty() ? Stream.empty()
+                : Stream.of(withoutIdleNodes(with(List.of())), with(List.of()));
+        Stream<List<Integer>> wider = Stream.concat(growing(sameKeys),
+                growing(earlier).filter(more -> more.size() > sameKeys.size()));
+        return Stream.concat(least, wider.map(this::with)).distinct();
+    }
+
+    /** Ever longer beginnings of a list, up to all of it. */
+    private static Stream<List<Integer>> growing(List<Integer> nearestFirst) {
+        return Stream.concat(IntStream.iterate(GROWTH, count -> count < nearestFirst.size(), count -> GROWTH * count)
+                .mapToObj(count -> nearestFirst.subList(0, count)), Stream.of(nearestFirst));
     }
 
     private boolean isFinal(int call) {
         return calls.get(call).isFinal();
     }
 
-    /** How far a call is before a suspect. What comes later is seldom the cause, so it counts as further. */
+    /** How far a call is before one of the proof. What comes later is seldom the cause, so it counts as further. */
     private int distance(int call) {
-        return suspects.stream().mapToInt(each -> each >= call ? each - call : GROWTH * (call - each)).min()
-                .orElseThrow();
+        return Stream.concat(evidence.proof().tailSet(call).stream().limit(1).map(next -> next - call),
+                        evidence.proof().headSet(call).reversed().stream().limit(1).map(last -> GROWTH * (call - last)))
+                .min(Integer::compare).orElseThrow();
     }
 
-    /** The suspects, these calls and the final ones, with the faults that they meet. */
+    /** The suspects, these calls and the final reads, with the faults and mishaps that begin before the violation. */
     private TestOptions with(List<Integer> others) {
-        List<Plan.Call> kept = Stream.of(suspects, others, finals).flatMap(List::stream).distinct().sorted()
-                .map(calls::get).toList();
-        List<Plan> faults = Shrinker.units(scenario.plan()).stream()
-                .filter(unit -> !unit.faults().isEmpty())
-                .filter(unit -> kept.stream().anyMatch(call -> meets(call, unit.faults()))
-                        || isKillBetween(kept, unit.faults().getFirst()))
-                .toList();
-        return scenario.withPlan(Shrinker.joined(faults).withCalls(kept));
-    }
-
-    /** A node still lacks what it has forgotten when it is up again. */
-    private static boolean isKillBetween(List<Plan.Call> calls, Plan.FaultChange begin) {
-        return begin.fault().equals("kill") && calls.getFirst().nanos() < begin.nanos()
-                && begin.nanos() < calls.getLast().nanos();
-    }
-
-    /** @param fault its beginning, and its end if it has one */
-    private static boolean meets(Plan.Call call, List<Plan.FaultChange> fault) {
-        return fault.getFirst().nanos() <= call.nanos()
-                && (fault.size() == 1 || call.nanos() <= fault.getLast().nanos());
+        Set<Integer> kept = Stream.of(suspects, others, finals).flatMap(List::stream).collect(Collectors.toSet());
+        long endNanos = Math.max(evidence.endNanos(), finals.isEmpty() ? 0 : calls.get(finals.getFirst()).nanos());
+        TestOptions slice = Reductions.withFaults(Reductions.withCalls(scenario, kept::contains),
+                Reductions.faults(scenario.plan()).stream().filter(fault -> fault.getFirst().nanos() <= endNanos)
+                        .toList());
+        return Reductions.withMishaps(slice, slice.plan().causalMishaps().stream()
+                .filter(mishap -> mishap.nanos() - mishap.transitNanos() <= endNanos).toList());
     }
 
     private static TestOptions withoutIdleNodes(TestOptions guess) {
-        Set<String> asked = nodes(guess.plan().calls());
+        Set<String> asked = guess.plan().calls().stream().map(Plan.Call::node).collect(Collectors.toSet());
         TestOptions fewer = guess;
         for (String node : guess.settings().nodes()) {
-            fewer = asked.contains(node) ? fewer : Shrinker.without(node, fewer);
+            fewer = asked.contains(node) ? fewer : Reductions.withoutNode(fewer, node);
         }
         return fewer;
-    }
-
-    private static Set<String> nodes(List<Plan.Call> calls) {
-        return calls.stream().map(Plan.Call::node).collect(Collectors.toSet());
     }
 }

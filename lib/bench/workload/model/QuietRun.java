@@ -70,4 +70,15 @@ public record QuietRun(Workload workload, Workload.Settings settings, boolean is
     private Coordination coordination() {
         return isAlwaysAvailable ? Coordination.NONE : workload.coordination();
     }
+
+    /**
+     * The first try of a request that was repeated until the time was up, if the proof of a violation is about one.
+     *
+     * @param proof invocations; it then ends with the first try and the last one
+     */
+    public static Optional<Op> firstTry(List<Op> proof) {
+        return proof.reversed().stream().skip(1).findFirst().filter(first ->
+                first.f().equals(RequestExpectation.REQUEST) && first.value().equals(proof.getLast().value())
+                        && proof.getLast().time() - first.time() > QuietClient.MAX_WAIT_NANOS / 2);
+    }
 }

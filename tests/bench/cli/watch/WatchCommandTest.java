@@ -97,7 +97,7 @@ class WatchCommandTest {
             terminal.await("Afterwards:");
 
             saveExample("flooding");
-            terminal.await("from a run of");
+            terminal.await("is lost");
             assertShows(terminal, "q quit", "is lost", "dropped", ".messages: +");
 
             saveExample("retry");

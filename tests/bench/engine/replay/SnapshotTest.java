@@ -35,7 +35,7 @@ class SnapshotTest {
     }
 
     private static String change(Object before, Object after) {
-        return of(after).changesSince(of(before), "x").collect(Collectors.joining("; "));
+        return of(after).changesSince(of(before), "x").map(Object::toString).collect(Collectors.joining("; "));
     }
 
     @Test

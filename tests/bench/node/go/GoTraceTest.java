@@ -1,16 +1,21 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.os.CpuActivityProbe;
 import bench.finding.Frame;
+import bench.net.EventLoop;
+import bench.net.EventLoop.Clock;
 import bench.net.nemesis.Fates.Dice;
 import bench.node.LaunchSpec;
 import bench.node.NodeContext;
 import bench.node.go.GoRuntimeProcess;
 import bench.node.go.PatchedGoBuild;
 import bench.node.preload.PreloadProcess.Question;
+import bench.node.stack.LineListener;
 import bench.node.stack.StackListener;
+import bench.node.stack.Stall;
 import bench.node.stack.ThreadState;
 import bench.program.Program;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,6 +39,7 @@ class GoTraceTest implements StackListener {
     private static LaunchSpec launch;
     private static List<String> lines;
 
+    private final List<Stall> stalls = new ArrayList<>();
     private final List<String> writes = new ArrayList<>();
     private final List<String> threads = new ArrayList<>();
 
@@ -45,6 +51,16 @@ class GoTraceTest implements StackListener {
         Path program = PatchedGoBuild.onPath(Contexts.in(folder), Contexts.cache(folder.resolve("cache")))
                 .build(source, folder.resolve("node"));
         launch = new LaunchSpec(List.of(program.toString()), folder, Map.of());
+    }
+
+    @Override
+    public LineListener lines() {
+        return LineListener.NONE;
+    }
+
+    @Override
+    public void stalled(Stall stall) {
+        stalls.add(stall);
     }
 
     /** The comments at the ends of the program's lines in a stack. */
@@ -66,7 +82,8 @@ class GoTraceTest implements StackListener {
     }
 
     private static NodeContext context(boolean stalls) {
-        return new NodeContext(null, "n0", null, null, Dice.of(1, "n0"), () -> folder, () -> 0, stalls, null);
+        return new NodeContext(new EventLoop(new Clock.Virtual()), "n0", null, null, Dice.of(1, "n0"), () -> folder,
+                () -> 0, stalls, null);
     }
 
     private static GoRuntimeProcess start(String task, NodeContext context) throws Exception {
@@ -120,6 +137,7 @@ class GoTraceTest implements StackListener {
         assertEquals(300, plain.lines().count());
         assertTrue(plain.contains("heads") && plain.contains("tails"), plain);
         assertEquals(plain, run("chance", context(true).with(this)));
+        assertFalse(stalls.isEmpty());
     }
 
     @Test

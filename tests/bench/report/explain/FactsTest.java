@@ -63,7 +63,8 @@ class FactsTest {
             poll | super.poll(key, offset).reversed() | int-nonmonotonic-poll
             """)
     void anAnomalyThatOnlyFollowsFromAnotherOneIsNotTold(String method, String body, String told) throws IOException {
-        assertEquals(told, tellOfLogs(method, body).stream().map(story -> story.title().split(", |:")[1])
+        assertEquals(told, tellOfLogs(method, body).stream()
+                .map(story -> story.title().replaceFirst(".*\\((.*)\\)\\.$", "$1"))
                 .collect(Collectors.joining(" ")));
     }
 

@@ -12,10 +12,9 @@ import bench.report.explain.Explanation;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.source.SourceAnnotator;
 import bench.report.explain.source.SourceFiles;
+import bench.report.explain.trace.Trace;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which lines an explanation points to, for given stacks and source text. */
 class SourceAnnotatorTest {
@@ -55,7 +54,7 @@ class SourceAnnotatorTest {
 
     private List<SourceExcerpt> excerpts(Explanation story) {
         return new SourceAnnotator(journal -> events.forEach(event -> journal.record(0, event)), stacks,
-                new SourceFiles(List.of(file), folder)).annotate(story).source();
+                new SourceFiles(List.of(file), folder), _ -> Trace.NONE).annotate(story).source();
     }
 
     private List<String> sentences() {
@@ -102,78 +101,11 @@ class SourceAnnotatorTest {
         assertEquals(List.of("   9 | for {", "> 10 |     send(\"\\u001b]0;title\")"), excerpts().getFirst().listing());
     }
 
-    /** A tilde stands for a line end. Line 0 means that no handler is named. */
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            a.go   | 2 | send("sync_all")~n.Handle("sync_all", func(m Message) error {~  merge(m)~})
-            a.go   | 3 | n.Handle("sync_all", s.merge)~~func (s *server) merge(m Message) error {~}
-            a.go   | 3 | const Sync = "sync_all"~send(Sync)~case Sync:~  merge()
-            a.go   | 4 | case "sync_all":~  handleSyncAll(m)~~func handleSyncAll(m Message) {~}
-            a.go   | 2 | // n.Handle("sync_all", old)~case "read", "sync_all":
-            a.go   | 0 | if a == "sync_all" {~}~if b == "sync_all" {~}
-            a.java | 2 | record SyncAll() {}~node.hear(SyncAll.class, (all, _) -> merge(all));
-            a.java | 1 | node.on(SyncAll.class, all -> keep(syncAll(all)));~Map syncAll(SyncAll all) {~}
-            a.py   | 2 | send({"type": "sync_all"})~def handle_sync_all(m):~  pass
-            a.py   | 1 | def merge(m):~  pass~handlers["sync_all"] = merge
-            a.rs   | 2 | send(Payload::SyncAll { values });~Payload::SyncAll { values } => {~}
-            a.c    | 1 | if (!strcmp(type, "sync_all")) {~}
-            """)
-    void theHandlerIsFoundInTheText(String name, int line, String text) throws IOException {
-        source(name, text.replace('~', '\n'));
-        send("n0", "n1", "sync_all", List.of());
-        assertEquals(line == 0 ? List.of() : List.of("n1 handled \"sync_all\" at " + name + ":" + line + "."),
-                sentences());
-    }
-
     @Test
-    void aHandlerIsShownFromWhereItHasDecodedTheMessage() throws IOException {
-        source("main.go", """
-                n.Handle("sync", func(msg Message) error {
-                    var body map[string]any
-                    if err := json.Unmarshal(msg.Body, &body); err != nil {
-                        return err
-                    }
-                    key := body["key"].(string)
-                    mu.Lock()
-                    defer mu.Unlock()
-
-                    // The last one wins.
-                    var err = store.Write(context.Background(), key, 1)
-                    return err
-                })""");
+    void aMessageWithoutAStackGetsNoLineWhateverTheSourceSays() throws IOException {
+        source("main.go", "n.Handle(\"sync\", func(m Message) error {\n  merge(m)\n})");
         send("n0", "n1", "sync", List.of());
-        assertEquals(List.of("> 11 | var err = store.Write(context.Background(), key, 1)", "  12 | return err"),
-                excerpts().getFirst().listing());
-    }
-
-    @Test
-    void anUnansweredRequestMayNotHaveGotPastItsLock() throws IOException {
-        source("main.go", "case \"read\":\n  mu.Lock()\n  defer mu.Unlock()\n  reply(all)");
-        send("c1", "n1", "read", List.of());
-
-        assertEquals(1, excerpts().getFirst().line());
-    }
-
-    @Test
-    void aHandlerMayMixTabsAndSpaces() throws IOException {
-        source("main.go", """
-                \tn.Handle("sync", func(msg Message) error {
-                    if err := json.Unmarshal(msg.Body, &body); err != nil {
-                \t\t\treturn errors.New("no }")
-                    }
-                \t\treturn merge(body)
-                \t})
-                """);
-        send("n0", "n1", "sync", List.of());
-        assertEquals(List.of("> 5 | return merge(body)"), excerpts().getFirst().listing());
-    }
-
-    @Test
-    void aHandlerInRustMayBeInTheLibraryCrate() throws IOException {
-        source("main.rs", "send(node.handle(message));");
-        Files.writeString(folder.resolve("lib.rs"), "\nPayload::Sync { values } => {\n}");
-        send("n0", "n1", "sync", List.of());
-        assertEquals(List.of("n1 handled \"sync\" at lib.rs:2."), sentences());
+        assertEquals(List.of(), sentences());
     }
 
     @Test
@@ -192,7 +124,7 @@ class SourceAnnotatorTest {
         source("main.go", "code\n".repeat(30));
         send("c1", "n0", "read", List.of());
         ThreadState waiter = new ThreadState(Kind.LOCK, frames(7),
-                Optional.of(new LockHolder(frames(7), LockHolder.Status.ENDED)));
+                Optional.of(new LockHolder(frames(7), LockHolder.Status.ENDED)), OptionalLong.empty());
         stacks.listener("n0").threadsAtEnd(List.of(new ThreadState(Kind.TAKE, frames(20)), waiter, waiter));
         assertEquals(List.of("At the end, 2 goroutines of n0 wait at main.go:7 for a lock that was locked there by a "
                 + "goroutine that has ended."), sentences());

@@ -89,7 +89,7 @@ class TraceTest {
                 assertTrue(step.text().contains(Traffic.typeOf(message.body())), step::toString);
                 assertTrue(Message.isClient(message.src()) || step.actors().startsWith(message.src()), step::toString);
                 assertEquals(timed.event() instanceof Event.Recv,
-                        !step.outcome().matches("(dropped|lost|never arrived).*"), step::toString);
+                        !step.outcome().matches("(dropped|lost|still under way).*"), step::toString);
             }
         }
     }
@@ -111,8 +111,8 @@ class TraceTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         new FindingPrinter(TerminalStream.of(out, false, Map.of())).print(new Explanations(List.of(explanation)));
         String screen = out.toString(StandardCharsets.UTF_8).strip();
-        assertTrue(screen.lines().mapToInt(line -> Math.max(1, Math.ceilDiv(line.length(), COLUMNS))).sum() <= ROWS,
-                screen);
+        int rows = screen.lines().mapToInt(line -> Math.max(1, Math.ceilDiv(line.length(), COLUMNS))).sum();
+        assertTrue(rows <= ROWS || explanation.trace().extent() == Trace.Extent.WHOLE, screen);
         for (int columns : List.of(80, COLUMNS)) {
             List<String> table = new TraceTable(explanation.trace(), columns).within(10);
             assertTrue(table.size() <= 10 && table.stream().allMatch(row -> row.length() <= columns), table::toString);

@@ -4,10 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.finding.Frame;
 import bench.report.StoredRun;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.SourceExcerpt;
+import bench.report.explain.trace.Trace;
+import bench.report.explain.trace.Trace.Extent;
+import bench.report.explain.trace.Trace.Role;
 import bench.report.html.Report;
 import bench.run.storage.Store.StoredCommand;
 import java.awt.Color;
@@ -165,15 +169,107 @@ class ReportBrowserTest {
         assertEquals("ids = [\"%s\"]".formatted(markup), text("#now-fields .changed"));
 
         element("#trace-on").click();
-        assertTrue(text("#trace [aria-current=step]").startsWith("✗ 2"), text("#trace"));
+        assertTrue(text("#trace [aria-current=step]").startsWith("✗ 3"), text("#trace"));
         assertEquals("ids = [\"%s\",\"%<s\"]".formatted(markup), text("#now-fields .changed"));
-        assertTrue(text("#now-source mark").contains("Generate.class"), text("#now"));
+        assertTrue(text("#now-source mark").contains("ids.add"), text("#now"));
         assertEquals(true, browser.executeScript("return page.diagram.cursor > arguments[0]", firstTime));
 
         element("body").sendKeys("p");
         assertEquals(firstTime, browser.executeScript("return page.diagram.cursor"));
         assertEquals(0, browser.findElements(By.tagName("img")).size());
         assertEquals(List.of(), logs(LogType.BROWSER));
+    }
+
+    @Test
+    void aStepHighlightsTheLinesThatItExecutedAndEachChangeNamesItsLine() throws IOException {
+        open(sampleTrace(Extent.WHOLE));
+        assertEquals(List.of("n0 was at a.py:11.", "b.py"), texts("#now-source figcaption"));
+        assertEquals(List.of("10 <img src=10>", "11 <img src=11>", "20 <img src=20>", "3 <img src=3>"),
+                texts("#now-source .executed"));
+        assertEquals(List.of("11 <img src=11>"), texts("#now-source mark"));
+        assertEquals(1, texts("#now-source .gap").size());
+        assertEquals(List.of("n0.seen: +7 at a.py:11", "n0.<img>: 0 → 1 at b.py:3", "n0.sum: 0 → 7"),
+                texts("#trace [aria-current=step] ins"));
+        assertEquals(0, browser.findElements(By.tagName("img")).size());
+        assertEquals("", text("#trace-extent"));
+        press("n");
+        assertEquals("", text("#now-source"));
+    }
+
+    /** Neither the message of step 5 nor the timer mentions the lost value. */
+    @Test
+    void theDiagramHasEveryStepWhateverTheFindingsFilterIs() throws IOException {
+        open(sampleTrace(Extent.SELECTION));
+        assertEquals("This is a selection: 6 steps of a run with 10 messages.", text("#trace-extent"));
+        assertEquals("7", element("#filter-value").getDomProperty("value"));
+        assertEquals(List.of(1L, 2L, 3L, 4L, 5L, 6L), numbersInTheWholeRun());
+        assertEquals(true, browser.executeScript("return page.diagram.picture.drawn.some(({id}) => id === 4)"));
+        browser.executeScript("page.setFilter(new Filter('gossip'))");
+        assertEquals(List.of(2L, 3L, 6L), numbersInTheWholeRun(), "the user's own filter spares only the proof");
+    }
+
+    private static Object numbersInTheWholeRun() {
+        return browser.executeScript("""
+                const numbers = [];
+                page.diagram.pens.overlay.fillText = text => text === "" || numbers.push(Number(text));
+                page.diagram.showAll();
+                numbers.length = 0;
+                page.diagram.draw();
+                return numbers.sort();""");
+    }
+
+    @Test
+    void theKeysAndAClickReachAStepThatTheJournalDoesNotHave() throws IOException {
+        open(sampleTrace(Extent.WHOLE));
+        press("p");
+        assertTrue(text("#now-text").endsWith("begins"), text("#now-text"));
+        press("nnn");
+        assertEquals("n1: a timer fires", text("#now-text"));
+        press("nnn");
+        assertEquals("Step 6 of 6, at 0.701 s", text("#now-title"));
+        browser.executeScript("""
+                const {box, layout} = page.diagram;
+                page.showAll();
+                const {left, top} = box.getBoundingClientRect();
+                box.dispatchEvent(new MouseEvent("click",
+                  {clientX: left + layout.x(350e6), clientY: top + layout.lineY(1)}));""");
+        assertEquals("Step 4 of 6, at 0.350 s", text("#now-title"));
+        assertEquals(List.of(), logs(LogType.BROWSER));
+    }
+
+    @Test
+    void aTraceOfAnEarlierReleaseShowsTheExcerptOfItsStep() throws IOException {
+        open(new Trace(sampleTrace(Extent.WHOLE).steps(), 10, null, null));
+        assertEquals(List.of("11 seen.add(7)"), texts("#now-source mark"));
+        assertEquals(List.of(), logs(LogType.BROWSER));
+    }
+
+    private void open(Trace trace) throws IOException {
+        Explanation story = Explainer.madeUp(List.of("7 is lost"), List.of(), List.of()).withValue("7").with(trace);
+        open("hello", new Report("broadcast", Optional.empty(), ReportSample.results(),
+                new Explanations(List.of(story))));
+    }
+
+    /** Of the sample: the partition, the broadcast, the lost gossip, a timer, another message, and n2's read. */
+    private static Trace sampleTrace(Extent extent) {
+        SourceExcerpt main = new SourceExcerpt("n0 was at a.py:11.", "a.py", 11, 11, List.of("seen.add(7)"), List.of(),
+                List.of());
+        Frame other = new Frame("b.py", 3);
+        Trace.Step broadcast = new Trace.Step(6, 201_000_000, Role.PROOF, 0, "", "A → n0", "broadcast", "ok", "",
+                List.of(0L, 1L), Optional.of(main), List.of("n0.seen: +7", "n0.<img>: 0 → 1", "n0.sum: 0 → 7"),
+                Map.of("n0.seen: +7", main.frame(), "n0.<img>: 0 → 1", other),
+                List.of(new Frame("a.py", 10), main.frame(), other, new Frame("a.py", 20)), Map.of());
+        List<Trace.Code> code = Stream.of("a.py", "b.py").flatMap(file -> IntStream.rangeClosed(1, 30)
+                .mapToObj(line -> new Trace.Code(file, line, "<img src=" + line + ">"))).toList();
+        return new Trace(List.of(step(3, 100, Role.CAUSE, "", "partition"), broadcast,
+                step(13, 303, Role.CAUSE, "", "gossip", 3L), step(14, 350, Role.CONTEXT, "n1", "a timer fires"),
+                step(15, 401, Role.CONTEXT, "", "hello", 4L), step(26, 701, Role.FAILURE, "", "read", 7L, 8L)),
+                10, extent, code);
+    }
+
+    private static Trace.Step step(long position, long millis, Role role, String node, String text, Long... messages) {
+        return new Trace.Step(position, millis * 1_000_000, role, 0, node, node, text, "", "", List.of(messages),
+                Optional.empty(), List.of(), Map.of(), List.of(), Map.of());
     }
 
     /** The bench sees only at 1 s that n1 has ended. */
@@ -518,6 +614,13 @@ class ReportBrowserTest {
 
     private static String text(String selector) {
         return element(selector).getText();
+    }
+
+    /** The text of each match, with a blank after a line number. */
+    private static List<?> texts(String selector) {
+        return (List<?>) browser.executeScript("""
+                return [...document.querySelectorAll(arguments[0])].map(({childNodes}) =>
+                  [...childNodes].map(part => part.textContent.trim()).join(" ").trim());""", selector);
     }
 
     private static void press(CharSequence key) {

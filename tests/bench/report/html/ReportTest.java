@@ -168,6 +168,13 @@ class ReportTest {
     }
 
     @Test
+    void aShrunkRunHasNoRatesAndNoLatencies() {
+        StoredCommand test = new StoredCommand("sim", List.of("test", "--scenario", "a.scenario", "--bin", "a.py"));
+        assertEquals(List.of(new Report.Fact("operations", "all 4 answered")),
+                new Report("broadcast", Optional.of(test), ReportSample.results(), Explanations.NONE).facts());
+    }
+
+    @Test
     void whatACrashOnPurposeLeavesOpenIsNoOperationOfUnknownOutcome() {
         Report run = new Report("kafka", Optional.empty(), EdnMap.of(Edn.read("""
                 {:stats {:valid? true, :count 12, :ok-count 8, :fail-count 1, :info-count 3,

@@ -200,7 +200,7 @@ class CounterexampleSearchTest {
 
     /** The scenario as a search would store it. */
     private static Optional<String> shrink(RecordedRun large, Player player) {
-        return CounterexampleSearch.withWork(large, player, (_, _) -> { }, CostModel.IN_JVM).quickly()
+        return CounterexampleSearch.withWork(large, player, (_, _) -> { }, CostModel.IN_JVM).shrink()
                 .map(result -> new Scenario("", result.after(), List.of(), "").write());
     }
 

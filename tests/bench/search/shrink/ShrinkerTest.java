@@ -2,49 +2,60 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.engine.CostModel;
+import bench.engine.sim.Player;
 import bench.history.Journal;
+import bench.net.nemesis.Fates.Mishap;
 import bench.run.TestOptions;
+import bench.search.RecordedRun;
+import bench.search.shrink.CounterexampleSearch;
+import bench.search.shrink.Evidence;
+import bench.search.shrink.ShrinkResult;
 import bench.search.shrink.Shrinker;
+import bench.search.shrink.Timetable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The run of every broken script shrinks to at most a fifth of its operations and keeps its anomaly. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+/** Shrinking leaves few operations, also where the failure needs one particular message to be lost or late. */
 class ShrinkerTest {
+    private static final int FEW_OPERATIONS = 12;
+    private static final Evidence NO_PROOF = new Evidence(new TreeSet<>(), Set.of(), 0, Set.of(),
+            () -> Timetable.NONE);
 
-    private static final int FIFTH = 5;
-    /** Enough time for all; on an idle machine they take a few seconds. */
-    private static final int MOST_RUNS = 1_000;
-    /** Most scenarios are as small as can be by then. The others go on only until they are small enough. */
-    private static final int USUAL_RUNS = 100;
-
-    private final Scripts scripts = Specimen.compiled();
-
+    /** Three bugs need many operations: one hits every fiftieth, one forgets after twenty, and one is chance. */
     static List<Specimen> broken() {
-        return Specimen.in("broken");
+        Set<String> needMany = Set.of("kafka_lost_write", "broadcast_of_the_newest", "ids_by_luck");
+        return Specimen.in("broken").stream().filter(each -> !needMany.contains(each.name())).toList();
+    }
+
+    private static ShrinkResult shrink(TestOptions failing, Player player) {
+        return CounterexampleSearch.withWork(RecordedRun.of(failing, player), player, (_, _) -> { }, CostModel.IN_JVM)
+                .shrink().orElseThrow();
     }
 
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("broken")
-    void shrinksToAFifth(Specimen broken) {
-        TestOptions large = broken.conviction().scenario();
-        int smallEnough = Math.max(1, operations(large) / FIFTH);
-        int[] runs = {0, MOST_RUNS};
-        TestOptions small = new Shrinker(candidate -> {
-            runs[0]++;
-            boolean shows = shows(broken, candidate);
-            if (shows && operations(candidate) <= smallEnough) {
-                runs[1] = USUAL_RUNS;
-            }
-            return shows;
-        }, () -> runs[0] >= runs[1]).shrink(large);
-        assertTrue(shows(broken, small));
-        assertTrue(operations(small) <= smallEnough,
-                operations(large) + " operations to " + operations(small));
+    void leavesFewOperationsAndKeepsTheFailure(Specimen broken) {
+        Player player = Specimen.compiled().player(broken.name());
+        ShrinkResult result = shrink(broken.conviction().options(), player);
+        assertTrue(broken.conviction().run().outcome().failsLike(player.play(result.after(), Journal.NOBODY)));
+        assertTrue(result.operationsAfter() <= FEW_OPERATIONS, result.operationsAfter() + " operations");
+    }
+
+    /** Leaving out any earlier operation gives the lost message another number. */
+    @Test
+    void aMishapFollowsItsMessageWhenOperationsBeforeItAreLeftOut() {
+        String work = IntStream.rangeClosed(1, 20).mapToObj(value -> "%d ms  n0 broadcast %1$d\n".formatted(10 * value))
+                .collect(Collectors.joining());
+        TestOptions small = shrink(Scripts.parse(Scripts.scenario("test -w broadcast --nodes n0,n1 --seed 1\n----\n"
+                        + work + "11 s  n1 read nil :final?\nlose n0 -> n1 #17")),
+                Specimen.compiled().player("broadcast_sent_once")).after();
+        assertEquals(Arrays.asList(170L, null),
+                small.plan().calls().stream().map(call -> call.invocation().value()).toList());
+        assertEquals(List.of(new Mishap.Loss("n0", "n1", 1)), small.plan().mishaps());
     }
 
     /** Otherwise the small scenario names a node that its test does not have, and cannot be repeated. */
@@ -54,7 +65,7 @@ class ShrinkerTest {
         new Shrinker(candidate -> {
             candidate.plan().faults().forEach(change -> hit.addAll(change.target().nodes()));
             hit.removeAll(candidate.settings().nodes());
-            return !hit.isEmpty();
+            return Optional.empty();
         }, () -> !hit.isEmpty()).shrink(Scripts.parse(Scripts.scenario("""
                 test -w broadcast --nodes n0,n1,n2
                 ----
@@ -62,16 +73,18 @@ class ShrinkerTest {
                 2 s  begin clock {"n1" [35000 107]}
                 3 s  pause n2
                 4 s  cut n0 n1 | n2
-                """)));
+                """)), NO_PROOF);
         assertEquals(Set.of(), hit);
     }
 
-    private static int operations(TestOptions scenario) {
-        return scenario.plan().calls().size();
-    }
-
-    private boolean shows(Specimen broken, TestOptions scenario) {
-        return Specimen.crimes(scripts.run(broken.name(), scenario, Journal.NOBODY).verdicts())
-                .contains(broken.crime());
+    @Test
+    void stopsWhenItsBudgetIsUsedUp() {
+        List<TestOptions> tried = new ArrayList<>();
+        TestOptions large = broken().getFirst().conviction().scenario();
+        assertEquals(large, new Shrinker(candidate -> {
+            tried.add(candidate);
+            return Optional.empty();
+        }, () -> tried.size() >= 5).shrink(large, NO_PROOF));
+        assertEquals(5, tried.size());
     }
 }

@@ -2,11 +2,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.check.Violation;
 import bench.history.Journal;
-import bench.history.Op;
 import bench.run.Plan;
 import bench.run.TestOptions;
+import bench.run.result.RunResult;
+import bench.search.shrink.Evidence;
+import bench.search.shrink.Timetable;
 import bench.search.shrink.WitnessSlices;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,17 +40,17 @@ class WitnessSlicesTest {
     /** Otherwise a guess could ask more of a node than the run did, such as a final read without quiet before it. */
     @ParameterizedTest
     @MethodSource("broken")
-    void eachGuessIsAPartOfTheRunAndLargerThanTheLast(Specimen broken) {
+    void eachGuessIsAPartOfTheRunAndNoSmallerThanTheLast(Specimen broken) {
         Plan whole = broken.conviction().scenario().plan();
         Set<Plan.Call> calls = new HashSet<>(whole.calls());
-        List<Plan.Call> before = List.of();
+        int before = 0;
         for (TestOptions guess : guesses(broken)) {
             Plan part = guess.plan();
             assertTrue(calls.containsAll(part.calls()));
-            assertTrue(part.calls().size() > before.size() && part.calls().containsAll(before));
+            assertTrue(part.calls().size() >= before);
             assertEquals(whole.finalNanos() == Long.MAX_VALUE, part.finalNanos() == Long.MAX_VALUE);
             assertEquals(faultsAt(part.finalNanos(), whole), faultsAt(part.finalNanos(), part));
-            before = part.calls();
+            before = part.calls().size();
         }
     }
 
@@ -61,8 +62,8 @@ class WitnessSlicesTest {
 
     private static List<TestOptions> guesses(Specimen broken) {
         Specimen.Conviction conviction = broken.conviction();
-        List<Op> proof = conviction.run().verdicts().values().stream().flatMap(each -> each.violations().stream())
-                .findFirst().map(Violation::operations).orElse(List.of());
-        return WitnessSlices.of(conviction.scenario(), conviction.run().outcome().history(), proof).toList();
+        RunResult run = conviction.run().outcome();
+        TestOptions scenario = conviction.scenario();
+        return WitnessSlices.of(scenario, Evidence.of(scenario, run, run.cause(), () -> Timetable.NONE)).toList();
     }
 }

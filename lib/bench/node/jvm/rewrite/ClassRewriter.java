@@ -16,13 +16,15 @@ public final class ClassRewriter implements ClassTransform {
 
     private final ClassModel model;
     private final boolean isScript;
+    private final boolean hasProbes;
     private final boolean hasRedirects;
     /** For each redirected method reference, the name of a new method that makes the call. */
     private final Map<DirectMethodHandleDesc, String> bridges = new LinkedHashMap<>();
 
-    private ClassRewriter(byte[] classFile, boolean isScript) {
+    private ClassRewriter(byte[] classFile, boolean isScript, boolean hasProbes) {
         this.model = FILES.parse(new TypeRenamer(ThreadLocalRandom.class, NodeLocalRandom.class).rename(classFile));
         this.isScript = isScript;
+        this.hasProbes = hasProbes;
         this.hasRedirects = StreamSupport.stream(model.constantPool().spliterator(), false)
                 .anyMatch(entry -> entry instanceof MemberRefEntry call && !(entry instanceof FieldRefEntry)
                         && Redirects.covers(call.owner().asSymbol(), call.name().stringValue(),
@@ -31,12 +33,17 @@ public final class ClassRewriter implements ClassTransform {
 
     /** Redirects calls, counts loops, and makes the default hash code depend on the seed. */
     public static byte[] ofScript(byte[] classFile) {
-        return new ClassRewriter(classFile, true).rewrite();
+        return new ClassRewriter(classFile, true, false).rewrite();
+    }
+
+    /** Does what {@link #ofScript} does, and adds {@link LineProbes}. */
+    public static byte[] withProbes(byte[] classFile) {
+        return new ClassRewriter(classFile, true, true).rewrite();
     }
 
     /** Only redirects calls. */
     public static byte[] ofLibrary(byte[] classFile) {
-        return new ClassRewriter(classFile, false).rewrite();
+        return new ClassRewriter(classFile, false, false).rewrite();
     }
 
     private byte[] rewrite() {
@@ -55,13 +62,20 @@ public final class ClassRewriter implements ClassTransform {
     }
 
     private void rewriteMethod(MethodBuilder method, MethodElement element) {
-        if (element instanceof CodeAttribute code && isScript && LoopCounter.hasLoop(code)) {
-            method.transformCode(code, redirecting(code).andThen(new LoopCounter(code)));
-        } else if (element instanceof CodeAttribute code && hasRedirects) {
-            method.transformCode(code, redirecting(code));
-        } else {
+        if (!(element instanceof CodeAttribute code)) {
             method.with(element);
+            return;
         }
+        boolean countsLoops = isScript && LoopCounter.hasLoop(code);
+        Optional<LineProbes> probes = model.findAttribute(Attributes.sourceFile())
+                .filter(_ -> hasProbes && LineProbes.isHandwritten(model, code.parent().orElseThrow()))
+                .map(source -> new LineProbes(source.sourceFile().stringValue(), code));
+        if (!countsLoops && !hasRedirects && probes.isEmpty()) {
+            method.with(element);
+            return;
+        }
+        CodeTransform transform = probes.isEmpty() ? redirecting(code) : probes.get().andThen(redirecting(code));
+        method.transformCode(code, countsLoops ? transform.andThen(new LoopCounter(code)) : transform);
     }
 
     private CodeTransform redirecting(CodeAttribute original) {

@@ -1,6 +1,7 @@
 package bench.node.jvm.rewrite;
 
 import module java.base;
+import bench.node.stack.LineListener;
 
 /** What rewritten code sees of the machine that it runs on. This class is the real one; a simulation overrides it. */
 public class Machine {
@@ -60,6 +61,11 @@ public class Machine {
     /** Decides the iteration order of immutable sets and maps. */
     protected int salt() {
         return 0;
+    }
+
+    /** What takes the reports of {@link LineProbes}. */
+    protected LineListener lines() {
+        return LineListener.NONE;
     }
 
     /** Reports more iterations of the loop that begins on this line. */

@@ -8,7 +8,7 @@ import bench.node.LaunchSpec;
 import bench.node.stack.ThreadState;
 import bench.node.stack.ThreadState.Kind;
 
-/** Records the stacks of a Python program. {@code sitecustomize.py} is the other side. */
+/** Records the stacks and the lines of a Python program. {@code sitecustomize.py} is the other side. */
 final class PythonHook extends StackHook {
 
     private static final String MODULE = "sitecustomize.py";
@@ -33,6 +33,11 @@ final class PythonHook extends StackHook {
             Map.entry(Pattern.compile("(?m)^code:.*(?:\\bstdin\\b|\\binput\\(|\\breadline\\()"), Kind.INPUT),
             Map.entry(Pattern.compile("(?m)^code:\\s*(?:with [\\w.\\[\\]]+:|.*\\.acquire\\()"), Kind.LOCK));
 
+    /** A line of the file with the executed lines. */
+    private static final Pattern EXECUTED = Pattern.compile("(\\d{1,9}) (.+)");
+    /** That file begins with the length of the rest. */
+    private static final int HEADER_BYTES = Integer.BYTES;
+
     PythonHook() throws IOException {
         Files.writeString(folder().resolve(MODULE), Resource.text("bench/node/preload/hook/" + MODULE));
     }
@@ -54,6 +59,23 @@ final class PythonHook extends StackHook {
     private static List<Frame> frames(List<String> lines) {
         return lines.stream().map(FRAME::matcher).filter(Matcher::find)
                 .map(frame -> new Frame(frame.group(1), Integer.parseInt(frame.group(2)))).toList();
+    }
+
+    /** The process waits meanwhile. Setting the length to 0 lets it begin again, and report each line once more. */
+    @Override
+    List<Frame> newLines(Path trace) throws IOException {
+        Path executed = Path.of(trace + ".lines");
+        if (executed.toFile().length() < HEADER_BYTES) {
+            return List.of(); // the process has not got that far
+        }
+        try (RandomAccessFile file = new RandomAccessFile(executed.toFile(), "rw")) {
+            byte[] text = new byte[file.readInt()];
+            file.readFully(text);
+            file.seek(0);
+            file.writeInt(0);
+            return new String(text, StandardCharsets.UTF_8).lines().map(EXECUTED::matcher).filter(Matcher::matches)
+                    .map(line -> new Frame(line.group(2), Integer.parseInt(line.group(1)))).toList();
+        }
     }
 
     /** SIGUSR2 makes the process dump its threads and end. */

@@ -44,6 +44,16 @@ public abstract sealed class StackHook implements AutoCloseable permits PythonHo
             hook.threads(file, process, isRunning).ifPresent(listener::threadsAtEnd);
         }
 
+        /** Reports the lines that the process has executed since the last call, if the hook can. */
+        public void reportLines() throws IOException {
+            hook.newLines(file).forEach(listener.lines()::executes);
+        }
+
+        /** Forgets the lines so far, with which the program has only started. */
+        public void skipLines() throws IOException {
+            hook.newLines(file);
+        }
+
         List<Write> writes() throws IOException {
             List<Write> writes = new ArrayList<>();
             try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
@@ -93,6 +103,10 @@ public abstract sealed class StackHook implements AutoCloseable permits PythonHo
         }
         traces.add(trace);
         return trace;
+    }
+
+    List<Frame> newLines(Path trace) throws IOException {
+        return List.of();
     }
 
     abstract void install(Map<String, String> environment);

@@ -1,7 +1,7 @@
-"""Records which line of a Python node makes each message. PythonHook.java is the other side.
+"""Records which lines a Python node executes, and which makes each message.
 
-Python imports this module at its start. It records where a message is encoded as JSON, and not where it is written,
-because many programs write in another thread.
+PythonHook.java is the other side. Python imports this module at its start. It records where a message is encoded as
+JSON, and not where it is written, because many programs write in another thread.
 """
 
 import faulthandler
@@ -11,20 +11,26 @@ import os
 import queue
 import signal
 import sys
+import threading
 import weakref
 
 origins = {}  # by the id of a queued object: the object, which keeps its id in use, and the stack that queued it
 task_origins = weakref.WeakKeyDictionary()
 plain_create_task = None
 
+LINES_BYTES = 1 << 20
+HEADER_BYTES = 4  # the length of the rest, which the bench sets to 0 after each turn
+LIBRARIES = ("<", os.path.dirname(os.__file__), os.path.dirname(__file__))
+reported = set()  # the lines of the current turn
+
 
 def stack():
     """The stack of whoever called our caller, in the notation of faulthandler."""
-    frame, lines = sys._getframe(2), []
+    frame, frames = sys._getframe(2), []
     while frame:
-        lines.append(f'File "{frame.f_code.co_filename}", line {frame.f_lineno} in {frame.f_code.co_name}\n')
+        frames.append(f'File "{frame.f_code.co_filename}", line {frame.f_lineno} in {frame.f_code.co_name}\n')
         frame = frame.f_back
-    return "".join(lines)
+    return "".join(frames)
 
 
 def encode(self, value, plain=json.JSONEncoder.encode):
@@ -80,6 +86,26 @@ def task_origin():
     return task_origins.get(task, "") if task else ""
 
 
+def trace_call(frame, event, argument):
+    file = frame.f_code.co_filename
+    return None if file.startswith(LIBRARIES) or "-packages" in file else trace_line
+
+
+def trace_line(frame, event, argument):
+    length = int.from_bytes(lines[:HEADER_BYTES], "big")
+    if length == 0:
+        reported.clear()
+    line = frame.f_lineno, frame.f_code.co_filename
+    if event == "line" and line not in reported:
+        reported.add(line)
+        text = f"{line[0]} {line[1]}\n".encode(errors="replace")
+        start = HEADER_BYTES + length
+        if start + len(text) <= LINES_BYTES:
+            lines[start:start + len(text)] = text
+            lines[:HEADER_BYTES] = (length + len(text)).to_bytes(HEADER_BYTES, "big")
+    return trace_line
+
+
 def load_shadowed_module():
     """Runs the installation's own sitecustomize, if it has one."""
     sys.path.remove(os.path.dirname(__file__))
@@ -94,6 +120,11 @@ path = os.environ.pop("MAELSTROM_STACK_TRACE", None)  # programs that the node s
 if path:
     with open(path, "r+b") as trace_file:
         trace = mmap.mmap(trace_file.fileno(), 0)
+    with open(path + ".lines", "w+b") as lines_file:
+        lines_file.truncate(LINES_BYTES)
+        lines = mmap.mmap(lines_file.fileno(), 0)
+    sys.settrace(trace_call)
+    threading.settrace(trace_call)
     faulthandler.register(signal.SIGUSR2, os.open(path + ".threads", os.O_WRONLY | os.O_CREAT), chain=True)
     json.JSONEncoder.encode, json.dump, queue.Queue.put = encode, dump, put
 load_shadowed_module()

@@ -12,6 +12,7 @@ import bench.net.Exit;
 import bench.node.NodeFailure;
 import bench.report.explain.Explanation;
 import bench.report.explain.Run;
+import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.Trace;
 import bench.run.log.LoggedMistakes;
 import bench.run.log.SourceLocation;
@@ -24,6 +25,8 @@ public final class CrashExplainer implements Journal {
 
     /** The time that the bench puts before a line of a log, and the one that Go's logger does. */
     private static final Pattern TIMES = Pattern.compile("^\\S+ s {2}(?:[\\d/]{10} [\\d:.]+ )?");
+
+    private static final String BEGIN_WITH = "Begin with line ";
 
     private final NodeFailure broken;
     private final Optional<LoggedMistakes.Thrown> thrown;
@@ -50,6 +53,12 @@ public final class CrashExplainer implements Journal {
     /** The stack trace at the end of a crashed node's log, innermost first; empty if the node did not crash. */
     public static List<Frame> loggedStack(Explanation story, NodeFailure broken) {
         return hasExited(broken) ? SourceLocation.stackIn(String.join("\n", story.log())) : List.of();
+    }
+
+    /** Shows the code at which a node has crashed, in place of the hint that names it. */
+    public static Explanation withCode(Explanation story, List<SourceExcerpt> code) {
+        return story.withSource(code).withHint(
+                story.hint().stream().filter(hint -> code.isEmpty() || !hint.startsWith(BEGIN_WITH)).toList());
     }
 
     /** Whether the node has ended by itself. */
@@ -120,7 +129,7 @@ public final class CrashExplainer implements Journal {
         String whole = String.join("\n", log);
         List<String> hint = new ArrayList<>(LoggedMistakes.cause(whole).stream().toList());
         SourceLocation.in(whole).or(() -> SourceLocation.in(broken.reason()))
-                .ifPresent(place -> hint.add("Begin with line %d of %s: that is where it failed."
+                .ifPresent(place -> hint.add(BEGIN_WITH + "%d of %s: that is where it failed."
                         .formatted(place.line(), place.file())));
         return new Explanation(broken.toFinding(), lines.getFirst(), lines, hint, "", log, List.of(), Trace.NONE)
                 .withMessages(last == null ? List.of() : List.of(last.id()));

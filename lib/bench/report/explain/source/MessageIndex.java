@@ -1,6 +1,7 @@
 package bench.report.explain.source;
 
 import module java.base;
+import bench.base.text.Printable;
 import bench.engine.replay.RecordedStacks;
 import bench.history.Event;
 import bench.history.Journal;
@@ -12,6 +13,8 @@ import tools.jackson.databind.JsonNode;
 
 /** The messages of a run with their stacks, linked to their replies. */
 final class MessageIndex implements Journal {
+
+    private static final String INIT_OK = "init_ok";
 
     private final RecordedStacks stacks;
     private final SourceFiles files;
@@ -35,8 +38,8 @@ final class MessageIndex implements Journal {
     record Sent(long id, long nanos, String src, String dest, String type, boolean isTimeout, List<Line> stack,
                 Optional<Sent> request) {
 
-        boolean isFromNode() {
-            return isNode(src);
+        String describeType() {
+            return type.isEmpty() ? "the message" : "\"" + Printable.brief(type) + "\"";
         }
 
         boolean isToNode() {
@@ -131,14 +134,17 @@ final class MessageIndex implements Journal {
     }
 
     /**
-     * The frames of a message that no other type of message passes, innermost first. This leaves out a shared
-     * {@code send} or {@code reply} function, and the main loop. A request always gets the innermost call that the
-     * fewest types pass, whereas a reply without a frame of its own is better shown by its handler.
+     * The frames of a message that the fewest types of message pass, innermost first. This leaves out a shared
+     * {@code send} or {@code reply} function, and the main loop. A reply has none if even that of init passes them.
      */
     List<Line> specificFrames(Sent message) {
-        Optional<Line> sender = message.calls().filter(_ -> message.request.isEmpty())
-                .min(Comparator.comparingInt(call -> typesByCall.getOrDefault(call, Set.of()).size())).map(Call::line);
-        return message.stack.stream().distinct().filter(line -> sender.equals(Optional.of(line))
-                || typesByLine.getOrDefault(line, Set.of()).size() <= 1).toList();
+        // A request may share its line with the reply in its callback, so there the callee counts, too.
+        Function<Call, Set<String>> types = call -> message.request.isEmpty() ? typesByCall.getOrDefault(call, Set.of())
+                : typesByLine.getOrDefault(call.line, Set.of());
+        Optional<Call> sender = message.calls().min(Comparator.comparingInt(call -> types.apply(call).size()))
+                .filter(call -> message.request.isEmpty() || !types.apply(call).contains(INIT_OK));
+        return sender.isEmpty() ? List.of() : message.stack.stream().dropWhile(line -> !line.equals(sender.get().line))
+                .distinct().filter(line -> line.equals(sender.get().line)
+                        || typesByLine.getOrDefault(line, Set.of()).size() <= 1).toList();
     }
 }

@@ -16,7 +16,6 @@ public final class SourceFiles {
     private static final Pattern LIBRARY = Pattern.compile("^/usr/(?:local/)?(?:lib|include|share)/|/lib/python\\d"
             + "|/(?:site-packages|node_modules|vendor|pkg/mod|rustc|\\.rustup|\\.cargo|maelstrom/demo/go)/"
             + "|/maelstrom\\.py$");
-    private static final Pattern SOURCE = Pattern.compile(".*\\.(?:java|go|py|rs|c|cc|cpp|[cm]?js)");
 
     /** A file that every installation of Go has below its {@code src} folder. */
     private static final String GO_RUNTIME = "runtime/proc.go";
@@ -46,7 +45,6 @@ public final class SourceFiles {
         this.workingFolder = workingFolder;
         this.goModule = named.stream().filter(file -> file.toString().endsWith(".go")).findFirst()
                 .flatMap(SourceFiles::goModuleOf);
-        named.stream().map(Path::toString).filter(SOURCE.asMatchPredicate()).forEach(this::resolve);
     }
 
     /** The frames that are in the user's own files. */
@@ -66,7 +64,6 @@ public final class SourceFiles {
                 Optional<Path> own = (path.isAbsolute() ? Optional.of(path) : named.stream()
                         .filter(file -> file.endsWith(path)).findFirst().or(() -> inProject(path)))
                         .filter(file -> !isLibrary(file));
-                own.filter(file -> name.endsWith(".rs")).ifPresent(this::loadLibraryCrate);
                 return own.flatMap(this::load);
             } catch (InvalidPathException e) {
                 return Optional.empty(); // a runtime may call generated code anything
@@ -84,18 +81,6 @@ public final class SourceFiles {
             return found.stream().filter(_ -> found.size() == 1).findFirst();
         } catch (IOException | UncheckedIOException e) {
             return Optional.empty(); // the explanation still quotes the exception
-        }
-    }
-
-    /** In Rust, handlers often return their messages to a main loop, so that no stack leads to their files. */
-    private void loadLibraryCrate(Path file) {
-        Path sources = file.getParent().endsWith("bin") ? file.getParent().getParent() : file.getParent();
-        if (Files.exists(sources.resolve("lib.rs"))) {
-            try (DirectoryStream<Path> modules = Files.newDirectoryStream(sources, "*.rs")) {
-                modules.forEach(this::load);
-            } catch (IOException e) {
-                // The lines on the stacks are still shown.
-            }
         }
     }
 
@@ -131,18 +116,28 @@ public final class SourceFiles {
         }
     }
 
-    List<String> text(Path file) {
+    private List<String> text(Path file) {
         return texts.get(file);
     }
 
-    String text(Line line) {
-        return text(line.file).get(line.number - 1);
+    /** The text of a line as it is shown. */
+    String printable(Line line) {
+        return printable(text(line.file).get(line.number - 1).replace("\t", TAB).stripTrailing());
     }
 
-    /** The lines of all files that are known so far. */
-    Stream<Line> lines() {
-        return texts.entrySet().stream().flatMap(file ->
-                IntStream.rangeClosed(1, file.getValue().size()).mapToObj(number -> new Line(file.getKey(), number)));
+    private static String printable(String text) {
+        return Printable.text(Printable.truncated(text, MAX_COLUMNS));
+    }
+
+    /** A line with up to this many before and after it. */
+    Stream<Line> around(Line line, int count) {
+        return IntStream.rangeClosed(Math.max(1, line.number - count),
+                Math.min(text(line.file).size(), line.number + count)).mapToObj(number -> new Line(line.file, number));
+    }
+
+    /** The line with the name under which its file is shown. */
+    Frame frame(Line line) {
+        return new Frame(name(line.file), line.number);
     }
 
     /** Such as {@code main.go:120}. */
@@ -154,12 +149,11 @@ public final class SourceFiles {
         return (file.startsWith(workingFolder) ? workingFolder.relativize(file) : file.getFileName()).toString();
     }
 
-    /** Quotes a line with up to this many lines before and after it, without their common indentation. */
-    SourceExcerpt quote(String sentence, Line line, int before, int after, List<Long> messages,
-                        List<Integer> operations) {
+    /** Quotes a line with the two before it and the one after it, without their common indentation. */
+    SourceExcerpt quote(String sentence, Line line, List<Long> messages) {
         List<String> all = text(line.file);
-        int first = Math.max(1, line.number - before);
-        int last = Math.min(all.size(), line.number + after);
+        int first = Math.max(1, line.number - 2);
+        int last = Math.min(all.size(), line.number + 1);
         while (first < line.number && all.get(first - 1).isBlank()) {
             first++;
         }
@@ -167,9 +161,8 @@ public final class SourceFiles {
             last--;
         }
         List<String> code = String.join("\n", all.subList(first - 1, last)).replace("\t", TAB).stripIndent().lines()
-                .map(text -> text.length() <= MAX_COLUMNS ? text : text.substring(0, MAX_COLUMNS) + "…")
-                .map(Printable::text).toList();
-        return new SourceExcerpt(sentence, name(line.file), line.number, first, code, messages, operations);
+                .map(SourceFiles::printable).toList();
+        return new SourceExcerpt(sentence, name(line.file), line.number, first, code, messages, List.of());
     }
 
     /** The files of a program in the working directory. */

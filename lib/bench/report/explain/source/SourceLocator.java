@@ -23,6 +23,7 @@ import bench.node.preload.hook.StackHook;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
+import bench.report.explain.RunExplainer;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.log.CrashExplainer;
 import bench.report.explain.ViolationDetail;
@@ -30,14 +31,14 @@ import bench.report.explain.trace.Trace;
 import bench.run.result.RunResult;
 
 /** Finds the source lines behind the explanations of a simulated run, by a {@link StackReplay} of that run. */
-public record SourceLocator(SimEngine engine, Request request) {
+public record SourceLocator(SimEngine engine, Request request, RunExplainer explainer) {
 
     /** The original run has shown that a node loops, so the replay stops it after this much processor time. */
     private static final Duration LOOP_PATIENCE = Duration.ofMillis(200);
     private static final String PARTIAL = "only a part of the run is replayed. Add --shrink to get a smaller run";
     private static final String DIFFERED = "the replay that records stacks differed from this run";
 
-    /** Adds source lines and fields to the leading explanation of a run. A deadlock then takes the lead. */
+    /** Adds source lines and fields to the leading explanation of a run. A deadlock leads if it can be the cause. */
     public Explanations locate(Explanations all, RunResult run) {
         if (all.problems().isEmpty()) {
             return all;
@@ -66,11 +67,17 @@ public record SourceLocator(SimEngine engine, Request request) {
 
     private static List<Explanation> withDeadlock(SourceAnnotator annotator, Explanation leading) {
         Explanation annotated = annotator.annotate(leading);
-        boolean isViolation = leading.finding().detail() instanceof ViolationDetail;
-        return annotator.deadlock().filter(_ -> isViolation).map(line -> List.of(
-                FindingText.of(Finding.of(Code.DEADLOCK).with(leading.finding().severity()).with("wait", line.text()))
-                        .withSource(List.of(line)).with(annotated.trace()),
-                leading.with(Trace.NONE))).orElse(List.of(annotated));
+        Optional<ViolationDetail> violation = leading.finding().detail(ViolationDetail.class);
+        if (violation.isEmpty() || annotator.deadlock().isEmpty()) {
+            return List.of(annotated);
+        }
+        SourceExcerpt line = annotator.deadlock().get();
+        boolean leads = violation.get().mayFollowFromStop();
+        Explanation deadlock = FindingText.of(Finding.of(Code.DEADLOCK).with("wait", line.text())
+                .with(leads ? leading.finding().severity() : Finding.Severity.WARNING)).withSource(List.of(line));
+        return leads ? List.of(deadlock.with(annotated.trace()), leading.with(Trace.NONE))
+                : leading.finding().severity() == Finding.Severity.ERROR ? List.of(annotated, deadlock)
+                : List.of(annotated);
     }
 
     /** @param note why the explanations have no source lines */
@@ -89,20 +96,27 @@ public record SourceLocator(SimEngine engine, Request request) {
         List<Explanation> stories = List.of(story);
         List<SourceExcerpt> crash = SourceAnnotator.ofLoggedStack(CrashExplainer.loggedStack(story, broken),
                 SourceFiles.of(request.program(), context()));
-        if (!crash.isEmpty()) {
-            return Located.unchanged(List.of(story.withSource(crash)));
-        } else if (CrashExplainer.hasExited(broken)) { // without a stack trace, as after Go's log.Fatal
-            return locate(stories, events, Optional.empty(), annotator -> List.of(annotator.annotate(story)));
+        if (!crash.isEmpty() || CrashExplainer.hasExited(broken)) {
+            Explanation withCrash = CrashExplainer.withCode(story, crash);
+            return broken.exit().isEmpty() && broken.kind() != NodeFailure.Kind.PROTOCOL
+                    ? Located.unchanged(List.of(withCrash)) : annotated(withCrash, events, Optional.empty());
         } else if (broken.kind().isRunaway() || broken.kind() == NodeFailure.Kind.OVERLOAD) {
-            return locate(stories, events, Optional.of(broken),
-                    annotator -> List.of(story.withSource(sourceOfTraffic(story, broken, annotator))));
+            return locate(stories, events, Optional.of(broken), annotator -> {
+                Explanation annotated = annotator.annotate(story);
+                return List.of(annotated.withSource(sourceOfTraffic(annotated, broken, annotator)));
+            });
         }
         NodeRuntime runtime = engine.runtime(request);
         if (broken.loopingTurn().isPresent() ? runtime instanceof Preloaded
                 : !(runtime instanceof NodeRuntime.SharedJvm) && deafNodes(events).contains(broken.node())) {
-            return locate(stories, events, Optional.of(broken), annotator -> List.of(annotator.annotate(story)));
+            return annotated(story, events, Optional.of(broken));
         }
-        return Located.unchanged(stories);
+        return broken.kind() == NodeFailure.Kind.PROTOCOL ? annotated(story, events, Optional.empty())
+                : Located.unchanged(stories);
+    }
+
+    private Located annotated(Explanation story, Consumer<Journal> events, Optional<NodeFailure> broken) {
+        return locate(List.of(story), events, broken, annotator -> List.of(annotator.annotate(story)));
     }
 
     private static Set<String> deafNodes(Consumer<Journal> events) {
@@ -119,7 +133,7 @@ public record SourceLocator(SimEngine engine, Request request) {
     private static List<SourceExcerpt> sourceOfTraffic(Explanation story, NodeFailure broken,
                                                        SourceAnnotator annotator) {
         List<SourceExcerpt> busiest = annotator.busiestSender();
-        List<SourceExcerpt> ofExample = annotator.annotate(story).source().stream()
+        List<SourceExcerpt> ofExample = story.source().stream()
                 .filter(excerpt -> broken.kind().isRunaway() && !excerpt.messages().isEmpty()).toList();
         return (broken.kind() == NodeFailure.Kind.TIMER_LEAK ? Stream.of(ofExample, busiest)
                 : Stream.of(busiest, ofExample)).flatMap(List::stream).limit(1).toList();
@@ -131,10 +145,14 @@ public record SourceLocator(SimEngine engine, Request request) {
         if (context().isDebugged()) {
             return Located.unchanged(stories);
         } else if (runtime instanceof Preloaded process && !StackHook.existsFor(process.launch())) {
-            return fromTextAlone(stories, events, annotation);
+            return without(stories, CostModel.of(engine, request) == CostModel.MANAGED
+                    ? "the nodes run as Java or .NET processes"
+                    : "stacks cannot be recorded for this kind of program (C, C++ and Rust need debug information)");
         }
-        ReplayPlan plan = new ReplayPlan(events, stories.getFirst().trace().messages(),
-                broken.map(NodeFailure::node), CostModel.of(engine, request));
+        Explanation leading = stories.getFirst();
+        ReplayPlan plan = new ReplayPlan(events, leading.trace().messages(),
+                leading.trace().extent() != Trace.Extent.SELECTION, broken.map(NodeFailure::node),
+                CostModel.of(engine, request));
         Optional<String> loopingTurn = broken.flatMap(NodeFailure::loopingTurn);
         RecordedStacks stacks = new RecordedStacks();
         Duration patience = loopingTurn.isPresent() ? LOOP_PATIENCE : context().patience();
@@ -148,7 +166,7 @@ public record SourceLocator(SimEngine engine, Request request) {
             return without(stories, "stacks could not be recorded: " + e.getMessage());
         }
         SourceAnnotator annotator = new SourceAnnotator(plan::events, stacks,
-                SourceFiles.of(request.program(), context()));
+                SourceFiles.of(request.program(), context()), replay -> explainer.trace(leading.finding(), replay));
         List<Explanation> annotated = annotation.apply(annotator);
         if (hasLines(annotated)) {
             return new Located(annotated, isSame && plan.coversTrace() ? Optional.empty()
@@ -159,22 +177,10 @@ public record SourceLocator(SimEngine engine, Request request) {
                 : annotator.whyNoLines());
     }
 
-    /** Without stacks, the source text still shows where requests are handled. */
-    private Located fromTextAlone(List<Explanation> stories, Consumer<Journal> events,
-                                  Function<SourceAnnotator, List<Explanation>> annotation) {
-        ReplayPlan plan = new ReplayPlan(events, stories.getFirst().trace().messages(), Optional.empty(),
-                CostModel.MANAGED);
-        List<Explanation> annotated = annotation.apply(
-                new SourceAnnotator(plan::events, new RecordedStacks(), SourceFiles.of(request.program(), context())));
-        String reason = CostModel.of(engine, request) == CostModel.MANAGED ? "the nodes run as Java or .NET processes"
-                : "stacks cannot be recorded for this kind of program (C, C++ and Rust need debug information)";
-        return !hasLines(annotated) ? without(stories, reason)
-                : new Located(annotated, Optional.of(Finding.of(Code.SOURCE_LINES_MISSING).with("reason", reason)));
-    }
-
     private static boolean hasLines(List<Explanation> annotated) {
-        return !annotated.getFirst().source().isEmpty()
-                || annotated.getFirst().trace().steps().stream().anyMatch(step -> !step.fields().isEmpty());
+        return annotated.stream().anyMatch(each -> !each.source().isEmpty())
+                || annotated.getFirst().trace().steps().stream()
+                        .anyMatch(step -> !step.fields().isEmpty() || step.source().isPresent());
     }
 
     private boolean playWithHook(Preloaded process, Predicate<NodeFactory> play) throws IOException {

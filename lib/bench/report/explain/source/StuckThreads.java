@@ -2,18 +2,19 @@ package bench.report.explain.source;
 
 import module java.base;
 import bench.base.text.Nouns;
+import bench.engine.replay.Turn;
+import bench.finding.Frame;
 import bench.net.Message;
 import bench.node.stack.ThreadState;
 import bench.node.stack.ThreadState.Kind;
 import bench.node.stack.ThreadState.LockHolder;
 import bench.report.explain.SourceExcerpt;
-import bench.report.explain.source.HandlerFinder.Block;
 import bench.report.explain.source.MessageIndex.Sent;
 import bench.report.explain.source.SourceFiles.Line;
 
 /**
  * Says where nodes are stuck at the end of a run. Idle workers wait, too, so a thread counts only if the journal shows
- * that its node has left requests unanswered or has fallen silent.
+ * that its node has fallen silent, or has left a request unanswered that the thread was started for or has worked on.
  */
 final class StuckThreads {
 
@@ -22,16 +23,17 @@ final class StuckThreads {
 
     private final MessageIndex messages;
     private final SourceFiles files;
-    private final HandlerFinder handlers;
+    /** By message, the turn that it has begun. */
+    private final Map<Long, Turn> turns = new HashMap<>();
 
     /** Threads that do the same at the same line, and the line to quote for them. */
     private record Group(Kind kind, Line line, String lockHolder, Line quoted) {
     }
 
-    StuckThreads(MessageIndex messages, SourceFiles files, HandlerFinder handlers) {
+    StuckThreads(MessageIndex messages, SourceFiles files, List<Turn> allTurns) {
         this.messages = messages;
         this.files = files;
-        this.handlers = handlers;
+        allTurns.forEach(turn -> turn.message().ifPresent(id -> turns.putIfAbsent(id, turn)));
     }
 
     /** One excerpt for each place where threads are stuck. The likeliest causes come first. */
@@ -44,8 +46,8 @@ final class StuckThreads {
         return nodesByGroup.entrySet().stream()
                 .sorted(Comparator.<Map.Entry<Group, List<String>>>comparingInt(entry -> rank(entry.getKey().kind))
                         .thenComparingInt(entry -> -entry.getValue().size()))
-                .map(entry -> files.quote(sentence(entry.getKey(), entry.getValue()), entry.getKey().quoted, 2, 1,
-                        List.of(), List.of()))
+                .map(entry -> files.quote(sentence(entry.getKey(), entry.getValue()), entry.getKey().quoted,
+                        List.of()))
                 .toList();
     }
 
@@ -59,21 +61,36 @@ final class StuckThreads {
     }
 
     private Predicate<ThreadState> isStuckOn(String node) {
-        Set<String> unanswered = messages.all().stream()
-                .filter(sent -> Message.isClient(sent.src()) && sent.dest().equals(node))
-                .filter(sent -> messages.wasReceived(sent)
-                        && messages.replyTo(sent).filter(reply -> !reply.isTimeout()).isEmpty())
-                .map(Sent::type).collect(Collectors.toSet());
-        List<Block> unfinished = unanswered.stream().flatMap(type -> handlers.handlerOf(type).stream()).toList();
+        List<Sent> requests = messages.all().stream()
+                .filter(sent -> Message.isClient(sent.src()) && sent.dest().equals(node) && messages.wasReceived(sent))
+                .toList();
+        List<Turn> unanswered = requests.stream()
+                .filter(sent -> messages.replyTo(sent).filter(reply -> !reply.isTimeout()).isEmpty())
+                .map(sent -> turns.get(sent.id())).filter(Objects::nonNull).toList();
+        Set<Frame> unfinished = unanswered.stream().flatMap(this::withContinuations)
+                .flatMap(turn -> turn.lines().stream()).collect(Collectors.toCollection(HashSet::new));
+        requests.stream().limit(1).map(init -> turns.get(init.id())).filter(Objects::nonNull)
+                .filter(init -> init.fields().isEmpty()).forEach(init -> init.lines().forEach(unfinished::remove));
         boolean isSilent = messages.all().stream()
                 .filter(sent -> sent.src().equals(node) && !Message.isClient(sent.dest()))
                 .noneMatch(sent -> sent.nanos() > messages.endNanos() - SILENCE_NANOS);
         return thread -> messages.survived(node) && switch (thread.kind()) {
             case RUNNING -> true;
             case LOCK, PUT -> isSilent || !unanswered.isEmpty();
-            case TAKE, WAIT, SLEEP, INPUT -> files.own(thread.stack()).stream()
-                    .anyMatch(line -> unfinished.stream().anyMatch(handler -> handler.contains(line)));
+            case TAKE, WAIT, SLEEP, INPUT -> thread.startedNanos().isPresent()
+                    ? unanswered.stream().anyMatch(turn -> turn.nanos() == thread.startedNanos().getAsLong())
+                    : files.own(thread.stack()).stream().map(files::frame).anyMatch(unfinished::contains);
         };
+    }
+
+    /** A turn, and those that the replies to its messages have begun, and so on. */
+    private Stream<Turn> withContinuations(Turn first) {
+        List<Turn> all = new ArrayList<>(List.of(first));
+        for (int i = 0; i < all.size(); i++) {
+            all.get(i).sent().stream().flatMap(id -> messages.message(id).flatMap(messages::replyTo).stream())
+                    .map(reply -> turns.get(reply.id())).filter(Objects::nonNull).forEach(all::add);
+        }
+        return all.stream();
     }
 
     /** @param nodes the node of each thread in the group */

@@ -1,16 +1,23 @@
 package bench.report.explain.trace;
 
 import module java.base;
+import bench.engine.replay.Turn;
 import bench.history.Event;
 import bench.history.Op;
 import bench.history.format.Json;
 import bench.net.Message;
 import bench.net.Service;
+import bench.node.stack.Stall;
 import tools.jackson.databind.JsonNode;
 
 /** An event on a {@link Timeline}, with its links to others. A link is null if there is none, or it is not known. */
 final class Entry {
 
+    /** A timer or a stall comes before the event whose position it has. */
+    static final Comparator<Entry> IN_ORDER = Comparator.<Entry>comparingLong(entry -> entry.position)
+            .thenComparing(entry -> entry.event != null).thenComparingLong(entry -> entry.nanos);
+
+    /** Null for what only a replay shows: a timer or a stall. */
     final Event event;
     /** The sender and the receiver of a message. For other events, both are the node, or empty for the nemesis. */
     final String src;
@@ -53,6 +60,16 @@ final class Entry {
     String surprise = "";
     /** Whether it has replaced a value that its sender had not seen with a different one. */
     boolean destroys;
+    /** Whether it is init, the workload's setup, or a reply to one of these. */
+    boolean isSetup;
+    /** For the last try of a request that the quiet run has repeated, how many there were. */
+    long tries;
+    /** The second arrival of a message that the network has duplicated. */
+    Entry duplicate;
+    /** From a replay: the turn that it began, and the one in which it was sent or logged. */
+    Turn turn;
+    Turn sentIn;
+    Stall stall;
 
     Entry(Event event, String src, String dest, long position, long nanos) {
         this.event = event;
@@ -70,6 +87,7 @@ final class Entry {
         copy.request = request;
         copy.isCopy = true;
         copy.belongTo(this);
+        duplicate = copy;
         return copy;
     }
 
@@ -88,7 +106,16 @@ final class Entry {
     }
 
     boolean isMishap() {
-        return isFault() || loss != null || isCopy || !surprise.isEmpty();
+        return isFault() || loss != null || isCopy || !surprise.isEmpty() || stall != null;
+    }
+
+    boolean isInit() {
+        return isSetup && type.equals("init");
+    }
+
+    /** Whether it belongs to a final read, or to what the bench asks after the last operation. */
+    boolean isFinal() {
+        return operation == null ? !isSetup : operation.isFinal();
     }
 
     boolean isOfClient() {
@@ -113,13 +140,17 @@ final class Entry {
 
     /** What it says, without the ids that differ in each repetition. */
     String content() {
-        return event instanceof Event.Send send ? Message.withoutIds(send.body()) : event.toString();
+        return switch (event) {
+            case Event.Send send -> Message.withoutIds(send.body());
+            case null -> stall != null ? stall.toString() : turn.lines() + " " + turn.timeout();
+            default -> event.toString();
+        };
     }
 
     /** Equal for events of the same kind and with the same fate, whatever their nodes and values are. */
     List<Object> shape() {
-        return Arrays.asList(event.getClass(), type, loss, isLate || isOvertaken, isCopy, surprise.isEmpty(),
-                reply == null ? null : reply.type);
+        return Arrays.asList(event == null ? stall == null : event.getClass(), type, loss, isLate || isOvertaken,
+                isCopy, surprise.isEmpty(), reply == null ? null : reply.type);
     }
 
     /** Equal for messages of one shape between the same two. */

@@ -7,14 +7,20 @@ import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Op;
 import bench.history.OpError;
+import bench.history.format.Json;
 import bench.net.Message;
 import bench.report.explain.trace.Trace.Role;
+import bench.workload.model.QuietRun;
 
-/** Chooses the events of a timeline that bear on a finding. It follows links, and compares no values. */
+/** Gives events their roles in a finding. Of a large run, it keeps only those that are linked to the proof. */
 final class Slice {
 
     /** A run with so few operations has been shrunk, or nearly so: each of them may matter. */
     private static final int FEW_OPERATIONS = 10;
+
+    /** A run with at most this many operations and events is kept whole, and replayed with all of its turns. */
+    private static final int MAX_SMALL_OPERATIONS = 24;
+    private static final int MAX_SMALL_EVENTS = 20_000;
 
     /** Enough to get from a reply through a leader and its quorum back to the request. */
     private static final int MAX_CAUSES = 6;
@@ -24,13 +30,20 @@ final class Slice {
     final Set<String> nodes = new HashSet<>();
     /** All events that come early enough to matter. */
     final List<Entry> entries;
+    /** The position of the last event that matters. */
+    final long end;
+    /** Whether every event up to there has a role. */
+    final boolean isComplete;
 
     private final Map<Op, List<Entry>> byOperation = new LinkedHashMap<>();
     /** Whether the finding names the messages that matter. Otherwise any could have carried the news. */
     private final boolean hasCarriers;
 
-    /** @param showsAtEnd whether the finding is about the state in which the run ends */
-    Slice(Timeline timeline, Finding finding, List<Op> proof, boolean showsAtEnd) {
+    /**
+     * @param showsAtEnd whether the finding is about the state in which the run ends
+     * @param values     what the finding is about
+     */
+    Slice(Timeline timeline, Finding finding, List<Op> proof, boolean showsAtEnd, List<Object> values) {
         hasCarriers = !finding.messages().isEmpty();
         timeline.entries.stream().filter(entry -> entry.operation != null)
                 .forEach(entry -> byOperation.computeIfAbsent(entry.operation, _ -> new ArrayList<>()).add(entry));
@@ -41,8 +54,17 @@ final class Slice {
             add(incident(timeline, finding), Role.PROOF);
         }
         List<Entry> anchors = timeline.entries.stream().filter(roles::containsKey).toList();
-        long end = anchors.isEmpty() ? -1 : showsAtEnd ? timeline.auditPosition : endOf(anchors.getLast());
-        entries = timeline.entries.stream().filter(entry -> entry.sentPosition <= end).toList();
+        List<Entry> audit = showsAtEnd ? auditOf(timeline, values.getFirst()) : List.of();
+        audit.forEach(entry -> add(entry, entry.request == null ? Role.PROOF : Role.FAILURE));
+        end = anchors.isEmpty() ? -1 : !showsAtEnd ? endOf(anchors.getLast())
+                : audit.isEmpty() ? timeline.auditPosition : audit.getLast().position;
+        Set<Op> retries = innerRetries(known);
+        entries = timeline.entries.stream().filter(entry -> entry.sentPosition <= end)
+                .filter(entry -> entry.operation == null || !retries.contains(entry.operation)).toList();
+        byOperation.keySet().removeAll(retries);
+        isComplete = !anchors.isEmpty() && entries.size() <= MAX_SMALL_EVENTS && entries.stream()
+                .map(entry -> entry.operation).filter(op -> op != null && !op.isFinal()).distinct().count()
+                <= MAX_SMALL_OPERATIONS;
         if (anchors.isEmpty()) {
             return;
         }
@@ -63,6 +85,36 @@ final class Slice {
         addWrites();
         addInterruptions();
         addFaults(entries.stream().filter(entry -> has(entry, Role.CAUSE)).findFirst().orElseThrow().sentPosition);
+        if (isComplete) {
+            entries.stream().filter(Slice::isWorthAStep).forEach(entry -> roles.putIfAbsent(entry, Role.CONTEXT));
+        }
+    }
+
+    /** An operation shows as its messages, unless its client gives up. A restart has the step of its init. */
+    private static boolean isWorthAStep(Entry entry) {
+        return entry.event instanceof Event.Operation(Op op, _, _) ? op.error() instanceof OpError.Timeout
+                : !(entry.isSetup && entry.type.equals("init_ok"));
+    }
+
+    /** The transactions with which the bench has read a key after the test, and their replies. */
+    private static List<Entry> auditOf(Timeline timeline, Object key) {
+        return timeline.entries.stream().filter(entry -> entry.sentPosition > timeline.auditPosition
+                        && entry.origin == entry && entry.reply != null && !entry.reply.isError()
+                        && entry.body().path("txn").valueStream().anyMatch(step -> key.equals(Json.read(step.path(1)))))
+                .flatMap(request -> Stream.of(request, request.reply))
+                .sorted(Comparator.comparingLong(entry -> entry.position)).toList();
+    }
+
+    /** The quiet run repeats a request whose reply lags. Its first try and its last one stand for all. */
+    private Set<Op> innerRetries(List<Op> proof) {
+        if (!(QuietRun.firstTry(proof).orElse(null) instanceof Op first)) {
+            return Set.of();
+        }
+        Set<Op> retries = byOperation.keySet().stream()
+                .filter(op -> op.index() > first.index() && op.index() < proof.getLast().index())
+                .collect(Collectors.toSet());
+        exchangeOf(proof.getLast()).getFirst().tries = retries.size() + 2;
+        return retries;
     }
 
     /** After an exception, the trace still shows what its client got. */
@@ -76,8 +128,6 @@ final class Slice {
         List<Op> others = byOperation.keySet().stream().filter(op -> !op.isFinal()).toList();
         if (others.size() <= FEW_OPERATIONS) {
             others.forEach(this::addOperation);
-            entries.stream().filter(entry -> entry.operation != null || !entry.isOfClient())
-                    .forEach(entry -> add(entry, Role.CONTEXT));
         } else if (!proof.isEmpty() && proof.stream().allMatch(Op::isFinal)) {
             Predicate<Entry> isTrouble = entry -> entry.isMishap() || entry.isError() || entry.interrupted != null;
             others.stream().filter(op -> op.value() != null)

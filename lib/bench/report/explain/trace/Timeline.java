@@ -22,6 +22,7 @@ final class Timeline implements Journal {
     /** A scenario also fixes the time of a message that comes early. */
     private static final long MIN_DELAY_NANOS = 1_000_000;
 
+    private static final Set<String> SETUP = Set.of("init", "topology");
     private static final Pattern ERROR = Pattern.compile("(?i)error|exception|^\\[handler]"
             + "|\\b(?:err\\b|fail|fatal|panic|cannot|can't|could not|couldn't|unable to)");
 
@@ -36,6 +37,10 @@ final class Timeline implements Journal {
     long messageCount;
     /** Where the bench begins to ask for the final state, after all operations. */
     long auditPosition = Long.MAX_VALUE;
+
+    /** The types of message that have got a reply at least once. */
+    final Set<String> answeredTypes = new HashSet<>();
+    long endNanos;
 
     private final Set<Op> proof;
     private final Map<List<String>, Entry> requests = new HashMap<>();
@@ -58,9 +63,29 @@ final class Timeline implements Journal {
         entries.sort(Comparator.comparingLong(entry -> entry.position));
     }
 
+    int nodeCount() {
+        return starts.size();
+    }
+
+    /** The position of the first entry that took effect later than this. */
+    long positionAfter(long nanos) {
+        int index = indexAfter(nanos);
+        return index < entries.size() ? entries.get(index).position : position + 1;
+    }
+
+    /** The entries that took effect at this time. */
+    List<Entry> at(long nanos) {
+        return entries.subList(indexAfter(nanos - 1), indexAfter(nanos));
+    }
+
+    private int indexAfter(long nanos) {
+        return -1 - Collections.binarySearch(entries, null, (entry, _) -> entry.nanos <= nanos ? -1 : 1);
+    }
+
     @Override
     public void record(long nanos, Event event) {
         position++;
+        endNanos = nanos;
         if (characters > MAX_CHARACTERS && !hasProofBegun) {
             entries.removeIf(entry -> !entry.isFault());
             messages.clear();
@@ -92,15 +117,18 @@ final class Timeline implements Journal {
         entry.request = requests.get(key(send.dest(), send.src(), body.path("in_reply_to")));
         if (entry.request != null) {
             entry.belongTo(entry.request);
+            entry.isSetup = entry.request.isSetup;
+            answeredTypes.add(entry.request.type);
             entry.request.reply = Objects.requireNonNullElse(entry.request.reply, entry);
         } else if (Message.isClient(send.src())) {
             entry.origin = entry;
             entry.operation = open.get(send.src());
+            entry.isSetup = entry.operation == null && SETUP.contains(entry.type);
             entry.interrupted = Optional.ofNullable(lastCalls.get(send.dest()))
                     .filter(call -> call.loss == null && (call.reply == null || !call.reply.hasArrived)).orElse(null);
             if (starts.get(send.dest()) instanceof Entry start && entry.type.equals("init")) {
                 start.reply = entry;
-            } else if (entry.operation == null) {
+            } else if (entry.operation == null && !entry.isSetup) {
                 auditPosition = Math.min(auditPosition, position - 1);
             }
         }

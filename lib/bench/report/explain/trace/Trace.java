@@ -1,22 +1,32 @@
 package bench.report.explain.trace;
 
 import module java.base;
-import bench.engine.replay.FieldRecorder;
+import bench.finding.Frame;
 import bench.report.explain.SourceExcerpt;
-import com.fasterxml.jackson.annotation.JsonIgnore;
 
 /**
- * The part of a run that led to a finding, in the order of the journal.
+ * The steps of a run up to a finding, in the order of the journal.
  *
- * @param folded       replies and repetitions that get a step of their own if a replay shows that they change a field
  * @param messageCount how many messages the whole run has
+ * @param extent       null in the traces of earlier versions, which are selections
+ * @param listing      the text of the lines that the steps name, and of those next to them, by file and line
  */
-public record Trace(List<Step> steps, @JsonIgnore List<Step> folded, long messageCount) {
-
-    public static final Trace NONE = new Trace(List.of(), List.of(), 0);
+public record Trace(List<Step> steps, long messageCount, Extent extent, List<Code> listing) {
+    public static final Trace NONE = new Trace(List.of(), 0, Extent.SELECTION, List.of());
 
     public Trace {
-        folded = Objects.requireNonNullElse(folded, List.of());
+        extent = Objects.requireNonNullElse(extent, Extent.SELECTION);
+        listing = Objects.requireNonNullElse(listing, List.of());
+    }
+
+    /** How much of its run a trace has. */
+    public enum Extent {
+        /** Every event, in few enough steps to show them all. */
+        WHOLE,
+        /** The events of a run with few operations, but in too many steps for a screen. */
+        LONG,
+        /** The events of a large run that are linked to the proof. */
+        SELECTION
     }
 
     /** What a step means for the finding. */
@@ -35,39 +45,42 @@ public record Trace(List<Step> steps, @JsonIgnore List<Step> folded, long messag
         }
     }
 
+    /** A line of the program, with its indentation. */
+    public record Code(String file, int line, String text) { }
+
     /**
      * One event, with its reply and its repetitions if these are folded into it. A message stands where it arrived, or
      * where it was lost.
      *
-     * @param position the number of the event in the journal, from 0
-     * @param rank     steps with a higher one are left out first if there is not room for all
-     * @param actors   such as {@code n0 → lin-kv}
-     * @param reply    empty unless it is folded into this step
-     * @param outcome  what became of it, such as {@code dropped by the partition}; may be empty
-     * @param messages the number of its message, and that of a reply that came before any other step
-     * @param changes  of the fields of nodes, such as {@code n1.seen: +7}
-     * @param fields   by node and name, all fields of the nodes that took part, after the step
+     * @param position  the number of the event in the journal, from 0. A timer or a stall has that of the next event
+     * @param rank      steps with a higher one are left out first if there is not room for all
+     * @param node      the node at which a timer or a stall happened; empty for events of the journal
+     * @param actors    such as {@code n0 → lin-kv}
+     * @param reply     empty unless it is folded into this step
+     * @param outcome   what became of it, such as {@code dropped by the partition}; may be empty
+     * @param messages  the number of its message, and that of a folded reply
+     * @param source    its most telling line
+     * @param changes   of the fields and files of nodes, such as {@code n1.seen: +7}
+     * @param changedAt the line that made each change, as far as that was recorded
+     * @param lines     all lines that it executed, as far as they were recorded
+     * @param fields    by node and name, all fields of the nodes that took part, after the step
      */
-    public record Step(long position, long nanos, Role role, int rank, String actors, String text, String reply,
-                       String outcome, List<Long> messages, Optional<SourceExcerpt> source, List<String> changes,
+    public record Step(long position, long nanos, Role role, int rank, String node, String actors, String text,
+                       String reply, String outcome, List<Long> messages, Optional<SourceExcerpt> source,
+                       List<String> changes, Map<String, Frame> changedAt, List<Frame> lines,
                        Map<String, Map<String, String>> fields) {
 
-        /** Adds what a replay has shown. A step that changes a field ranks before its equals. */
-        public Step with(Optional<SourceExcerpt> line, List<FieldRecorder.Turn> turns) {
-            List<String> changed = turns.stream().flatMap(turn -> turn.changes().stream()).toList();
-            Map<String, Map<String, String>> after = new TreeMap<>();
-            turns.forEach(turn -> after.put(turn.node(), turn.fields()));
-            return new Step(position, nanos, role, role.isProof() || changed.isEmpty() ? rank : rank - 1, actors, text,
-                    reply, outcome, messages, line, changed, after);
+        public Step {
+            node = Objects.requireNonNullElse(node, "");
+            changedAt = Objects.requireNonNullElse(changedAt, Map.of());
+            lines = Objects.requireNonNullElse(lines, List.of());
         }
-    }
 
-    /** Adds to each step, in their order, what a replay has shown. */
-    public Trace annotated(UnaryOperator<Step> annotation) {
-        Set<Long> unfolded = steps.stream().map(Step::position).collect(Collectors.toSet());
-        return new Trace(Stream.concat(steps.stream(), folded.stream()).sorted(Comparator.comparingLong(Step::position))
-                .map(annotation).filter(step -> unfolded.contains(step.position) || !step.changes.isEmpty()).toList(),
-                List.of(), messageCount);
+        /** The lines that a table names beside it. */
+        Stream<Frame> namedLines() {
+            return Stream.concat(changes.stream().map(changedAt::get).filter(Objects::nonNull),
+                    source.stream().map(SourceExcerpt::frame));
+        }
     }
 
     /** The most important steps first. Among equals, the later ones are nearer to the failure. */
@@ -77,6 +90,6 @@ public record Trace(List<Step> steps, @JsonIgnore List<Step> folded, long messag
 
     /** The numbers of its messages, the most important first. */
     public List<Long> messages() {
-        return Stream.concat(byRank().stream(), folded.stream()).flatMap(step -> step.messages.stream()).toList();
+        return byRank().stream().flatMap(step -> step.messages.stream()).toList();
     }
 }

@@ -5,172 +5,201 @@ import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.base.text.Times;
 import bench.finding.Frame;
+import bench.report.explain.SourceExcerpt;
+import bench.report.explain.trace.Trace.Extent;
 import bench.report.explain.trace.Trace.Step;
 
-/** Lays a trace out as text: number, time in seconds, who, what, and the source line. */
+/** Lays a trace out as text: number, time in seconds, who, what, and the source line. The code follows below. */
 public final class TraceTable {
-
     /** The size of a trace that is not printed on a terminal. */
     private static final int COLUMNS = 120;
     private static final int ROWS = 40;
 
-    private static final int MIN_PLACE_LENGTH = 8;
-    private static final int MAX_PLACE_LENGTH = 22;
     private static final int MIN_TEXT_COLUMNS = 20;
-    private static final int MIN_CHANGE_LENGTH = 28;
-    /** A few lines of code tell more than the last steps of the context. */
-    private static final int MIN_CODE_ROWS = 3;
-    private static final Pattern LONG_FIELD_NAME = Pattern.compile(" (\\w{6})\\w{6,}=");
-    private static final String CHANGES = "  · ";
+    /** In a selection, a few lines of code tell more than the last steps of the context. */
+    private static final int MIN_CODE_ROWS = 4;
+    /** Below a whole run. A simple node has about as many lines that do something. */
+    private static final int MAX_CODE_ROWS = 32;
+    /** For the text of a step in a selection, and for its changes. */
+    private static final int MAX_ROWS_OF_A_PART = 2;
+    private static final String CHANGE = "  · ";
 
     private final Trace trace;
     private final int columns;
     private final String head;
     private final int indent;
-    private final int maxPlaceLength;
+    /** The names that several files have. Those files are named by their paths. */
+    private final Set<String> ambiguousNames;
     private final int placeColumns;
 
     public TraceTable(Trace trace, int columns) {
         this.trace = trace;
         this.columns = columns;
         this.head = "%s %" + Integer.toString(trace.steps().size()).length() + "s  %"
-                + widest(step -> Times.exact(step.nanos())) + "s  %-" + widest(Step::actors) + "s  ";
+                + widest(trace.steps().stream().map(step -> Times.exact(step.nanos()))) + "s  %-"
+                + widest(trace.steps().stream().map(Step::actors)) + "s  ";
         this.indent = head.formatted(" ", "", "", "").length();
-        this.maxPlaceLength = Math.clamp(columns - indent - MIN_TEXT_COLUMNS - 1, MIN_PLACE_LENGTH, MAX_PLACE_LENGTH);
-        this.placeColumns = widest(this::place);
+        Set<String> names = new HashSet<>();
+        this.ambiguousNames = trace.steps().stream().flatMap(Step::namedLines).map(Frame::file).distinct()
+                .map(TraceTable::nameOf).filter(name -> !names.add(name)).collect(Collectors.toSet());
+        this.placeColumns = widest(trace.steps().stream().flatMap(Step::namedLines).map(this::place));
     }
 
     /** For the message of a failed assertion. Each line has a line break in front. */
     public static String forMessage(Trace trace) {
-        return new TraceTable(trace, COLUMNS).within(ROWS).stream().map("\n"::concat).collect(Collectors.joining());
+        return new TraceTable(trace, COLUMNS).forScreen(ROWS).stream().map("\n"::concat).collect(Collectors.joining());
     }
 
-    private int widest(Function<Step, String> column) {
-        return trace.steps().stream().map(column).mapToInt(String::length).reduce(1, Math::max);
+    private static int widest(Stream<String> column) {
+        return column.mapToInt(String::length).reduce(1, Math::max);
+    }
+
+    /** A whole run, however many rows that takes, or else the most important steps that fit into this many. */
+    public List<String> forScreen(int rows) {
+        return trace.extent() == Extent.WHOLE ? all(MAX_CODE_ROWS) : within(rows);
+    }
+
+    /** As {@link #forScreen}, but the code below a whole run is cut if that keeps the first step in the window. */
+    public List<String> forWindow(int rows) {
+        int rowsLeft = rows - all(0).size() - 1;
+        return trace.extent() == Extent.WHOLE && rowsLeft >= 0 ? all(rowsLeft) : forScreen(rows);
     }
 
     /** Every step, with all of its text. */
     public List<String> all() {
-        List<String> lines = new ArrayList<>();
-        trace.steps().forEach(step -> lines.addAll(lines(step, Integer.MAX_VALUE)));
-        lines.addAll(footer(trace.steps()));
-        lines.addAll(code(trace.steps(), Integer.MAX_VALUE));
-        return lines;
+        return all(Integer.MAX_VALUE);
+    }
+
+    private List<String> all(int maxCodeRows) {
+        Map<Step, List<String>> shown = new HashMap<>();
+        trace.steps().forEach(step -> shown.put(step, rows(step, Integer.MAX_VALUE, Integer.MAX_VALUE)));
+        return table(shown, maxCodeRows);
     }
 
     /** The most important steps that fit into this many rows. Rows that remain show their source lines. */
     public List<String> within(int rows) {
         boolean isCrowded = height(step -> step.role() != Trace.Role.CONTEXT) >= rows;
         boolean isProofTooLong = height(step -> step.role().isProof()) >= rows;
-        SequencedMap<Step, List<String>> shown = new LinkedHashMap<>();
+        boolean hasCode = trace.steps().stream().anyMatch(step -> step.source().isPresent());
+        Map<Step, List<String>> shown = new HashMap<>();
         int room = rows - 1;
         for (Step step : trace.byRank()) {
-            List<String> lines = isProofTooLong ? lines(step, 1).subList(0, 1)
-                    : lines(step, isCrowded && !step.role().isProof() && step.outcome().isEmpty() ? 1 : 2);
-            int kept = step.role() == Trace.Role.CONTEXT ? MIN_CODE_ROWS : 0;
+            boolean isBrief = isProofTooLong || isCrowded && !step.role().isProof() && step.outcome().isEmpty();
+            List<String> lines = rows(step, isBrief ? 1 : MAX_ROWS_OF_A_PART,
+                    isProofTooLong ? 0 : isCrowded ? 1 : MAX_ROWS_OF_A_PART);
+            int kept = hasCode && !step.role().isProof() ? MIN_CODE_ROWS : 0;
             if (lines.size() > room - kept && !shown.isEmpty()) {
                 break;
             }
             shown.put(step, lines);
             room -= lines.size();
         }
+        return table(shown, room);
+    }
+
+    private List<String> table(Map<Step, List<String>> shown, int maxCodeRows) {
         List<String> lines = new ArrayList<>();
         trace.steps().forEach(step -> lines.addAll(shown.getOrDefault(step, List.of())));
-        lines.addAll(footer(shown.keySet()));
-        lines.addAll(code(shown.keySet(), Math.max(0, room)));
+        List<String> code = new CodeListing(trace, columns).of(shown.keySet(), maxCodeRows);
+        if (shown.size() < trace.steps().size() || trace.extent() == Extent.SELECTION && !shown.isEmpty()) {
+            lines.add("  (%s selected: the run has %s, too many to show)".formatted(
+                    Nouns.count(shown.size(), "step"), Nouns.count(trace.messageCount(), "message")));
+        } else if (!code.isEmpty()) {
+            lines.add("");
+        }
+        lines.addAll(code);
         return lines;
     }
 
     private int height(Predicate<Step> wanted) {
-        return trace.steps().stream().filter(wanted).mapToInt(step -> lines(step, 2).size()).sum();
+        return trace.steps().stream().filter(wanted)
+                .mapToInt(step -> rows(step, MAX_ROWS_OF_A_PART, MAX_ROWS_OF_A_PART).size()).sum();
     }
 
-    /** Names each node once, and shortens the longest changes until all fit. */
-    private static String changes(Step step, int columns) {
-        List<String> changes = new ArrayList<>();
-        String node = "";
-        for (String change : step.changes()) {
-            changes.add(change.startsWith(node) ? change.substring(node.length()) : change);
-            node = change.substring(0, change.indexOf('.') + 1);
+    /** A change has a row of its own, with its line. A step's only change shares its row, if there is room. */
+    private List<String> rows(Step step, int maxTextRows, int maxChanges) {
+        Optional<Frame> source = step.source().map(SourceExcerpt::frame);
+        List<String> changes = step.changes().stream().limit(maxChanges).toList();
+        List<Optional<Frame>> changedAt = changes.stream()
+                .map(change -> Optional.ofNullable(step.changedAt().get(change))).toList();
+        String start = head.formatted(step.role() == Trace.Role.FAILURE ? "✗" : " ", trace.steps().indexOf(step) + 1,
+                Times.exact(step.nanos()), step.actors());
+        String text = text(step, Integer.MAX_VALUE);
+        if (step.changes().size() == 1 && changedAt.equals(List.of(source))
+                && Printable.width(text + CHANGE + changes.getFirst()) <= room(source)) {
+            return cell(start, text + CHANGE + changes.getFirst(), source);
         }
-        String text = CHANGES + String.join("; ", changes);
-        for (int length = columns; text.length() > columns && length >= MIN_CHANGE_LENGTH; length--) {
-            int limit = length;
-            text = CHANGES + String.join("; ", changes.stream().map(each -> Printable.shortened(each, limit)).toList());
+        Optional<Frame> own = source.filter(_ -> !changedAt.contains(source));
+        for (int length = text.length(); wrap(text, room(own)).size() > maxTextRows && length > 1;) {
+            text = text(step, --length);
         }
-        return Printable.truncated(text, columns);
+        List<String> rows = new ArrayList<>(cell(start, text, own));
+        for (int i = 0; i < changes.size(); i++) {
+            boolean hidesMore = i == maxChanges - 1 && i < step.changes().size() - 1;
+            String change = CHANGE + changes.get(i) + (hidesMore ? "; …" : "");
+            rows.addAll(cell(" ".repeat(indent), maxChanges == Integer.MAX_VALUE ? change
+                    : Printable.fitted(change, room(changedAt.get(i))), changedAt.get(i)));
+        }
+        return rows;
     }
 
-    /** @param maxRows for its text. Unless that is unlimited, its changes get one more */
-    private List<String> lines(Step step, int maxRows) {
-        int rest = Math.max(MIN_TEXT_COLUMNS, columns - indent);
-        int first = step.source().isEmpty() ? rest : Math.max(MIN_TEXT_COLUMNS, rest - placeColumns - 1);
-        int length = Math.max(step.text().length(), step.reply().length());
-        List<String> rows = wrap(text(step, length), first, rest);
-        while (rows.size() > maxRows && length > 1) {
-            rows = wrap(text(step, --length), first, rest);
-        }
-        String changes = changes(step, maxRows > 2 ? Integer.MAX_VALUE : rest);
-        if (!step.changes().isEmpty()) {
-            if (Printable.width(rows.getLast() + changes) <= (rows.size() == 1 ? first : rest)) {
-                rows.add(rows.removeLast() + changes);
+    /** The columns for the first row of a text. */
+    private int room(Optional<Frame> line) {
+        return Math.max(MIN_TEXT_COLUMNS, columns - indent - (line.isEmpty() || isNarrow() ? 0 : placeColumns + 2));
+    }
+
+    /** Then a source line gets a row of its own. */
+    private boolean isNarrow() {
+        return columns - indent - placeColumns - 2 < MIN_TEXT_COLUMNS;
+    }
+
+    private List<String> cell(String start, String text, Optional<Frame> line) {
+        List<String> rows = wrap(text, room(line));
+        rows.replaceAll(" ".repeat(indent)::concat);
+        rows.set(0, start + rows.getFirst().substring(indent));
+        line.map(this::place).ifPresent(place -> {
+            String margin = " ".repeat(Math.max(0, columns - placeColumns));
+            if (isNarrow()) {
+                rows.add(margin + place);
             } else {
-                rows.addAll(wrap(changes, rest, rest));
+                rows.set(0, rows.getFirst() + " ".repeat(margin.length() - Printable.width(rows.getFirst())) + place);
             }
-        }
-        String row = rows.removeFirst();
-        String top = head.formatted(step.role() == Trace.Role.FAILURE ? "✗" : " ", trace.steps().indexOf(step) + 1,
-                Times.exact(step.nanos()), step.actors()) + row + " ".repeat(first + 1 - Printable.width(row));
-        return Stream.concat(Stream.of((top + place(step)).stripTrailing()),
-                rows.stream().map(" ".repeat(indent)::concat)).toList();
+        });
+        return rows;
     }
 
-    /** Long names of fields are cut before any value is. */
     private static String text(Step step, int maxLengthOfPart) {
-        String text = step.text().length() <= maxLengthOfPart ? step.text()
-                : LONG_FIELD_NAME.matcher(step.text()).replaceAll(" $1…=");
-        return Printable.truncated(text, maxLengthOfPart)
+        return Printable.truncated(step.text(), maxLengthOfPart)
                 + (step.reply().isEmpty() ? "" : " ⇒ " + Printable.shortened(step.reply(), maxLengthOfPart))
                 + (step.outcome().isEmpty() ? "" : " (" + step.outcome() + ")");
     }
 
-    /** Breaks after a blank or a comma, if there is one in the second half of a row. */
-    private static List<String> wrap(String text, int firstColumns, int otherColumns) {
+    /** Breaks before a reply or an outcome, or else after a blank or a comma, unless the row would be too short. */
+    private List<String> wrap(String text, int firstColumns) {
         List<String> rows = new ArrayList<>();
         String rest = text;
-        for (int room = firstColumns; Printable.width(rest) > room; room = otherColumns) {
+        for (int room = firstColumns; Printable.width(rest) > room; room = room(Optional.empty())) {
             int width = Math.min(room, rest.length());
             while (Printable.width(rest.substring(0, width)) > room) {
                 width--;
             }
-            int blank = rest.lastIndexOf(' ', width);
+            int part = Math.max(rest.lastIndexOf(" ⇒ ", width), rest.lastIndexOf(" (", width));
+            int blank = part > width / 2 ? part : rest.lastIndexOf(' ', width);
             int comma = rest.lastIndexOf(',', width - 1) + 1;
-            int end = blank > width / 2 ? blank : comma > width / 2 ? comma : width;
+            int end = blank > width / 3 ? blank : comma > width / 3 ? comma : width;
             rows.add(rest.substring(0, end));
-            rest = "  " + rest.substring(end).stripLeading();
+            rest = "    " + rest.substring(end).stripLeading();
         }
         rows.add(rest);
         return rows;
     }
 
-    private String place(Step step) {
-        return step.source().map(line -> Printable.shortened(Printable.text(line.file()) + ":" + line.line(),
-                maxPlaceLength)).orElse("");
+    private String place(Frame line) {
+        String name = nameOf(line.file());
+        return Printable.text(ambiguousNames.contains(name) ? line.file() : name) + ":" + line.line();
     }
 
-    private List<String> footer(Collection<Step> shown) {
-        int all = trace.steps().size();
-        return all == 0 ? List.of() : List.of("  (%s%s, from a run of %s)".formatted(
-                shown.size() < all ? shown.size() + " of " : "", Nouns.count(all, "step"),
-                Nouns.count(trace.messageCount(), "message")));
-    }
-
-    private List<String> code(Collection<Step> steps, int maxRows) {
-        Map<Frame, String> lines = new TreeMap<>(Comparator.comparing(Frame::file).thenComparingInt(Frame::line));
-        for (Step step : steps) {
-            step.source().filter(_ -> lines.size() < maxRows).ifPresent(line -> lines.put(line.frame(),
-                    ("  %" + placeColumns + "s | %s").formatted(place(step), line.statement())));
-        }
-        return lines.values().stream().map(line -> Printable.fitted(line, columns)).toList();
+    private static String nameOf(String path) {
+        return path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
     }
 }

@@ -2,53 +2,46 @@ package bench.report.explain.trace;
 
 import module java.base;
 import bench.check.Anomaly;
+import bench.engine.replay.Turn;
 import bench.finding.Finding;
+import bench.finding.Frame;
+import bench.history.Event;
 import bench.history.Op;
 import bench.report.explain.Run;
+import bench.report.explain.ViolationDetail;
+import bench.report.explain.trace.Trace.Extent;
 import bench.report.explain.trace.Trace.Role;
 
 /** Makes the trace of a finding: it folds the events of its {@link Slice} into steps, and ranks these. */
 public final class Tracer {
-
     /** More than anybody reads. It bounds the work of the replay, and the size of the stored trace. */
     private static final int MAX_STEPS = 200;
-    private static final int MAX_UNFOLDED_REPETITIONS = 2;
-
-    /** The JSON of a request and a reply that fit into one row. */
-    private static final int MAX_SHORT_EXCHANGE = 80;
-
+    /** Enough for a few operations of a quorum protocol. */
+    private static final int MAX_WHOLE_STEPS = 80;
     /** Of a longer proof, the first steps yield to the causes of the last ones. */
     private static final int MAX_PROOF_STEPS = 12;
-
     /** The first step of its shape in the context ranks like a cause that has this many equals before it. */
     private static final int RANKS_PER_ROLE = 4;
 
     private final Timeline timeline;
     private final Slice slice;
     private final List<Op> proof;
-    private final StepText text;
-    private final NavigableSet<Long> chosen = new TreeSet<>();
+    private final List<String> nodes;
+    private final List<Object> values;
     private final NavigableSet<Long> anchors = new TreeSet<>();
-
-    /** An event with its repetitions. */
-    private static final class Fold {
-        private final List<Entry> entries = new ArrayList<>();
-        private Role role = Role.CONTEXT;
-        private boolean hasReply;
-        private int rank;
-
-        private Entry first() {
-            return entries.getFirst();
-        }
-    }
 
     public Tracer(Run run, Finding finding) {
         this.proof = proofOf(run, finding);
+        this.values = finding.detail(ViolationDetail.class).map(detail -> detail.violation().values())
+                .orElse(List.of());
         this.timeline = new Timeline(run::replay, new HashSet<>(proof));
-        this.slice = new Slice(timeline, finding, proof, Anomaly.named(finding.code()).showsAtEnd());
-        this.text = new StepText(run.nodes());
-        slice.roles.forEach((entry, role) -> (role.isProof() ? anchors : chosen).add(entry.position));
-        chosen.addAll(anchors);
+        this.slice = new Slice(timeline, finding, proof, Anomaly.named(finding.code()).showsAtEnd(), values);
+        this.nodes = run.nodes();
+        slice.roles.forEach((entry, role) -> {
+            if (role.isProof()) {
+                anchors.add(entry.position);
+            }
+        });
     }
 
     private static List<Op> proofOf(Run run, Finding finding) {
@@ -64,72 +57,71 @@ public final class Tracer {
                 .reduce(0L, Long::sum);
     }
 
-    public Trace trace() {
-        List<Fold> folds = fold();
+    /** Call this first without a replay, which needs to know the messages of the trace, and then once with it. */
+    public Trace trace(Replay replay) {
+        TurnEntries recorded = new TurnEntries(timeline, replay);
+        List<Fold> folds = fold(recorded);
         rank(folds);
-        folds.sort(Comparator.comparingInt(fold -> fold.role.isProof() ? 0 : fold.rank));
-        List<Fold> kept = folds.stream().limit(MAX_STEPS + anchors.size())
-                .sorted(Comparator.comparingLong(fold -> fold.first().position)).toList();
+        if (folds.size() > MAX_WHOLE_STEPS
+                && folds.stream().filter(Tracer::isMoreThanALog).count() <= MAX_WHOLE_STEPS) {
+            folds.removeIf(fold -> !isMoreThanALog(fold));
+        }
+        Extent extent = !slice.isComplete ? Extent.SELECTION
+                : folds.size() <= MAX_WHOLE_STEPS ? Extent.WHOLE : Extent.LONG;
+        List<Fold> kept = folds.stream().sorted(Comparator.comparingInt(fold -> fold.role.isProof() ? 0 : fold.rank))
+                .limit(MAX_STEPS + anchors.size())
+                .sorted(Comparator.comparing(Fold::first, Entry.IN_ORDER)).toList();
+        StepText text = new StepText(nodes, values, timeline);
         text.nameClients(proof, kept.stream().map(Fold::first).toList());
-        return new Trace(kept.stream().map(this::step).toList(), kept.stream().flatMap(this::foldedSteps).toList(),
-                timeline.messageCount);
+        StepLines lines = new StepLines(replay, recorded);
+        List<Trace.Step> steps = kept.stream().map(fold -> step(fold, text, lines)).toList();
+        return new Trace(steps, timeline.messageCount, extent, replay.code(steps.stream()
+                .flatMap(step -> Stream.concat(step.namedLines(), step.lines().stream())).toList()));
     }
 
-    /** Repetitions are not folded across a client's request or a fault, whose order with them may matter. */
-    private List<Fold> fold() {
-        List<Fold> folds = new ArrayList<>();
-        Map<List<Object>, Fold> open = new HashMap<>();
-        Set<Entry> foldedReplies = new HashSet<>();
-        long end = slice.roles.containsValue(Role.FAILURE) ? anchors.last() : Long.MAX_VALUE;
-        for (Entry entry : slice.entries) {
-            Role role = slice.roles.get(entry);
-            if (foldedReplies.contains(entry) || role == null && (open.isEmpty() || entry.isOfClient())
-                    || role == Role.CONTEXT && entry.position > end) {
-                continue;
-            }
-            if (role != null && (entry.origin == entry || entry.isFault())) {
-                open = new HashMap<>();
-            }
-            boolean hasReply = canFoldReply(entry);
-            boolean isToAnybody = entry.loss != null && !slice.nodes.contains(entry.dest);
-            List<Object> key = Arrays.asList(entry.src, isToAnybody ? "" : entry.dest, entry.shape(), entry.content(),
-                    hasReply ? entry.reply.content() : "", entry.request == null ? "" : entry.request.content(),
-                    entry.surprise);
-            boolean isRepetition = open.containsKey(key)
-                    && (entry.operation == null || entry.operation.equals(open.get(key).first().operation));
-            if (role != null && (role.isProof() || !isRepetition)) {
-                folds.add(new Fold());
-                open.put(key, folds.getLast());
-            }
-            if (role != null || isRepetition) {
-                Fold fold = open.get(key);
-                fold.entries.add(entry);
-                fold.hasReply = hasReply;
-                fold.role = Stream.of(fold.role, role, hasReply ? slice.roles.get(entry.reply) : null)
-                        .filter(Objects::nonNull).min(Comparator.naturalOrder()).orElseThrow();
-                foldedReplies.add(hasReply ? entry.reply : null);
-            }
+    private static boolean isMoreThanALog(Fold fold) {
+        return !(fold.first().event instanceof Event.Log) || fold.first().isError() || fold.role.isProof();
+    }
+
+    private List<Fold> fold(TurnEntries recorded) {
+        Map<Entry, Role> roles = new HashMap<>(slice.roles);
+        List<Entry> entries = new ArrayList<>(slice.entries);
+        for (Entry entry : recorded.active) {
+            roleOf(entry).ifPresent(role -> {
+                roles.put(entry, role);
+                entries.add(entry);
+            });
         }
+        entries.removeIf(entry -> entry.position > slice.end && roles.get(entry) == Role.CONTEXT && !entry.isLate);
+        entries.sort(Entry.IN_ORDER);
+        List<Fold> folds = Folder.fold(entries, roles);
+        folds.addAll(slice.isComplete ? idleTimers(recorded.idle, folds) : List.of());
         return folds;
     }
 
-    /** A reply shares the step of its request if no step comes between them, or if it is prompt and says little. */
-    private boolean canFoldReply(Entry request) {
-        Entry reply = request.reply;
-        if (reply == null || !reply.hasArrived || reply.isLate) {
-            return false;
-        } else if (request.isToService() || !request.isMessage()) {
-            return true;
-        }
-        boolean isNext = isAnsweredNext(request);
-        boolean isPrompt = reply.cause == request;
-        return request.isOfClient() ? isNext && isPrompt && (StepText.isBare(request) || StepText.isBare(reply)
-                        || request.content().length() + reply.content().length() <= MAX_SHORT_EXCHANGE)
-                : isPrompt && (isNext || StepText.isBare(reply));
+    /** In a large run, a timer counts if it has sent one of the chosen messages, and a stall if its operation does. */
+    private Optional<Role> roleOf(Entry entry) {
+        boolean isLinked = entry.stall != null ? proof.contains(entry.operation)
+                : entry.turn.sent().stream().map(timeline.messages::get).anyMatch(slice.roles::containsKey);
+        return Optional.of(isLinked ? Role.CAUSE : Role.CONTEXT)
+                .filter(_ -> entry.position <= slice.end && (isLinked || slice.isComplete));
     }
 
-    private boolean isAnsweredNext(Entry request) {
-        return Objects.requireNonNullElse(chosen.higher(request.position), Long.MAX_VALUE) >= request.reply.position;
+    /** After the last change or mishap, a timer that does nothing shows why nothing is repaired. */
+    private List<Fold> idleTimers(List<Entry> idle, List<Fold> others) {
+        long since = others.stream().filter(fold -> fold.first().isMishap() || !fold.effects().isEmpty()
+                || fold.first().origin == fold.first() && !fold.role.isProof() && !fold.first().isFinal())
+                .filter(fold -> !fold.isRepetition && fold.role != Role.FAILURE)
+                .mapToLong(fold -> fold.first().position).max().orElse(0);
+        Map<List<Object>, List<Entry>> byNode = idle.stream()
+                .filter(entry -> entry.position > since && entry.position <= slice.end)
+                .collect(Collectors.groupingBy(entry -> List.of(entry.dest, entry.turn.lines()), LinkedHashMap::new,
+                        Collectors.toList()));
+        Map<List<Object>, Fold> folds = new LinkedHashMap<>(); // nodes share a step if they do the same equally often
+        byNode.values().forEach(own -> folds.computeIfAbsent(List.of(own.getFirst().turn.lines(), own.size()),
+                _ -> new Fold(false, false)).entries.addAll(own));
+        folds.values().forEach(fold -> fold.entries.sort(Entry.IN_ORDER));
+        return List.copyOf(folds.values());
     }
 
     /** What is rare tells most. So among steps of one shape, each ranks behind those that are nearer to the proof. */
@@ -141,7 +133,9 @@ public final class Tracer {
             int handicap = !fold.role.isProof() ? counts.merge(first.shape(), 1, Integer::sum) - 1
                     : Math.max(0, anchors.tailSet(first.position).size() - MAX_PROOF_STEPS) * RANKS_PER_ROLE;
             fold.rank = fold.role.ordinal() * RANKS_PER_ROLE + handicap
-                    - (first.isMishap() && fold.role == Role.CAUSE ? RANKS_PER_ROLE - 1 : 0);
+                    - (first.isMishap() && fold.role == Role.CAUSE ? RANKS_PER_ROLE - 1 : 0)
+                    - (fold.role.isProof() || fold.effects().isEmpty() ? 0 : 1)
+                    + (first.isSetup && !fold.role.isProof() ? MAX_STEPS : 0);
         }
     }
 
@@ -154,28 +148,17 @@ public final class Tracer {
                 .mapToLong(anchor -> Math.abs(anchor - position)).min().orElseThrow();
     }
 
-    private boolean hasLaterReply(Fold fold) {
-        return fold.hasReply && fold.first().isMessage() && !isAnsweredNext(fold.first());
-    }
-
-    /** What these change must not appear at the time of the step that they are folded into. */
-    private Stream<Trace.Step> foldedSteps(Fold fold) {
-        return Stream.concat(Stream.ofNullable(hasLaterReply(fold) ? fold.first().reply : null),
-                fold.entries.stream().skip(1).limit(MAX_UNFOLDED_REPETITIONS)).map(entry -> {
-                    Fold single = new Fold();
-                    single.entries.add(entry);
-                    single.role = fold.role.isProof() ? Role.CAUSE : fold.role;
-                    single.rank = Math.max(fold.rank, Role.CAUSE.ordinal() * RANKS_PER_ROLE);
-                    return step(single);
-                });
-    }
-
-    private Trace.Step step(Fold fold) {
+    private Trace.Step step(Fold fold, StepText text, StepLines lines) {
         Entry first = fold.first();
-        List<Long> messages = (fold.hasReply && !hasLaterReply(fold) ? Stream.of(first, first.reply) : Stream.of(first))
-                .filter(Entry::isMessage).map(Entry::id).toList();
-        return new Trace.Step(first.position, first.nanos, fold.role, fold.rank, text.actors(fold.entries),
-                text.what(first), fold.hasReply && first.isMessage() ? StepText.reply(first) : "",
-                text.outcome(fold.entries), messages, Optional.empty(), List.of(), Map.of());
+        List<Long> messages = Stream.of(first, fold.hasReply ? first.reply : null)
+                .filter(entry -> entry != null && entry.isMessage()).map(Entry::id).toList();
+        Map<String, Frame> changedAt = new LinkedHashMap<>();
+        fold.effects().forEach(effect -> effect.line().ifPresent(line -> changedAt.put(effect.text(), line)));
+        Map<String, Map<String, String>> fields = new TreeMap<>();
+        fold.turns().forEach(turn -> turn.fields().ifPresent(after -> fields.put(turn.node(), after)));
+        return new Trace.Step(first.position, first.nanos, fold.role, fold.rank, first.event == null ? first.dest : "",
+                text.actors(fold), text.what(fold), fold.hasReply && first.isMessage() ? text.reply(first) : "",
+                text.outcome(fold), messages, lines.main(fold, messages),
+                fold.effects().stream().map(Turn.Effect::text).toList(), changedAt, lines.all(fold), fields);
     }
 }

@@ -7,14 +7,17 @@ const REACH_PIXELS = 7;
 
 class Diagram {
 
-  /** @param listener has chosen(event) and viewed(): called when somebody picks an event, and when the view changed */
-  constructor(run, knowledge, marks, listener) {
+  /**
+   * @param flags    the numbers in the diagram: each has `of`, `number`, `time` and `isProof`
+   * @param listener has chosen(event) and viewed(): called when somebody picks an event, and when the view changed
+   */
+  constructor(run, knowledge, flags, listener) {
     this.run = run;
     this.listener = listener;
-    this.layout = new Layout(run, marks);
+    this.layout = new Layout(run, flags.filter(flag => flag.isProof).map(flag => flag.of));
     this.backdrop = new Backdrop(run, this.layout);
-    this.picture = new Picture(run, this.layout);
-    this.overlay = new Overlay(run, this.layout, knowledge, marks);
+    this.picture = new Picture(run, this.layout, new Set(flags.map(flag => flag.of)));
+    this.overlay = new Overlay(run, this.layout, knowledge, flags);
     this.box = byId("diagram");
     this.tip = byId("tip");
     this.cursor = run.begin;
@@ -145,7 +148,7 @@ class Diagram {
 
   // The mouse
 
-  /** The fault, message, operation, log line or change of a node under a point, or null. */
+  /** The fault, message, operation, log line, added step or change of a node under a point, or null. */
   at(x, y) {
     return y < this.layout.top ? this.faultAt(x, y) : this.eventAt(x, y) ?? this.operationAt(x, y);
   }
@@ -168,7 +171,7 @@ class Diagram {
     for (const message of this.picture.drawn) {
       consider(message, distanceToSegment(x, y, ...message.ends));
     }
-    for (const point of [...this.run.changes, ...this.run.logs]) {
+    for (const point of [...this.run.changes, ...this.run.logs, ...this.run.addedSteps]) {
       if (this.run.rowOf.has(point.node)) {
         const line = this.layout.lineY(this.run.rowOf.get(point.node));
         consider(point, Math.hypot(this.layout.x(point.time) - x, line + 4 - y));

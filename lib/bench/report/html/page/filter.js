@@ -5,10 +5,12 @@
 /** What to show: messages of a type, of a node, that mention a value; empty strings for all. */
 class Filter {
 
-  constructor(type = "", node = "", value = "") {
+  /** @param kept messages, operations and the like that pass in any case */
+  constructor(type = "", node = "", value = "", kept = new Set()) {
     this.type = type;
     this.node = node;
     this.value = value;
+    this.kept = kept;
     this.mentions = new Map();
   }
 
@@ -17,24 +19,28 @@ class Filter {
   }
 
   /** What a story marks is always shown. */
+  keeps(of) {
+    return of.marked || this.kept.has(of);
+  }
+
+  admits(of) {
+    if (of.sent !== undefined) {
+      return this.admitsMessage(of);
+    }
+    return of.f !== undefined ? this.admitsOperation(of)
+        : this.keeps(of) || this.type === "" && this.value === "" && (this.node === "" || of.node === this.node);
+  }
+
   admitsMessage(message) {
-    return message.marked || (this.type === "" || message.type === this.type)
+    return this.keeps(message) || (this.type === "" || message.type === this.type)
         && (this.node === "" || message.src === this.node || message.dest === this.node)
         && (this.value === "" || this.mentionedIn(message.line, message.body));
   }
 
   admitsOperation(operation) {
-    return operation.marked || (this.node === "" || operation.node === this.node)
+    return this.keeps(operation) || (this.node === "" || operation.node === this.node)
         && (this.type === "" || operation.f === this.type)
         && (this.value === "" || this.mentionedIn(operation.line, [operation.asked, operation.value]));
-  }
-
-  admitsEvent(event) {
-    switch (event.kind) {
-      case "send": case "receive": case "lose": return this.admitsMessage(event.of);
-      case "invoke": case "complete": return this.admitsOperation(event.of);
-      default: return this.type === "" && this.value === "" && (this.node === "" || event.of.node === this.node);
-    }
   }
 
   mentionedIn(line, value) {

@@ -3,14 +3,17 @@
 // What moves above the picture: the cursor, what is chosen or under the mouse, marks, and the spread of a value.
 
 const FLAG_RADIUS = 8;
+/** Among more flags than this, one outside the proof is left out if it would stand too far from its place. */
+const FEW_FLAGS = 30;
+const MAX_FLAG_SHIFT = 6 * FLAG_RADIUS;
 
 class Overlay {
 
-  constructor(run, layout, knowledge, marks) {
+  constructor(run, layout, knowledge, flags) {
     this.run = run;
     this.layout = layout;
     this.knowledge = knowledge;
-    this.marks = marks;
+    this.flags = flags;
   }
 
   /** @param shown what to highlight, and `cursor`, the time of the line across */
@@ -22,7 +25,10 @@ class Overlay {
         this.highlight(pen, of);
       }
     }
-    this.drawMarks(pen);
+    const flags = this.flags.filter(({of}) =>
+        filter.admits(of) && this.layout.shows(begin(of) ?? of.time, of.time ?? of.ended));
+    flags.filter(flag => flag.isProof).forEach(({of}) => this.drawMark(pen, of));
+    this.drawFlags(pen, flags, chosen);
   }
 
   /** Where the filter names a value of a set: each node's line is thick from when it was told. */
@@ -61,37 +67,49 @@ class Overlay {
     pen.setLineDash([]);
   }
 
-  /** Each marked operation or message has a flag with its number. */
-  drawMarks(pen) {
-    const flags = [];
-    this.marks.forEach(of => {
-      if (this.layout.shows(of.begun ?? of.sent, of.ended)) {
-        pen.strokeStyle = pen.fillStyle = Style.mark;
-        let place;
-        if (of.sent === undefined) {
-          const {x, y, width, height} = this.layout.bar(of);
-          pen.lineWidth = 2;
-          pen.strokeRect(x - 1, y - 1, width + 2, height + 2);
-          place = [this.layout.x(of.told), y - 1];
-        } else {
-          pen.lineWidth = 3;
-          this.drawMessage(pen, of);
-          place = besideEnd(this.layout.arrow(of), of.told === of.sent);
-        }
-        flags.push({number: of.number, x: Math.max(place[0], GUTTER + FLAG_RADIUS), y: place[1]});
-      }
-    });
-    // A flag covers neither another one, nor the cross of a lost message.
-    const taken = this.marks.filter(of => of.fate === LOST).map(of => this.layout.arrow(of))
+  /** The operations and messages of the proof are bold. */
+  drawMark(pen, of) {
+    pen.strokeStyle = pen.fillStyle = Style.mark;
+    if (of.sent !== undefined) {
+      pen.lineWidth = 3;
+      this.drawMessage(pen, of);
+    } else if (of.f !== undefined) {
+      const {x, y, width, height} = this.layout.bar(of);
+      pen.lineWidth = 2;
+      pen.strokeRect(x - 1, y - 1, width + 2, height + 2);
+    }
+  }
+
+  /** A flag covers neither another one, nor the cross of a lost message. The proof has the first choice of places. */
+  drawFlags(pen, flags, chosen) {
+    const taken = flags.filter(({of}) => of.fate === LOST).map(({of}) => this.layout.arrow(of))
         .map(([, , x, y]) => ({x, y}));
-    flags.forEach(flag => {
-      const step = flag.x > GUTTER + 8 * FLAG_RADIUS ? -2 * FLAG_RADIUS : 2 * FLAG_RADIUS; // words are on the right
-      while (taken.some(other => Math.hypot(other.x - flag.x, other.y - flag.y) < 2 * FLAG_RADIUS)) {
-        flag.x += step;
+    for (const flag of d3.sort(flags, ({of, isProof}) => isProof ? 0 : of === chosen ? 1 : 2)) {
+      const [wanted, y] = this.placeOf(flag);
+      const start = Math.max(wanted, GUTTER + FLAG_RADIUS);
+      const step = start > GUTTER + 8 * FLAG_RADIUS ? -2 * FLAG_RADIUS : 2 * FLAG_RADIUS; // words are on the right
+      let x = start;
+      while (taken.some(other => Math.hypot(other.x - x, other.y - y) < 2 * FLAG_RADIUS - 1)) {
+        x += step;
       }
-      taken.push(flag);
-      drawFlag(pen, flag);
-    });
+      if (flag.isProof || flag.of === chosen || flags.length <= FEW_FLAGS || Math.abs(x - start) <= MAX_FLAG_SHIFT) {
+        taken.push({x, y});
+        drawFlag(pen, flag, x, y);
+      }
+    }
+  }
+
+  /** On an arrow, on top of a bar, above the line of a node, or else before the name of a fault. */
+  placeOf({of, time}) {
+    const x = this.layout.x(time);
+    if (of.sent !== undefined) {
+      return besideEnd(this.layout.arrow(of), time === of.sent);
+    } else if (of.f !== undefined) {
+      return [x, this.layout.bar(of).y - 1];
+    } else if (this.run.rowOf.has(of.node)) {
+      return [x, this.layout.lineY(this.run.rowOf.get(of.node)) - 2 * FLAG_RADIUS];
+    }
+    return [x - FLAG_RADIUS, 2 + FAULT_LANE * (Math.max(0, this.layout.faultLanes.indexOf(of.name)) + 0.5)];
   }
 
   /** Something that somebody chose or points to. */
@@ -133,13 +151,17 @@ function besideEnd([x1, y1, x2, y2], atBegin) {
   return [x1 + (x2 - x1) * at, y1 + (y2 - y1) * at];
 }
 
-function drawFlag(pen, {number, x, y}) {
-  pen.fillStyle = Style.mark;
+/** Filled for the proof, and a ring for any other step. */
+function drawFlag(pen, {number, isProof}, x, y) {
+  pen.strokeStyle = Style.mark;
+  pen.fillStyle = isProof ? Style.mark : Style.paper;
+  pen.lineWidth = 1;
   pen.beginPath();
-  pen.arc(x, y, FLAG_RADIUS, 0, 2 * Math.PI);
+  pen.arc(x, y, FLAG_RADIUS - 0.5, 0, 2 * Math.PI);
   pen.fill();
-  pen.fillStyle = Style.paper;
+  pen.stroke();
+  pen.fillStyle = isProof ? Style.paper : Style.mark;
   pen.textAlign = "center";
-  pen.font = BOLD_FONT;
-  pen.fillText(String(number), x, y);
+  pen.font = isProof ? BOLD_FONT : SMALL_FONT;
+  pen.fillText(String(number), x, y, 2 * FLAG_RADIUS - 2);
 }

@@ -20,22 +20,23 @@ class Page {
     this.current = -1;
     head.stories = head.stories.map(story => withClues(story, this.run, this.knowledge));
     this.stories = new Stories(this.run, head, of => this.goToMark(of));
-    this.stepper = new Stepper(this.run, head.stories[0]?.trace?.steps ?? [],
+    this.stepper = new Stepper(this.run, head.stories[0]?.trace ?? NO_TRACE,
         (event, span) => this.goToStep(event, span));
-    this.marks = [...this.stories.marks, ...this.stepper.marks()];
+    this.flags = [...this.stories.flags, ...this.stepper.flags];
+    this.marks = [...new Set(this.flags.filter(flag => flag.isProof).map(flag => flag.of))];
     this.marks.forEach(of => of.marked = true);
     Style.read();
     this.stories.show();
     this.views = new Views(this.run, this.knowledge);
-    this.diagram = new Diagram(this.run, this.knowledge, this.marks, {
-      chosen: event => this.choose(event),
+    this.diagram = new Diagram(this.run, this.knowledge, this.flags, {
+      chosen: event => this.pick(event),
       viewed: () => this.viewed(),
     });
     this.charts = new Charts(this.run, head, time => this.goTo(time));
     this.charts.draw();
     this.fillFilters();
     showLegend(this.run);
-    showCost(this.run, head.omitted);
+    showCost(this.run, head.omitted, head.hasRates);
     showSlowest(this.run, this.knowledge, operation => this.goToMark(operation));
     this.views.show(this.run.end, this.filter);
     byId("now-title").textContent = "At the end";
@@ -43,13 +44,14 @@ class Page {
     this.openAtFailure();
   }
 
-  /** The rest of the run is a key away. */
+  /** The rest of the run is a key away. A small run needs no filter. */
   openAtFailure() {
     const [story] = this.head.stories;
     const marks = story === undefined ? [] : this.stories.places(story).map(({of}) => of);
     if (this.stepper.steps.length > 0) {
-      this.setFilter(new Filter("", "", story.value ?? ""));
-      this.stepper.choose(this.stepper.steps.findIndex(({role}) => role === "PROOF" || role === "FAILURE"));
+      const value = story.trace.extent === "SELECTION" ? story.value ?? "" : "";
+      this.setFilter(new Filter("", "", value, this.stepper.subjects()));
+      this.stepper.choose(Math.max(0, this.stepper.flags.findIndex(flag => flag.isProof)));
     } else if (marks.length > 0) {
       const scene = new Scene(this.run, story, marks);
       const filter = new Filter("", "", scene.value);
@@ -60,10 +62,10 @@ class Page {
     }
   }
 
-  /** What the story tells of it; but of a lost message, where it was lost. */
+  /** Where it began; but of a lost message, where it was lost. */
   decisiveEvent(of) {
     const own = this.run.events.filter(event => event.of === of);
-    return of.fate === LOST ? own.at(-1) : own.find(event => event.time === of.told) ?? own[0];
+    return of.fate === LOST ? own.at(-1) : own[0];
   }
 
   fillFilters() {
@@ -88,13 +90,23 @@ class Page {
     element("span", {class: "screen"}, isPart ? " Press 0 for the whole run." : ""));
   }
 
+  /** A click on something that has a step chooses the step, and leaves the view as it is. */
+  pick(event) {
+    const index = this.stepper.indexOf(event.of);
+    if (index < 0) {
+      this.choose(event);
+    } else {
+      this.stepper.choose(index, this.diagram.layout.view);
+    }
+  }
+
   choose(event) {
     this.current = this.run.events.indexOf(event);
     this.diagram.choose(event);
     byId("now-title").textContent = `At ${seconds(event.time, 4)}`;
     byId("now-text").textContent = visible(describeEvent(event));
     const json = this.run.raw(event.kind === "receive" || event.kind === "lose" ? event.of.line : event.line);
-    byId("now-json").hidden = false;
+    byId("now-json").hidden = json === "";
     byId("now-json").replaceChildren(...breakable(shorten(json, 5_000)));
     byId("now-source").replaceChildren(...HEAD.stories.flatMap(story => story.source ?? [])
         .filter(excerpt => isSourceOf(excerpt, event.of, this.run)).map(excerpt => sourceFigure(excerpt)));
@@ -110,7 +122,7 @@ class Page {
       this.current = direction > 0 ? first - 1 : first;
     }
     for (let i = this.current + direction; i >= 0 && i < events.length; i += direction) {
-      if (this.filter.admitsEvent(events[i])) {
+      if (this.filter.admits(events[i].of)) {
         this.choose(events[i]);
         return;
       }
@@ -139,9 +151,7 @@ class Page {
 
   goToStep(event, span) {
     this.diagram.show(...span);
-    if (event !== undefined) {
-      this.choose(event);
-    }
+    this.choose(event);
   }
 
   goTo(time) {
@@ -182,7 +192,7 @@ class Page {
     on("zoom-all", "click", () => this.showAll());
     on("help-toggle", "click", () => this.toggleHelp());
     byId("mark-back").hidden = byId("mark-on").hidden = this.stories.marks.length === 0;
-    byId("reading-marks").hidden = this.marks.length === 0;
+    byId("reading-marks").hidden = this.flags.length === 0;
     document.addEventListener("keydown", event => this.press(event));
     addEventListener("beforeprint", () => document.querySelectorAll("details").forEach(each => each.open = true));
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.recolour());

@@ -17,9 +17,11 @@ const DENSITY_PIXELS = 2;
 
 class Picture {
 
-  constructor(run, layout) {
+  /** @param numbered what is drawn even where most messages are not */
+  constructor(run, layout, numbered) {
     this.run = run;
     this.layout = layout;
+    this.numbered = numbered;
     this.filter = new Filter();
     this.drawn = [];
     this.counts = {visible: 0, drawn: 0};
@@ -81,8 +83,11 @@ class Picture {
     const visible = this.visibleMessages();
     const crowded = visible.length > MOST_ARROWS;
     const candidates = crowded ? visible.filter(message => !message.client) : visible;
-    this.drawn = someOf(candidates.filter(message => message.fate !== LOST), MOST_ARROWS)
-        .concat(someOf(candidates.filter(message => message.fate === LOST), MOST_ARROWS / 2));
+    this.drawn = [...new Set([
+      ...someOf(candidates.filter(message => message.fate !== LOST), MOST_ARROWS),
+      ...someOf(candidates.filter(message => message.fate === LOST), MOST_ARROWS / 2),
+      ...visible.filter(message => this.numbered.has(message)),
+    ])];
     this.counts = {visible: visible.length, drawn: this.drawn.length};
     if (crowded) {
       this.drawDensity(pen, candidates);
@@ -218,7 +223,8 @@ function showLegend(run) {
       sample(barSample(Style.ok, []), "operation, ok"),
       sample(barSample(Style.info, [3, 2]), "operation, failed or unknown"),
       ...(run.faults.length > 0 ? [sample(faultSample, "hit by a fault")] : []),
-      ...(run.logs.length > 0 ? [sample(logSample, "a line that the node logged")] : []));
+      ...(run.logs.length > 0 ? [sample(logSample, "a line that the node logged")] : []),
+      ...(run.addedSteps.length > 0 ? [sample(pen => drawDiamond(pen, 22, 8), "a timer, timeout or stall")] : []));
 }
 
 function sample(draw, words) {

@@ -41,6 +41,7 @@ class Run {
     this.faults = [];
     this.changes = [];
     this.logs = [];
+    this.addedSteps = [];
     this.events = [];
     this.types = new Map();
     this.byIndex = new Map();
@@ -241,6 +242,15 @@ class Run {
     this.phases = starts;
   }
 
+  /** Adds an event for a step of a trace that has no line in the journal, such as a timer, and returns it. */
+  addStep({node, nanos, position, text}) {
+    const event = {kind: "step", of: {node, step: text, time: nanos}, time: nanos};
+    const next = this.events.findIndex(({time, line}) => time > nanos || time === nanos && line >= position);
+    this.events.splice(next < 0 ? this.events.length : next, 0, event);
+    this.addedSteps.push(event.of);
+    return event;
+  }
+
   /** What a node was at a time: started, paused, deaf, killed, crashed. */
   stateOf(node, time) {
     return this.changes.findLast(change => change.node === node && change.time <= time)?.state ?? "started";
@@ -252,7 +262,7 @@ class Run {
 
   /** The text of an event's line as the journal has it: numbers beyond JavaScript's are not rounded. */
   raw(line) {
-    const text = this.lines[line];
+    const text = this.lines[line] ?? "";
     const body = text.indexOf('"body":');
     return body < 0 ? text : text.slice(body + '"body":'.length, -1);
   }

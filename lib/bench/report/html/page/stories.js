@@ -16,7 +16,7 @@ class Stories {
     this.head = head;
     this.go = go;
     this.marks = [...new Set(head.stories.flatMap(story => this.places(story)).map(({of}) => of))];
-    this.marks.forEach((of, i) => Object.assign(of, {number: i + 1, told: begin(of)}));
+    this.flags = this.marks.map((of, i) => ({of, number: i + 1, time: begin(of), isProof: true}));
   }
 
   /** What the first one suggests stands among the next steps: see front.js. */

@@ -43,19 +43,20 @@ function meter(share) {
   return element("span", {class: "meter"}, bar, element("span", {class: "share"}, percent));
 }
 
-function showCost(run, omitted) {
+/** @param hasRates whether messages per operation say anything about the node */
+function showCost(run, omitted, hasRates) {
   const account = new Account(run, omitted);
+  const rate = ` for ${plural(account.operations, "operation")}: ${account.perOperation(account.total)} for each`;
   byId("cost-sum").textContent = account.total === 0
       ? "No message went between nodes, or between a node and a service."
-      : `${plural(account.total, "message")} between nodes and services for `
-          + `${plural(account.operations, "operation")}: ${account.perOperation(account.total)} for each. `
+      : `${plural(account.total, "message")} between nodes and services${hasRates ? rate : ""}. `
           + "Messages to and from clients do not count, as in Maelstrom.";
-  const headers = name => [name, "messages", "share", "per operation"];
+  const columns = row => hasRates ? row : row.slice(0, -1);
+  const by = (name, keyOf) => table(`By ${name}`, columns([name, "messages", "share", "per operation"]),
+      account.rows(keyOf).map(columns), [1, 3]);
   if (account.total > 0) {
     byId("cost").replaceChildren(
-        table("By type", headers("type"), account.rows(entry => entry.type), [1, 3]),
-        table("By phase", headers("phase"), account.rows(entry => entry.phase), [1, 3]),
-        table("By sender", headers("sender"), account.rows(entry => entry.src), [1, 3]));
+        by("type", entry => entry.type), by("phase", entry => entry.phase), by("sender", entry => entry.src));
   }
 }
 

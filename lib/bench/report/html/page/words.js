@@ -9,7 +9,7 @@ function describeOperation(operation, length = 60) {
 
 const OUTCOMES = {ok: "ok", fail: "failed", info: "outcome unknown", open: "never ended"};
 
-/** A message, operation, change, log line or fault in one line. */
+/** A message, operation, change, log line, added step or fault in one line. */
 function describe(of) {
   if (of.sent !== undefined) {
     const end = of.fate === RECEIVED ? `took ${duration(of.ended - of.sent)}`
@@ -24,6 +24,9 @@ function describe(of) {
   }
   if (of.text !== undefined) {
     return `${of.node} logged: ${of.text}`;
+  }
+  if (of.step !== undefined) {
+    return of.node === "" ? of.step : `${of.node}: ${of.step}`;
   }
   if (of.state !== undefined) {
     return `${of.node} ${of.state}${of.why ? `: ${of.why}` : ""} at ${seconds(of.time)}`;
@@ -55,6 +58,5 @@ function describeEvent(event) {
 
 /** The journal's own text of what was sent, asked or answered. */
 function jsonOf(of, run) {
-  const line = of.lastLine ?? of.line;
-  return line === undefined ? "" : run.raw(line);
+  return run.raw(of.lastLine ?? of.line);
 }

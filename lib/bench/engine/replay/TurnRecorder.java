@@ -1,0 +1,112 @@
+package bench.engine.replay;
+
+import module java.base;
+import bench.base.text.Printable;
+import bench.engine.replay.Snapshot.Change;
+import bench.engine.replay.Turn.Effect;
+import bench.engine.replay.Turn.Trigger;
+import bench.finding.Frame;
+import bench.node.stack.LineListener;
+import bench.program.java.HelperClasses;
+
+/** Records one {@link Turn}. If its state is watched, it reads that after each line that may have changed it. */
+final class TurnRecorder implements LineListener {
+    private static final int MAX_EFFECTS = 40;
+    /** In a longer turn, the changes have no lines. A reading takes some microseconds in a shrunk run. */
+    private static final int MAX_READINGS = 2_000;
+
+    private final String node;
+    private final long nanos;
+    private final OptionalLong message;
+    private final Trigger trigger;
+    private final List<Long> sent = new ArrayList<>();
+    private final SequencedSet<Frame> lines = new LinkedHashSet<>();
+    private final Map<String, Frame> logged = new HashMap<>();
+    private final SequencedSet<Effect> caught = new LinkedHashSet<>();
+    /** The last line that has changed each field or file. */
+    private final SequencedMap<String, Frame> changedAt = new LinkedHashMap<>();
+    private Optional<Frame> lastBranch = Optional.empty();
+    private Optional<Effect> timeout = Optional.empty();
+    /** Null unless the state is watched. */
+    private Supplier<NodeState> reader;
+    private NodeState first;
+    private NodeState last;
+    private int readings;
+
+    TurnRecorder(String node, long nanos, Trigger trigger, OptionalLong message) {
+        this.node = node;
+        this.nanos = nanos;
+        this.message = message;
+        this.trigger = trigger;
+    }
+
+    /** @param beforeKill for the init of a restarted node, which is then compared with that to show what it has lost */
+    void watchState(Supplier<NodeState> state, Optional<NodeState> beforeKill) {
+        reader = state;
+        last = state.get();
+        first = beforeKill.orElse(last);
+    }
+
+    void sent(long id) {
+        sent.add(id);
+    }
+
+    @Override
+    public void executes(Frame line) {
+        lines.add(line);
+    }
+
+    @Override
+    public void branches(Frame line) {
+        lastBranch = Optional.of(line);
+    }
+
+    @Override
+    public void acted(Frame line) {
+        if (reader != null && ++readings <= MAX_READINGS) {
+            NodeState now = reader.get();
+            Stream.concat(now.fieldChangesSince(last), now.fileLossesSince(last))
+                    .forEach(change -> changedAt.putLast(change.subject(), line));
+            last = now;
+        }
+    }
+
+    /** An error that a message has brought is a step already. One that no message has brought is a timeout. */
+    @Override
+    public void caught(Throwable exception) {
+        Optional<Frame> thrownAt = Stream.of(exception.getStackTrace())
+                .filter(frame -> !frame.getClassName().contains(".") && !HelperClasses.contains(frame.getClassName()))
+                .findFirst().map(frame -> new Frame(frame.getFileName(), frame.getLineNumber()));
+        String name = exception.getClass().getSimpleName();
+        if (!HelperClasses.contains(exception.getClass().getName())) {
+            caught.add(new Effect(name, node + " catches " + name, thrownAt));
+        } else if (trigger == Trigger.TIMER && name.equals("RemoteRpcError")) {
+            timeout = Optional.of(new Effect(name, Printable.brief(exception.getMessage()), thrownAt));
+        }
+    }
+
+    @Override
+    public void logged(String text, Frame line) {
+        logged.putIfAbsent(text, line);
+    }
+
+    Turn end(boolean isRestart) {
+        List<Effect> effects = new ArrayList<>(caught);
+        Optional<NodeState> after = Optional.ofNullable(reader).map(Supplier::get);
+        after.ifPresent(now -> {
+            now.fileLossesSince(first).forEach(change -> effects.add(effect(change, true)));
+            now.fieldChangesSince(first).limit(MAX_EFFECTS).forEach(change -> effects.add(effect(change, !isRestart)));
+        });
+        effects.sort(Comparator.comparingInt(effect -> effect.line().map(Frame::line).orElse(Integer.MAX_VALUE)));
+        return new Turn(node, nanos, trigger, message, sent, List.copyOf(lines), lastBranch, timeout, effects,
+                after.flatMap(NodeState::fieldTexts), logged);
+    }
+
+    /** The line is the last one that has changed the same thing, a part of it, or something that contains it. */
+    private Effect effect(Change change, boolean isOfThisTurn) {
+        Optional<Frame> line = !isOfThisTurn || readings > MAX_READINGS ? Optional.empty()
+                : changedAt.reversed().entrySet().stream().filter(each -> change.overlaps(each.getKey()))
+                        .map(Map.Entry::getValue).findFirst();
+        return new Effect(change.subject(), change.toString(), line);
+    }
+}

@@ -1,0 +1,85 @@
+package bench.search.shrink;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.net.Message;
+import bench.net.nemesis.CausalMishap;
+import bench.net.nemesis.CausalMishap.Kind;
+import bench.net.nemesis.Fingerprint;
+import bench.run.Fingerprinter;
+import bench.run.TestOptions;
+import bench.run.TestRun;
+
+/** Records what happens to the messages of a replay, and knows each by its fingerprint. */
+final class MishapRecorder implements Journal {
+    private final Fingerprinter fingerprinter;
+    private final SequencedMap<Long, Sent> messages = new LinkedHashMap<>();
+    /** The clients' requests that are under way, each with the index of its call. */
+    private final Map<Long, Integer> requests = new HashMap<>();
+    private final Map<Integer, Long> callNanos = new HashMap<>();
+    /** By link, the highest number of a message that has arrived. */
+    private final Map<List<String>, Long> newestArrivals = new HashMap<>();
+
+    private static final class Sent {
+        private final Fingerprint fingerprint;
+        private final long nanos;
+        private long arrivalNanos = -1;
+        private int arrivals;
+        private boolean isLost;
+        private boolean isLate;
+        private boolean isOvertaken;
+
+        Sent(Fingerprint fingerprint, long nanos) {
+            this.fingerprint = fingerprint;
+            this.nanos = nanos;
+        }
+    }
+
+    MishapRecorder(TestOptions test) {
+        this.fingerprinter = new Fingerprinter(test);
+    }
+
+    @Override
+    public void record(long nanos, Event event) {
+        Optional<Fingerprint> fingerprint = fingerprinter.next(nanos, event);
+        switch (event) {
+            case Event.Send send when fingerprint.isPresent() ->
+                    messages.put(send.id(), new Sent(fingerprint.get(), nanos));
+            case Event.Send send when Message.isClient(send.src()) ->
+                    fingerprinter.callOf(send.src()).ifPresent(call -> requests.put(send.id(), call));
+            case Event.Recv recv when requests.remove(recv.id()) instanceof Integer call ->
+                    callNanos.putIfAbsent(call, nanos - TestRun.SIMULATED_DELIVERY_NANOS);
+            case Event.Lost lost when lost.why() == Event.Cause.LOSS -> messages.get(lost.id()).isLost = true;
+            case Event.Late late -> {
+                messages.get(late.id()).isLate = true;
+                messages.get(late.id()).arrivalNanos = late.untilNanos();
+            }
+            case Event.Recv(long id, String src, String dest) when messages.get(id) instanceof Sent sent -> {
+                sent.arrivals++;
+                sent.arrivalNanos = nanos;
+                sent.isOvertaken = newestArrivals.merge(List.of(src, dest), id, Math::max) > id;
+            }
+            default -> { }
+        }
+    }
+
+    /** The messages that were lost, duplicated or held back. */
+    List<CausalMishap> mishaps() {
+        return messages.values().stream().flatMap(sent -> mishap(sent, sent.isLate).stream()).toList();
+    }
+
+    Timetable timetable() {
+        return new Timetable(messages.values().stream().flatMap(sent -> mishap(sent, sent.arrivalNanos >= 0).stream())
+                .toList(), callNanos);
+    }
+
+    private static Optional<CausalMishap> mishap(Sent sent, boolean isDelayed) {
+        if (sent.isLost || sent.arrivals > 1) {
+            return Optional.of(new CausalMishap(sent.fingerprint, sent.isLost ? Kind.LOSS : Kind.DUPLICATION,
+                    sent.nanos, 0));
+        }
+        return !isDelayed ? Optional.empty() : Optional.of(new CausalMishap(sent.fingerprint,
+                sent.isOvertaken ? Kind.REORDERING : Kind.DELAY, sent.arrivalNanos, sent.arrivalNanos - sent.nanos));
+    }
+}

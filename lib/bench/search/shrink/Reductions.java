@@ -1,0 +1,183 @@
+package bench.search.shrink;
+
+import module java.base;
+import bench.check.RequestExpectation;
+import bench.history.Partition;
+import bench.history.format.Edn;
+import bench.net.nemesis.CausalMishap;
+import bench.net.nemesis.Fingerprint;
+import bench.run.Plan;
+import bench.run.TestOptions;
+import bench.run.TestRun;
+import bench.scenario.ScenarioValidator;
+import bench.workload.Workload.Invocation;
+
+/** The ways to make a scenario smaller. None of them runs it. */
+final class Reductions {
+    private static final long MILLI = 1_000_000;
+
+    private Reductions() {
+    }
+
+    /** Keeps the calls with these indices in the order of time, and the mishaps of their messages. */
+    static TestOptions withCalls(TestOptions scenario, IntPredicate isKept) {
+        Plan plan = scenario.plan();
+        Comparator<Integer> byTime = Comparator.comparingLong(index -> plan.calls().get(index).nanos());
+        List<Plan.Call> calls = new ArrayList<>();
+        Map<Integer, Integer> newIndices = new HashMap<>();
+        IntStream.range(0, plan.calls().size()).filter(isKept).boxed().sorted(byTime).forEach(index -> {
+            newIndices.put(index, calls.size());
+            calls.add(plan.calls().get(index));
+        });
+        List<CausalMishap> mishaps = new ArrayList<>();
+        for (CausalMishap mishap : plan.causalMishaps()) {
+            if (!(mishap.message().cause() instanceof Fingerprint.Operation(int call))) {
+                mishaps.add(mishap);
+            } else if (newIndices.containsKey(call)) {
+                mishaps.add(mishap.with(mishap.message().with(new Fingerprint.Operation(newIndices.get(call)))));
+            }
+        }
+        return scenario.withPlan(plan.withCalls(calls).withCausalMishaps(mishaps));
+    }
+
+    /** Each fault of a plan: its beginning, any further targets, and its end if it has one. */
+    static List<List<Plan.FaultChange>> faults(Plan plan) {
+        List<List<Plan.FaultChange>> faults = new ArrayList<>();
+        Map<String, List<Plan.FaultChange>> active = new HashMap<>();
+        for (Plan.FaultChange change : plan.faults()) {
+            if (change.begins() && active.putIfAbsent(change.fault(), new ArrayList<>()) == null) {
+                faults.add(active.get(change.fault()));
+            }
+            if (active.containsKey(change.fault())) {
+                (change.begins() ? active.get(change.fault()) : active.remove(change.fault())).add(change);
+            }
+        }
+        return faults;
+    }
+
+    static TestOptions withFaults(TestOptions scenario, List<List<Plan.FaultChange>> faults) {
+        Set<Plan.FaultChange> kept = faults.stream().flatMap(List::stream).collect(Collectors.toSet());
+        Plan plan = scenario.plan();
+        return scenario.withPlan(plan.withFaults(plan.faults().stream().filter(kept::contains).toList()));
+    }
+
+    static TestOptions withMishaps(TestOptions scenario, List<CausalMishap> mishaps) {
+        return scenario.withPlan(scenario.plan().withCausalMishaps(mishaps));
+    }
+
+    /** Lets each operation begin when it reached its node, and each message arrive when it did. Final reads stay. */
+    static TestOptions keepingTo(Timetable timetable, TestOptions scenario) {
+        List<Plan.Call> calls = new ArrayList<>(scenario.plan().calls());
+        for (int i = 0; i < calls.size(); i++) {
+            Plan.Call call = calls.get(i);
+            long nanos = call.isFinal() ? call.nanos() : timetable.callNanos().getOrDefault(i, call.nanos());
+            calls.set(i, new Plan.Call(nanos, call.node(), call.worker(), call.invocation()));
+        }
+        return withCalls(scenario.withPlan(scenario.plan().withCalls(calls).withCausalMishaps(timetable.mishaps())),
+                _ -> true);
+    }
+
+    /** Leaves out a node with its operations, its faults and the mishaps of its messages. */
+    static TestOptions withoutNode(TestOptions scenario, String node) {
+        List<Plan.Call> calls = scenario.plan().calls();
+        Plan plan = withCalls(scenario, index -> !calls.get(index).node().equals(node)).plan();
+        List<String> nodes = scenario.settings().nodes().stream().filter(each -> !each.equals(node)).toList();
+        return scenario.withNodes(nodes).withPlan(plan
+                .withFaults(plan.faults().stream().flatMap(change -> withoutNode(change, node)).toList())
+                .withCausalMishaps(plan.causalMishaps().stream().filter(mishap ->
+                        !mishap.message().src().equals(node) && !mishap.message().dest().equals(node)).toList()));
+    }
+
+    private static Stream<Plan.FaultChange> withoutNode(Plan.FaultChange change, String node) {
+        if (change.target() instanceof Partition partition) {
+            return Stream.of(
+                    new Plan.FaultChange(change.nanos(), change.fault(), change.begins(), partition.without(node)));
+        }
+        return change.target().nodes().contains(node) ? Stream.empty() : Stream.of(change);
+    }
+
+    /** Leaves out a node, and gives its operations to another one. */
+    static TestOptions merged(TestOptions scenario, String node, String heir) {
+        Plan plan = scenario.plan();
+        List<Plan.Call> calls = plan.calls().stream().map(call -> !call.node().equals(node) ? call
+                : new Plan.Call(call.nanos(), heir, call.worker(), call.invocation())).toList();
+        List<CausalMishap> mishaps = plan.causalMishaps().stream()
+                .map(mishap -> mishap.with(mishap.message().renamed(name -> name.equals(node) ? heir : name))).toList();
+        return withoutNode(scenario.withPlan(plan.withCalls(calls).withCausalMishaps(mishaps)), node);
+    }
+
+    /** Lets a node take the last final read. The scenario stays as it is if it has no such read, or no such node. */
+    static TestOptions withFinalReadAt(TestOptions scenario, String node) {
+        List<Plan.Call> calls = new ArrayList<>(scenario.plan().calls());
+        if (scenario.plan().endsWithFinalRead() && scenario.settings().nodes().contains(node)) {
+            Plan.Call read = calls.removeLast();
+            calls.add(new Plan.Call(read.nanos(), node, read.worker(), read.invocation()));
+        }
+        return scenario.withPlan(scenario.plan().withCalls(calls));
+    }
+
+    /** Each way to leave out one part of equal calls, such as a step of a transaction, or a key of a poll. */
+    static List<TestOptions> withoutAPart(TestOptions scenario, Set<Integer> indices) {
+        Invocation whole = scenario.plan().calls().get(Collections.min(indices)).invocation();
+        return shorterValues(scenario, whole).map(value -> {
+            List<Plan.Call> calls = new ArrayList<>(scenario.plan().calls());
+            indices.forEach(index -> calls.set(index, new Plan.Call(calls.get(index).nanos(), calls.get(index).node(),
+                    calls.get(index).worker(), new Invocation(whole.f(), value, whole.flags()))));
+            return scenario.withPlan(scenario.plan().withCalls(calls));
+        }).toList();
+    }
+
+    private static Stream<?> shorterValues(TestOptions scenario, Invocation invocation) {
+        if (scenario.isQuietRun() && RequestExpectation.of(invocation.value()).body() instanceof Map<?, ?> body) {
+            return body.keySet().stream().flatMap(field -> withoutOne(body.get(field)).map(rest -> {
+                Map<Object, Object> shorter = new LinkedHashMap<>(body);
+                shorter.put(field, rest);
+                return new RequestExpectation(shorter, List.of(), false).value();
+            }));
+        }
+        boolean canBeShorter = scenario.newWorkload().operations().stream()
+                .filter(example -> example.startsWith(invocation.f() + " ["))
+                .anyMatch(example -> ScenarioValidator.hasAnyLength((List<?>) Edn.read(example.split(" ", 2)[1])));
+        return canBeShorter ? withoutOne(invocation.value()) : Stream.empty();
+    }
+
+    /** A list or a map without each of its parts in turn, if it has several. */
+    private static Stream<?> withoutOne(Object value) {
+        return switch (value) {
+            case List<?> list when list.size() > 1 -> IntStream.range(0, list.size()).mapToObj(index -> {
+                List<?> rest = new ArrayList<>(list);
+                rest.remove(index);
+                return rest;
+            });
+            case Map<?, ?> map when map.size() > 1 -> map.keySet().stream().map(key -> {
+                Map<?, ?> rest = new LinkedHashMap<>(map);
+                rest.remove(key);
+                return rest;
+            });
+            case null, default -> Stream.empty();
+        };
+    }
+
+    /** The same steps at whole milliseconds, with other pauses between them, except around final reads. */
+    static TestOptions retimed(TestOptions scenario, LongUnaryOperator newPause) {
+        Plan plan = scenario.plan();
+        SortedSet<Long> times = new TreeSet<>();
+        plan.retimed(nanos -> {
+            times.add(nanos);
+            return nanos;
+        });
+        Set<Long> reads = plan.calls().stream().filter(Plan.Call::isFinal).map(Plan.Call::nanos)
+                .collect(Collectors.toSet());
+        Map<Long, Long> moved = new HashMap<>();
+        long last = 0;
+        long lastMoved = 0;
+        for (long time : times) {
+            boolean bordersOnReads = reads.contains(last) != reads.contains(time);
+            lastMoved += bordersOnReads ? TestRun.RECOVERY_NANOS
+                    : Math.ceilDiv(newPause.applyAsLong(time - last), MILLI) * MILLI;
+            last = time;
+            moved.put(time, lastMoved);
+        }
+        return scenario.withPlan(plan.retimed(moved::get));
+    }
+}

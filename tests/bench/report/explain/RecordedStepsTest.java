@@ -1,0 +1,191 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A small run is shown whole, and each of its steps names a line that it has executed. */
+class RecordedStepsTest {
+    /** The set-up follows, with one statement in each line. */
+    private static final String SET = """
+            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //SOURCES %s
+            record Topology() {}
+            record TopologyOk() {}
+            record Broadcast(long message) {}
+            record BroadcastOk() {}
+            record Read() {}
+            record ReadOk(Set<Long> messages) {}
+            record Copy(long value) {}
+            record CopyOk() {}
+            Set<Long> seen = new TreeSet<>();
+            Set<Long> unsent = new TreeSet<>();
+            void main() {
+                Maelstrom.serve(node -> {
+                    node.on(Topology.class, _ -> new TopologyOk());
+                    node.on(Read.class, _ -> new ReadOk(seen));
+            %s
+                });
+            }
+            """;
+
+    private static final String TWO_NODES = "test -w broadcast --nodes n0,n1 --latency 10 --seed 1\n----\n";
+
+    @TempDir
+    private Path folder;
+
+    private Path program;
+    private List<String> screen;
+
+    private void runScript(String setup, String steps) throws IOException {
+        run("a_folder_with_a_long_name/a_node_with_a_long_name.java",
+                SET.formatted(Shell.home().resolve("lib/Maelstrom.java"), setup), TWO_NODES + steps);
+    }
+
+    private void run(String file, String source, String scenario) throws IOException {
+        program = folder.resolve(file);
+        Files.createDirectories(program.getParent());
+        Files.writeString(program, source).toFile().setExecutable(true);
+        Files.writeString(folder.resolve("run.scenario"), scenario);
+        screen = MaelstromCommand.run(folder, "test", "--scenario", "run.scenario", "--bin", file).out().lines()
+                .toList();
+    }
+
+    /** The index of the first row of the screen with this text, after some other row. */
+    private int row(String text, int after) {
+        return IntStream.range(after + 1, screen.size()).filter(i -> screen.get(i).contains(text)).findFirst()
+                .orElseThrow(() -> new AssertionError(text + " is not in\n" + String.join("\n", screen)));
+    }
+
+    /** Asserts that the row with this text names the line with this code, and that the listing has that line. */
+    private void assertNames(String text, String code) throws IOException {
+        List<String> source = Files.readAllLines(program);
+        int line = 1 + IntStream.range(0, source.size()).filter(i -> source.get(i).contains(code)).findFirst()
+                .orElseThrow();
+        assertTrue(screen.get(row(text, -1)).endsWith(" " + program.getFileName() + ":" + line),
+                String.join("\n", screen));
+        assertTrue(screen.get(row(" " + line + " | ", -1)).contains(code), String.join("\n", screen));
+    }
+
+    @Test
+    void aChangeNamesTheLineThatMadeItAlsoAfterAWait() throws IOException {
+        runScript("""
+                node.on(Broadcast.class, request -> {
+                    unsent.add(request.message());
+                    return new BroadcastOk();
+                });
+                node.on(Copy.class, copy -> { seen.add(copy.value()); return new CopyOk(); });
+                node.every(100, () -> {
+                    if (unsent.isEmpty()) return;
+                    node.rpc("n1", new Copy(unsent.iterator().next()), CopyOk.class);
+                    unsent.clear();
+                });""", "0.05 s  n0 broadcast 1\n0.105 s  n0 broadcast 2\n11 s  n1 read nil :final?");
+        assertNames("n0.unsent: +1", "unsent.add");
+        assertNames("n0.unsent: −1,2", "unsent.clear");
+        assertNames("a timer fires, and sends nothing", "unsent.isEmpty");
+        assertEquals(1, screen.stream().filter(("  " + folder.relativize(program))::equals).count());
+        assertFalse(String.join("\n", screen).contains("selected"));
+    }
+
+    @Test
+    void nodesShareAFoldedStepOnlyIfItsCountIsTrueForEach() throws IOException {
+        runScript("""
+                node.on(Broadcast.class, request -> new BroadcastOk());
+                node.every(node.id().equals("n0") ? 1000 : 2000, () -> { if (seen.isEmpty()) return; });""",
+                "0.1 s  n0 broadcast 1\n10.5 s  n1 read nil :final?");
+        assertTrue(screen.get(row("(10× until 10.00", -1) - 1).contains(" n0 "), String.join("\n", screen));
+        assertTrue(screen.get(row("(5× until 10.00", -1) - 1).contains(" n1 "), String.join("\n", screen));
+    }
+
+    @Test
+    void aMessageThatChangesNothingNamesTheBranchAndNotTheLoop() throws IOException {
+        runScript("""
+                node.on(Broadcast.class, request -> {
+                    node.send("n1", new Copy(request.message()));
+                    return new BroadcastOk();
+                });
+                node.hear(Copy.class, (copy, _) -> {
+                    for (long value : List.of(copy.value())) {
+                        if (value > 1) {
+                            seen.add(value);
+                        }
+                    }
+                });""", "0.1 s  n0 broadcast 1\n11 s  n1 read nil :final?");
+        assertNames("copy value=1 (changes nothing)", "if (value > 1)");
+    }
+
+    @Test
+    void aTimeoutAndItsRetryStandAfterTheLossThatCausedThem() throws IOException {
+        runScript("""
+                node.on(Broadcast.class, request -> {
+                    node.after(0, () -> {
+                        for (int tries = 0; tries < 9; tries++) {
+                            try {
+                                node.rpc("n1", new Copy(request.message()), CopyOk.class, 100);
+                            } catch (Maelstrom.RpcError e) {
+                                continue;
+                            }
+                        }
+                    });
+                    return new BroadcastOk();
+                });""", "0.1 s  cut n0 | n1\n0.2 s  n0 broadcast 1\n2 s  heal\n13 s  n1 read nil :final?");
+        int timeout = row("timeout: n1 has not answered", row("copy value=1", -1));
+        row("8× until", timeout);
+        assertNames("timeout: ", "node.rpc");
+    }
+
+    @Test
+    void aFileThatShrinksIsAChange() throws IOException {
+        runScript("""
+                Path file = node.disk().resolve("log");
+                Files.writeString(file, "");
+                node.on(Broadcast.class, request -> {
+                    Files.writeString(file, request.message() + "\\n", StandardOpenOption.APPEND);
+                    return new BroadcastOk();
+                });""", "0.1 s  n0 broadcast 1\n1 s  kill n0\n2 s  restart\n13 s  n0 read nil :final?");
+        assertNames("n0's file log: 2 bytes → empty", "Files.writeString(file, \"\")");
+    }
+
+    @Test
+    void aLongListKeepsTheValueThatTheFindingIsAbout() throws IOException {
+        runScript("""
+                record Many(List<Long> values) {}
+                node.on(Broadcast.class, request -> {
+                    node.send("n1", new Many(LongStream.range(1_000, 1_200).boxed().toList()));
+                    return new BroadcastOk();
+                });
+                node.hear(Many.class, (_, _) -> { });""", "0.1 s  n0 broadcast 1100\n11 s  n1 read nil :final?");
+        row("…,1100,…", -1);
+    }
+
+    @Tag("slow")
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void pythonNamesTheLineThatOnlyOneTypeOfMessageExecutesAndNoMissingReply() throws IOException {
+        Python.assumeSimulated();
+        run("node.py", """
+                #!/usr/bin/env python3
+                import json, sys
+                for message in map(json.loads, sys.stdin):
+                    body, answer = message["body"], {}
+                    send = lambda dest, **b: print(json.dumps(dict(src=message["dest"], dest=dest, body=b)), flush=True)
+                    if body["type"] == "copy":
+                        ignored = body["value"]
+                        continue
+                    if body["type"] == "broadcast":
+                        send("n1", type="copy", value=body["message"], msg_id=1)
+                    if body["type"] == "read":
+                        answer["messages"] = []
+                    send(message["src"], type=body["type"] + "_ok", in_reply_to=body["msg_id"], **answer)
+                """, TWO_NODES + "0.1 s  n0 broadcast 1\n11 s  n1 read nil :final?");
+        assertNames("copy value=1", "type=\"copy\"");
+        row("ignored = body", -1);
+        assertNames("read ⇒", "answer[\"messages\"]");
+        assertFalse(String.join("\n", screen).contains("never answered"));
+    }
+}

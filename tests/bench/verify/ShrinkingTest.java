@@ -1,0 +1,69 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.report.StoredRun;
+import bench.report.explain.ExplanationFile;
+import bench.report.explain.trace.Trace;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whichever step of a test finds a failure, that is shrunk before it is explained. */
+class ShrinkingTest {
+    private static final String NEVER_RETRIES = Shell.home().resolve("lib/examples/flooding.java").toString();
+
+    @TempDir
+    private Path folder;
+
+    private String run(int status, String command, String file) {
+        Shell.Result result = MaelstromCommand.run(folder,
+                Stream.concat(Stream.of(command.split(" ")), Stream.of("--bin", file)).toArray(String[]::new));
+        assertEquals(status, result.status(), result::toString);
+        return result.out();
+    }
+
+    private Trace trace() throws IOException {
+        return ExplanationFile.read(folder.resolve("store/latest")).trace();
+    }
+
+    @Test
+    void theOfficialRunIsShrunkAfterItsVerdictAndStaysStored() throws IOException {
+        String out = run(1, "challenge 3c --engine sim --seed 1", NEVER_RETRIES);
+        assertTrue(out.matches("(?s).*✗ Invalid: lost.*Shrunk +operations \\d+ to 2, nodes 5 to 2,.*"), out);
+        assertFalse(out.substring(out.indexOf("Shrunk")).contains("per operation"), out);
+        assertEquals(Trace.Extent.WHOLE, trace().extent());
+        assertEquals(2, StoredRun.allIn(folder.resolve("store")).stream().filter(StoredRun::isComplete).count());
+        List<String> sentences = out.lines().filter(line -> !line.isBlank()).toList();
+        assertEquals(sentences.stream().distinct().toList(), sentences);
+    }
+
+    @Test
+    void aSeedWithoutALevelShowsItsOwnRunAndSaysThatStepsAreSelected() throws IOException {
+        String out = run(1, "test -w broadcast --nemesis partition --time-limit 20 --rate 10 --seed 1", NEVER_RETRIES);
+        assertFalse(out.contains("Shrunk"), out);
+        assertTrue(out.contains("steps selected"), out);
+        assertEquals(Trace.Extent.SELECTION, trace().extent());
+    }
+
+    @Test
+    void theQuietRunKeepsOneChangeAndTheReadThatMissesIt() throws IOException {
+        String out = run(1, "challenge 3b --engine sim",
+                Shell.home().resolve("tests/broken/broadcast_to_itself.java").toString());
+        assertTrue(out.matches("(?s).*operations \\d+ to 2, nodes 5 to 2.*expected: .*got: .*"), out);
+        assertEquals(Trace.Extent.WHOLE, trace().extent());
+    }
+
+    @Tag("slow")
+    @Tag("go")
+    @Test
+    void aGoroutineThatTheBenchHoldsUpIsAStep() {
+        Shell.assumeThereIs("go");
+        String out = run(1,
+                "test -w kafka --node-count 1 --concurrency 2n --time-limit 2 --engine sim --search-seed 1",
+                Shell.home().resolve("tests/broken/kafka_appends_in_two_steps.go").toString());
+        assertTrue(out.matches("(?s).*A's goroutine is held up for [\\d.]+ ms +kafka_appends_in_two_steps"
+                + "\\.go:\\d+.*"), out);
+    }
+}

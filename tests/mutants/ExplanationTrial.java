@@ -1,0 +1,198 @@
+import module java.base;
+import bench.base.Context;
+import bench.base.io.FileTree;
+import bench.check.Status;
+import bench.cli.print.TestPrinter;
+import bench.course.Catalogue;
+import bench.course.Solution;
+import bench.engine.Engine.Request;
+import bench.engine.EngineKind;
+import bench.engine.sim.Player;
+import bench.engine.sim.ProcessParityCheck;
+import bench.finding.Frame;
+import bench.node.jvm.AbandonedThreads;
+import bench.node.jvm.NodeConsole;
+import bench.program.java.Build;
+import bench.report.explain.SourceExcerpt;
+import bench.report.explain.trace.Trace;
+import bench.run.Plan;
+import bench.run.result.RunResult;
+import bench.search.RecordedRun;
+import bench.search.shrink.Evidence;
+import bench.search.shrink.ShrinkResult;
+import bench.search.shrink.Timetable;
+import bench.verify.TestEvent;
+import bench.verify.TestListener;
+import bench.verify.TestPlan;
+import bench.verify.TestResult;
+import bench.verify.TestService;
+import bench.verify.TestSpec;
+
+/**
+ * Tests mutants of the levels' simple solutions as {@code maelstrom challenge} does, and reads what it prints. A job
+ * is a level and a folder with the mutated class. It talks as {@link Trial}, and gives a {@link Screen} as the reason.
+ */
+final class ExplanationTrial {
+
+    private static final long SEED = 1;
+    /** A whole search would spend most of the time on mutants that are correct. */
+    private static final int RANDOMIZED_RUNS = 30;
+    /** The first row of a step, with its number and its time. */
+    private static final Pattern STEP = Pattern.compile("(?m)^[✗ ] +(\\d+) +\\d+\\.\\d+  ");
+    private static final Pattern LISTED_LINE = Pattern.compile("(?m)^[ >]+(\\d+) \\| ");
+
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    private final Context context;
+    private final TestService service;
+    private final Map<String, Original> originals = new HashMap<>();
+
+    /** The test of a level's unmutated solution. */
+    private record Original(TestPlan plan, Player player) {
+
+        Set<Integer> numbersOf(Stream<Frame> lines) {
+            return lines.filter(line -> Path.of(line.file()).endsWith(plan.request().file().getFileName()))
+                    .map(Frame::line).collect(Collectors.toSet());
+        }
+    }
+
+    private ExplanationTrial(Path folder) {
+        context = Contexts.of(Shell.in(folder), printed, printed, 1, Context.NodeLimits.DEFAULT);
+        service = new TestService(context);
+    }
+
+    /** @param args the working directory of the tests */
+    static void main(String... args) throws IOException, InterruptedException {
+        Locale.setDefault(Locale.ROOT);
+        PrintStream out = System.out;
+        ExplanationTrial trial = new ExplanationTrial(Path.of(args[0]));
+        BufferedReader jobs = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        NodeConsole.install();
+        while (jobs.readLine() instanceof String line) {
+            String[] job = line.split(" ", 2);
+            out.println("run " + job[0]);
+            try {
+                out.println(trial.explain(job[0], Path.of(job[1]))
+                        .map(screen -> (AbandonedThreads.pollRunning() ? "spoilt " : "convicted ") + screen.toJson())
+                        .orElse("survived"));
+            } catch (RuntimeException e) { // a bug of the bench
+                StringWriter stack = new StringWriter();
+                e.printStackTrace(new PrintWriter(stack));
+                out.println("spoilt " + Screen.none(trial.output() + stack).toJson());
+            }
+        }
+    }
+
+    /** Empty if the mutant does not fail its level. */
+    private Optional<Screen> explain(String level, Path classes) throws IOException, InterruptedException {
+        printed.reset();
+        Original original = original(level);
+        Observer observer = new Observer(new TestPrinter(context, ""));
+        TestResult result = service.carryOut(withClasses(original.plan, FileTree.children(classes).toList()), observer)
+                .orElseThrow();
+        if (!result.ending().isFailure()) {
+            return Optional.empty();
+        }
+        int start = output().length();
+        observer.printer.printFailure();
+        long millis = Duration.ofNanos(System.nanoTime() - observer.verdictNanos.orElseThrow()).toMillis();
+        String screen = output().substring(start);
+
+        RunResult run = result.run().orElseThrow();
+        List<Trace.Step> steps = numbers(STEP, screen).stream()
+                .map(number -> result.findings().trace().steps().get(number - 1)).toList();
+        UnmutatedRun unmutated = UnmutatedRun.of(run.test(), original.player);
+        return Optional.of(new Screen(output() + "\nThe unmutated script: " + unmutated.result().reason() + "\n",
+                steps.size(), original.numbersOf(steps.stream().flatMap(ExplanationTrial::linesOf)),
+                original.numbersOf(unmutated.linesOfStepsLike(steps, run)), original.numbersOf(unmutated.lines()),
+                numbers(LISTED_LINE, screen), operations(run, observer.shrunk), observer.shrunk.isPresent(),
+                !unmutated.result().ending().isFailure(), millis));
+    }
+
+    private String output() {
+        return printed.toString(StandardCharsets.UTF_8);
+    }
+
+    private Original original(String level) throws IOException {
+        if (!originals.containsKey(level)) {
+            String script = Shell.home().resolve(Solution.of(level).script()).toString();
+            TestPlan plan = service.prepare(Catalogue.require(level).benchSpec(context, script, SEED)
+                    .withEngine(EngineKind.SIM).with(TestSpec.Policy.STATELESS).withRandomizedRuns(RANDOMIZED_RUNS));
+            Player player = service.engines().sim().player(plan.request());
+            compareWithProcess(withClasses(plan, List.of()).request(), player);
+            originals.put(level, new Original(plan, player));
+        }
+        return originals.get(level);
+    }
+
+    /**
+     * The bench notes beside a jar that it behaves in the same way as a process. All jars lie in one folder, so this
+     * spares the mutants that check, which would wait in real time for those that do not answer.
+     */
+    private void compareWithProcess(Request request, Player player) {
+        try (ProcessParityCheck check = ProcessParityCheck.begin(service.engines().builder(), request, player)) {
+            check.difference();
+        }
+    }
+
+    /** The same test with a copy of its jar, in which these class files replace the script's own. */
+    private TestPlan withClasses(TestPlan plan, List<Path> classes) throws IOException {
+        Request request = plan.request();
+        Build build = request.build().orElseThrow();
+        Path jar = Files.copy(build.jar(), Files.createTempFile(context.folder(), "mutant", ".jar"),
+                StandardCopyOption.REPLACE_EXISTING);
+        try (FileSystem content = FileSystems.newFileSystem(jar)) {
+            for (Path file : classes) {
+                Files.write(content.getPath(file.getFileName().toString()), Files.readAllBytes(file));
+            }
+        }
+        Build mutant = new Build(build.script(), jar, build.libraries(), build.mainClass(), build.options(),
+                build.jdk(), build.usesHelper());
+        return new TestPlan(plan.spec(), new Request(request.program(), request.executable(), request.isCommand(),
+                Optional.of(mutant), request.args(), request.options(), request.flags()), plan.steps(),
+                plan.fallbacks());
+    }
+
+    private static Set<Integer> numbers(Pattern pattern, String screen) {
+        return pattern.matcher(screen).results().map(row -> Integer.valueOf(row.group(1))).collect(Collectors.toSet());
+    }
+
+    private static Stream<Frame> linesOf(Trace.Step step) {
+        return Stream.of(step.lines().stream(), step.changedAt().values().stream(),
+                step.source().stream().map(SourceExcerpt::frame)).flatMap(lines -> lines);
+    }
+
+    /** The tries of a quiet run's last request count once. */
+    private static long operations(RunResult run, Optional<ShrinkResult> shrunk) {
+        if (shrunk.orElse(null) instanceof ShrinkResult small) {
+            return small.operationsAfter() - small.after().plan().calls().stream().filter(Plan.Call::isFinal).count();
+        }
+        int tries = !run.test().isQuietRun() ? 0
+                : Evidence.of(RecordedRun.ofStored(run).scenario(), run, run.cause(), () -> Timetable.NONE)
+                        .tries().size();
+        return run.history().invocations().filter(op -> !op.isFinal()).count() - Math.max(0, tries - 1);
+    }
+
+    /** Prints a test, and notes when it first says that the node has failed. */
+    private static final class Observer implements TestListener {
+        private final TestPrinter printer;
+        private OptionalLong verdictNanos = OptionalLong.empty();
+        private Optional<ShrinkResult> shrunk = Optional.empty();
+
+        Observer(TestPrinter printer) {
+            this.printer = printer;
+        }
+
+        @Override
+        public void on(TestEvent event) {
+            printer.on(event);
+            boolean isVerdict = event instanceof TestEvent.RunEnded ended
+                    && ended.report().run().ending() != Status.VALID
+                    || event instanceof TestEvent.Searched searched && searched.result().showsBug();
+            if (isVerdict && verdictNanos.isEmpty()) {
+                verdictNanos = OptionalLong.of(System.nanoTime());
+            } else if (event instanceof TestEvent.Shrunk last) {
+                shrunk = last.counterexample().shrunk();
+            }
+        }
+    }
+}
