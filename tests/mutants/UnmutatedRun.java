@@ -26,8 +26,9 @@ record UnmutatedRun(RunResult result, List<Turn> turns, Map<Long, String> kinds)
         RunResult result = player.play(test, (nanos, event) -> recorded.add(journal -> journal.record(nanos, event)));
         Consumer<Journal> events = journal -> recorded.forEach(event -> event.accept(journal));
         RecordedStacks stacks = new RecordedStacks();
-        StackReplay.play(new ReplayPlan(events, List.of(), test.hasPlan(), Optional.empty(), CostModel.IN_JVM), test,
-                player, stacks, Optional.empty());
+        ReplayPlan.Scope scope = test.hasPlan() ? ReplayPlan.Scope.WHOLE : ReplayPlan.Scope.SELECTION;
+        StackReplay.play(new ReplayPlan(events, List.of(), scope, Optional.empty(), CostModel.IN_JVM), test, player,
+                stacks, Optional.empty());
         return new UnmutatedRun(result, stacks.turns(), kinds(events));
     }
 

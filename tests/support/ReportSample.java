@@ -8,6 +8,7 @@ import bench.history.Partition;
 import bench.history.format.EdnMap;
 import bench.history.format.JournalFile;
 import bench.history.format.Keyword;
+import bench.report.StoredRun;
 import bench.report.explain.Explanations;
 import bench.report.html.Report;
 import tools.jackson.databind.json.JsonMapper;
@@ -17,6 +18,9 @@ import tools.jackson.databind.json.JsonMapper;
  * not; both read. All times are in milliseconds.
  */
 final class ReportSample {
+
+    /** A run that has lost the value 6, as an earlier release stored it: without {@code profile.json}. */
+    static final Path RELEASED = Shell.home().resolve("tests/released/cb090b7/stored/broadcast/20261218T182435.756");
 
     private static final long MILLI = 1_000_000;
     private static final List<String> NODES = List.of("n0", "n1", "n2");
@@ -36,13 +40,49 @@ final class ReportSample {
         }
     }
 
+    /**
+     * Writes the journal of another run. The value 7 waits 99 ms in n0 and 199 ms in n1 on its way to n2, among 1,000
+     * other messages. n1 is killed at 3 s, starts at 4 s, and gets it again at 5 s. n2 crashes at 6 s. Then n0
+     * gets the value 8.
+     */
+    static void writeRelay(Path folder) throws IOException {
+        try (var writer = new JournalFile.Writer(Files.newOutputStream(folder.resolve("journal.jsonl")))) {
+            new ReportSample(writer).relay();
+        }
+    }
+
+    /** Copies {@link #RELEASED} into a store in this folder. */
+    static StoredRun released(Path folder) throws IOException {
+        Path run = Files.createDirectories(folder.resolve("store/broadcast").resolve(RELEASED.getFileName()));
+        for (String file : List.of("results.edn", "stories.edn", "journal.jsonl", "test.edn")) {
+            Files.copy(RELEASED.resolve(file), run.resolve(file));
+        }
+        return new StoredRun(run);
+    }
+
+    private void relay() {
+        String gossip = "{\"type\":\"gossip\",\"message\":7}";
+        NODES.forEach(node -> at(0, new Event.NodeChange(node, State.STARTED, null)));
+        broadcast(200, 7);
+        arrive(300, "n0", "n1", gossip);
+        arrive(500, "n1", "n2", gossip);
+        for (int i = 0; i < 1_000; i++) {
+            arrive(1_000 + i, "n2", "n0", "{\"type\":\"ping\"}");
+        }
+        at(3_000, new Event.NodeChange("n1", State.KILLED, null));
+        at(4_000, new Event.NodeChange("n1", State.STARTED, null));
+        arrive(5_000, "n0", "n1", gossip);
+        at(6_000, new Event.NodeChange("n2", State.CRASHED, null));
+        broadcast(6_100, 8);
+        arrive(6_200, "n0", "n1", gossip.replace('7', '8'));
+        read(7_000, 1, List.of(7, 8));
+        arrive(8_000, "n0", "n1", "{\"type\":\"ping\"}"); // after the last operation, so it does not count
+    }
+
     private void tell(String text) {
         NODES.forEach(node -> at(0, new Event.NodeChange(node, State.STARTED, null)));
         at(100, new Event.Fault("partition", true, Partition.of(List.of("one", Map.of("n2", List.of("n0", "n1"))))));
-        operation(200, 0, Op.Type.INVOKE, "broadcast", 7);
-        arrive(200, "c0", "n0", "{\"type\":\"broadcast\",\"message\":7,\"msg_id\":1}");
-        arrive(201, "n0", "c0", "{\"type\":\"broadcast_ok\",\"in_reply_to\":1}");
-        operation(202, 0, Op.Type.OK, "broadcast", 7);
+        broadcast(200, 7);
         arrive(203, "n0", "n1", "{\"type\":\"gossip\",\"message\":7}");
         send(203, "n0", "n2", "{\"type\":\"gossip\",\"message\":7}");
         at(303, new Event.Lost(messages - 1, "n0", "n2", Cause.CUT));
@@ -61,10 +101,18 @@ final class ReportSample {
         });
     }
 
+    private void broadcast(long millis, int value) {
+        operation(millis, 0, Op.Type.INVOKE, "broadcast", value);
+        arrive(millis, "c0", "n0", "{\"type\":\"broadcast\",\"message\":" + value + ",\"msg_id\":1}");
+        arrive(millis + 1, "n0", "c0", "{\"type\":\"broadcast_ok\",\"in_reply_to\":1}");
+        operation(millis + 2, 0, Op.Type.OK, "broadcast", value);
+    }
+
     private void read(long millis, int process, List<Object> values) {
         operation(millis, process, Op.Type.INVOKE, "read", null);
         arrive(millis, "c" + process, "n" + process, "{\"type\":\"read\",\"msg_id\":1}");
-        arrive(millis + 1, "n" + process, "c" + process, "{\"type\":\"read_ok\",\"messages\":" + values + "}");
+        arrive(millis + 1, "n" + process, "c" + process,
+                "{\"type\":\"read_ok\",\"in_reply_to\":1,\"messages\":" + values + "}");
         operation(millis + 2, process, Op.Type.OK, "read", values);
     }
 

@@ -8,7 +8,7 @@ import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
 import bench.net.Message;
-import bench.report.explain.Traffic;
+import bench.report.cost.Header;
 import bench.testkit.Cluster;
 import bench.testkit.ClusterBuilder;
 import org.junit.jupiter.api.BeforeAll;
@@ -90,7 +90,7 @@ abstract class ScriptPromise {
         List<String> types = new ArrayList<>();
         play(script, options, steps, (_, event) -> {
             if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
-                types.add(Traffic.typeOf(send.body()));
+                types.add(Header.of(send.body()).type());
             }
         });
         return types;

@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.check.Status;
 import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.FindingPrinter;
+import bench.cli.print.ProfilePrinter;
 import bench.cli.print.ProgressPrinter;
 import bench.cli.print.WhyPrinter;
 import bench.report.RunReport;
@@ -75,7 +76,10 @@ public final class FailingRun {
         Reason cause = run.result().cause();
         WhyPrinter.replayed(context.out(), spec.options(), cause);
         Optional<RunReport> shown = Optional.empty();
-        if (!cause.isValid() && (cause.isOnlyLimits() || spec.options().isQuietRun())) { // no schedule is to blame
+        if (cause.isOnlyLimits()) {
+            RunReport report = investigation.explain(spec.options());
+            new ProfilePrinter(context.out(), report.profile().get()).printFailure(report.findings());
+        } else if (!cause.isValid() && spec.options().isQuietRun()) { // no schedule is to blame
             new FindingPrinter(context.out()).printAllSteps(investigation.explain(spec.options()).findings());
         } else if (!cause.isValid()) {
             boolean isScenario = spec.options().hasPlan();

@@ -34,6 +34,10 @@ public final class Catalogue {
             "grow-only-counter", "0.718",
             "kafka-efficient", "1.37");
 
+    /** The levels that are about cost, each with the levels whose earlier runs it is compared with. */
+    public static final Map<String, List<String>> COST_COMPARISONS = Map.of(
+            "3d", List.of("3d"), "3e", List.of("3e"), "5c", List.of("5c", "5b"));
+
     private static final String FILE = "devbox.json";
     private static final String TEST = "maelstrom test ";
     private static final Pattern TYPED_TEST = Pattern.compile("(?:.*[\\s/])?maelstrom\\s+test\\s+");

@@ -71,6 +71,12 @@ public record NodeFailure(Kind kind, String node, Mistake mistake, boolean isUnp
         return reason().split("[:;.] ")[0];
     }
 
+    /** Whether the node was stopped for the messages that it sent. */
+    public boolean isAboutTraffic() {
+        return kind.isRunaway() || mistake.type() == Mistake.Type.MESSAGE_RATE
+                || mistake.type() == Mistake.Type.CONGESTION;
+    }
+
     public Finding toFinding() {
         return Finding.of(Finding.nameOf(kind), Finding.Kind.BREAKDOWN, Finding.Severity.ERROR).with(this)
                 .at(List.of(node), exit.stream().mapToLong(Exit::nanos).findFirst());

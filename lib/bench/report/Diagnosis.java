@@ -12,8 +12,8 @@ import bench.history.Event;
 import bench.history.OpError;
 import bench.net.Message;
 import bench.node.NodeFailure;
+import bench.report.cost.Header;
 import bench.report.explain.RunExplainer;
-import bench.report.explain.Traffic;
 import bench.report.explain.ViolationDetail;
 import bench.run.result.FaultCoverage;
 import bench.run.result.Judge;
@@ -135,7 +135,7 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         List<Long> found = new ArrayList<>();
         explainer.run.replay((nanos, event) -> {
             if (found.isEmpty() && event instanceof Event.Send send && Message.isClient(send.src())
-                    && send.dest().equals(node) && Traffic.typeOf(send.body()).equals(type)) {
+                    && send.dest().equals(node) && Header.of(send.body()).type().equals(type)) {
                 found.add(nanos);
             }
         });

@@ -2,6 +2,7 @@ package bench.report;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.Lazy;
 import bench.base.os.BackgroundTask;
 import bench.check.Stats;
 import bench.check.Status;
@@ -10,6 +11,9 @@ import bench.finding.Finding;
 import bench.history.format.EdnMap;
 import bench.node.NodeFailure;
 import bench.program.Program;
+import bench.report.cost.Profile;
+import bench.report.cost.ProfileFile;
+import bench.report.cost.Sample;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
@@ -29,8 +33,11 @@ import bench.run.storage.Store;
  * What is shown of a run: its findings in sentences.
  *
  * @param explainer has read the run's journal
+ * @param level     that of which this is an official run
+ * @param profile   is made when it is first needed
  */
-public record RunReport(RunResult run, RunExplainer explainer, Explanations findings) {
+public record RunReport(RunResult run, RunExplainer explainer, Explanations findings, Optional<String> level,
+                        Supplier<Profile> profile) {
 
     /** The field of {@code results.edn} that says what a valid run leaves open. */
     public static final String WARNING = "warning";
@@ -75,7 +82,8 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
         if (!all.isEmpty() && needsTrace(all.getFirst())) {
             rendered.set(0, explainer.trace(rendered.getFirst()));
         }
-        return new RunReport(run, explainer, new Explanations(rendered));
+        return new RunReport(run, explainer, new Explanations(rendered), Optional.empty(),
+                new Lazy<>(() -> explainer.run.profiler().profile(Sample.NONE)));
     }
 
     /** A misuse is in the code, whatever happens. Other warnings than violations have their line, which is enough. */
@@ -108,7 +116,21 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
     }
 
     public RunReport with(Explanations other) {
-        return new RunReport(run, explainer, other);
+        return new RunReport(run, explainer, other, level, profile);
+    }
+
+    public RunReport withProfile(Supplier<Profile> better) {
+        return new RunReport(run, explainer, findings, level, new Lazy<>(better));
+    }
+
+    public RunReport atLevel(Optional<String> name) {
+        return new RunReport(run, explainer, findings, name, profile);
+    }
+
+    /** Whether the nodes have failed by what they cost, and not by an answer: then the profile explains it. */
+    public boolean failsByCost() {
+        return run.failure().map(NodeFailure::isAboutTraffic).orElseGet(() -> findings.errors().stream().limit(1)
+                .anyMatch(error -> error.finding().code().equals(Judge.LIMITS)));
     }
 
     /** The content of {@code results.edn}; nothing if the run broke. */
@@ -139,10 +161,11 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
                 store.trouble().map(RunReport::notStored).stream()).toList())));
     }
 
-    /** Adds the explanations and the page. Returns a note if these are the first files that cannot be written. */
+    /** Adds the profile, the explanations and the page. Returns a note if they are the first files to fail. */
     public Optional<Finding> storePage(Context.Installation bench) {
         try {
             if (hasJournal(run)) {
+                ProfileFile.write(folder(), profile.get(), level);
                 new StoredRun(folder()).report(bench, results(), findings, run.store().get().recording(), explainer);
             }
             return Optional.empty();

@@ -6,6 +6,9 @@ import bench.base.shell.Arguments;
 import bench.check.Status;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
+import bench.report.cost.Cost;
+import bench.report.cost.Profile;
+import bench.report.cost.ProfileFile;
 import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
 import bench.run.TestOption;
@@ -108,6 +111,16 @@ public final class RunSummary {
                 .filter(other -> other.subject.equals(subject) && other.engine().equals(engine()))
                 .map(RunSummary::results).filter(RunSummary::isCorrect)
                 .findFirst().map(before -> Figures.of(before).msgsPerOp());
+    }
+
+    /** The last official run of a level by an earlier command, on the same engine, and without a wrong answer. */
+    public Optional<Cost> costBefore(String level, LocalDateTime commandBegan) {
+        return run.before(NAME.format(commandBegan)).stream().limit(MAX_BEFORE).map(RunSummary::new)
+                .filter(other -> other.engine().equals(engine()))
+                .flatMap(other -> other.read("profile.json", () -> ProfileFile.ofLevel(other.run.folder(), level),
+                                Optional.<Profile>empty()).filter(_ -> isCorrect(other.results()))
+                        .map(profile -> new Cost(profile, Figures.of(other.results()))).stream())
+                .findFirst();
     }
 
     private Optional<String> engine() {

@@ -53,8 +53,12 @@ public final class Investigation {
     /** Explains a run, and leaves no files. */
     public RunReport explain(TestOptions test) throws IOException {
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
-            return runs.explain(runs.engines.sim().run(runs.test.request().withOptions(test), scratch.path(),
-                    Engine.Observer.NONE));
+            RunReport report = runs.explain(runs.engines.sim().run(runs.test.request().withOptions(test),
+                    scratch.path(), Engine.Observer.NONE));
+            if (report.failsByCost()) {
+                report.profile().get(); // while a long journal still has its file
+            }
+            return report;
         }
     }
 

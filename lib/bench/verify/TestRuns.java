@@ -16,6 +16,8 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.report.RunReport;
 import bench.report.explain.Explanations;
+import bench.report.explain.Run;
+import bench.report.explain.source.CostSampler;
 import bench.report.explain.source.SourceLocator;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -180,7 +182,8 @@ final class TestRuns {
     private TestResult show(Engine engine, RunResult run) throws IOException {
         unshrunk = Optional.of(run).filter(_ -> engine.isRepeatable() && getsShrunk(run));
         boolean getsReplay = engine.isRepeatable() && unshrunk.isEmpty();
-        RunReport report = (getsReplay ? explain(run) : explainWithoutReplay(run)).storeResults();
+        RunReport report = (getsReplay ? explain(run) : explainWithoutReplay(run))
+                .atLevel(test.spec().level().filter(_ -> !run.test().isQuietRun())).storeResults();
         listener.on(new TestEvent.RunEnded(report, unshrunk.isPresent()));
         if (unshrunk.isPresent()) {
             unshrunkPage = Optional.of(BackgroundTask.start(() -> report.storePage(context.installation())));
@@ -231,11 +234,17 @@ final class TestRuns {
         return run(engines.sim(), test.request().withOptions(options), Journal.NOBODY);
     }
 
-    /** Explains a simulated run, and replays it for the source lines. */
+    /** Explains a simulated run, and replays it for the lines of its trace, or else for those of its profile. */
     RunReport explain(RunResult run) throws IOException {
         RunReport report = explainWithoutReplay(run);
-        return report.with(new SourceLocator(engines.sim(), test.request().withOptions(run.test()), report.explainer())
-                .locate(report.findings(), run));
+        Request request = test.request().withOptions(run.test());
+        RunReport located = report.failsByCost() && run.failure().isEmpty() ? report : report.with(
+                new SourceLocator(engines.sim(), request, report.explainer()).locate(report.findings(), run));
+        return run.ending().isFailure() && !report.failsByCost() ? located : located.withProfile(() -> {
+            Run known = report.explainer().run;
+            return known.profiler()
+                    .profile(CostSampler.of(engines.sim(), request, known::replay, known.profiler().examples()));
+        });
     }
 
     private RunReport explainWithoutReplay(RunResult run) throws IOException {

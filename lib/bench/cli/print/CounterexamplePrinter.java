@@ -20,10 +20,6 @@ import bench.search.shrink.ShrinkResult;
 /** Prints how a failing run was shrunk, its scenario, and the commands that repeat it. */
 public final class CounterexamplePrinter {
 
-    /** Where to look if a run is only too slow, or sends too much: no single step is to blame for that. */
-    public static final String LIMITS = "The report shows which messages were sent, and the paths of the slowest "
-            + "values:  maelstrom report";
-
     private final Context context;
     private final TerminalStream out;
 

@@ -61,6 +61,17 @@ public record FindingPrinter(TerminalStream out) {
         });
     }
 
+    /** Prints the findings without a trace. */
+    void printSentences(Explanations findings) {
+        List<Explanation> problems = findings.problems();
+        Explanation first = problems.getFirst();
+        printTitle(first);
+        boolean isLimit = first.finding().detail() instanceof ViolationDetail; // its profile has the lines
+        details(isLimit ? first.withSource(List.of()).withHint(List.of()) : first.with(Trace.NONE))
+                .forEach(line -> out.println(fitted(line)));
+        titles(problems.subList(1, problems.size())).forEach(out::println);
+    }
+
     /** Prints a finding that belongs to no single run. */
     public void printAlone(Explanation explanation) {
         Finding finding = explanation.finding();

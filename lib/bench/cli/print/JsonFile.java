@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.io.AtomicFile;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
+import bench.report.cost.ProfileFile;
 import bench.run.storage.Store;
 import bench.verify.TestResult;
 
@@ -11,13 +12,14 @@ import bench.verify.TestResult;
 public record JsonFile(Path file) {
 
     public static final String DESCRIPTION =
-            "writes the result to FILE as JSON: the verdict, explanation and metrics, and everything in results.edn.";
+            "writes the result to FILE as JSON: the verdict, explanation, metrics, profile, and all of results.edn.";
 
     /** Replaces the file. If that fails, it is a note: no reason to lose a verdict. */
     public void write(TestResult result, PrintStream err) {
         Map<Keyword, Object> all = result.toMap();
         try {
             result.results().names().forEach(name -> all.putIfAbsent(Keyword.of(name), result.results().get(name)));
+            all.put(Keyword.of("profile"), result.store().flatMap(ProfileFile::readJson).orElse(null));
             AtomicFile.write(file, Json.print(all) + "\n");
         } catch (IOException | RuntimeException e) {
             err.println("--json: the file could not be written: "

@@ -7,12 +7,14 @@ import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.check.Status;
 import bench.check.Verdict;
+import bench.course.Catalogue;
 import bench.engine.jepsen.JepsenEngine;
 import bench.finding.Finding;
 import bench.history.format.EdnMap;
 import bench.report.RunReport;
 import bench.report.RunSummary;
 import bench.report.StoredRun;
+import bench.report.cost.Cost;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.run.result.Figures;
@@ -25,6 +27,9 @@ public final class Summary {
 
     /** The report lists all faults. */
     private static final int MAX_FAULTS = 3;
+
+    /** No workload needs this many messages per operation: fly.io's own limit for 25 nodes is 30. */
+    private static final double FAR_TOO_MANY = 100;
 
     /** The names of figures and their blanks. */
     private static final int LABEL = 12;
@@ -53,6 +58,7 @@ public final class Summary {
         findings(report);
         if (run.failure().isEmpty() && !run.test().isQuietRun()) {
             figures(run, run.verdicts(), report, commandBegan);
+            cost(report, commandBegan);
         }
         if (getsShrunk) {
             file("Whole run", report.folder());
@@ -84,6 +90,7 @@ public final class Summary {
             findings(report);
             Optional.ofNullable(Figures.of(upstream.results()).msgsPerOp())
                     .ifPresent(perOperation -> messages(perOperation, "", report, commandBegan));
+            cost(report, commandBegan);
             notesAndFiles(report);
         } else if (upstream.ending() == Status.BROKEN) {
             broken(report.findings(), report.folder());
@@ -178,7 +185,7 @@ public final class Summary {
         Map<?, ?> latencies = Judge.stableLatencies(verdicts.get("workload"));
         if (!latencies.isEmpty()) {
             figure("Latency", List.of(("reads could be stale for: median %s ms%s, 95 %% %s ms, "
-                    + "at most %s ms%s").formatted(latencies.get(0.5), limit(limits, "median", " ms"),
+                    + "at most %s ms%s").formatted(latencies.get(0.5), limit(limits, Judge.MEDIAN, " ms"),
                     latencies.get(0.95), latencies.get(1), limit(limits, "max-latency", " ms"))));
         }
     }
@@ -186,14 +193,38 @@ public final class Summary {
     /** Prints the messages for each operation, and what they were before the last change; and their bytes. */
     private void messages(double perOperation, String limit, RunReport report, LocalDateTime commandBegan) {
         String before = new RunSummary(new StoredRun(report.folder())).messagesBefore(report.results(), commandBegan)
-                .filter(figure -> figure + perOperation > 0)
+                .filter(figure -> figure + perOperation > 0 && comparedLevels(report).isEmpty())
                 .map(figure -> " (before: " + Figures.digits(figure) + ")").orElse("");
-        figure("Messages", Stream.concat(Stream.of(Figures.digits(perOperation)
-                + " server messages per operation" + limit + before),
-                report.explainer().excess(perOperation).stream()).toList());
-        if (report.explainer().bytesPerOperation() > 0) {
-            figure("Bytes", List.of(Figures.digits(report.explainer().bytesPerOperation()) + " per operation"));
+        figure("Messages", List.of(Figures.digits(perOperation) + " server messages per operation" + limit + before));
+        if (report.explainer().run.bytesPerOperation() > 0) {
+            figure("Bytes", List.of(Figures.digits(report.explainer().run.bytesPerOperation()) + " per operation"));
         }
+    }
+
+    /** Prints a part of the profile, at a level that is about cost, or if the nodes have sent far too much. */
+    private void cost(RunReport report, LocalDateTime commandBegan) {
+        List<String> compared = comparedLevels(report);
+        Figures figures = Figures.of(report.results());
+        boolean isExcessive = figures.msgsPerOp() != null && figures.msgsPerOp() >= FAR_TOO_MANY;
+        if (compared.isEmpty() && !isExcessive || report.run().ending().isFailure() && !report.failsByCost()) {
+            return;
+        }
+        ProfilePrinter printer = new ProfilePrinter(out, report.profile().get());
+        SequencedMap<String, Cost> costs = new LinkedHashMap<>();
+        compared.forEach(level -> new RunSummary(new StoredRun(report.folder())).costBefore(level, commandBegan)
+                .ifPresent(cost -> costs.put(level.equals(compared.getFirst()) ? "before" : level, cost)));
+        if (!costs.isEmpty() || !compared.isEmpty() && figures.medianMillis() == null) { // else all is said above
+            costs.putFirst("this run", new Cost(report.profile().get(), figures));
+            printer.printComparison(costs);
+        }
+        if (!report.failsByCost()) { // a failure ends with them
+            printer.printLargestRows();
+        }
+        out.println();
+    }
+
+    private static List<String> comparedLevels(RunReport report) {
+        return report.level().map(Catalogue.COST_COMPARISONS::get).orElse(List.of());
     }
 
     /** Prints what there is to say of this, a line each; only the first has the name in front. */

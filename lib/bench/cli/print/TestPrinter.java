@@ -17,6 +17,7 @@ import bench.engine.jepsen.RealMaelstrom;
 import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.node.NodeFailure;
 import bench.program.ShellWords;
 import bench.report.RunReport;
 import bench.report.explain.Explanations;
@@ -56,8 +57,8 @@ public final class TestPrinter implements TestListener {
     /** Whether the last run that was printed is a counterexample. */
     private boolean isShrunk;
     private boolean isInterrupted;
-    /** The findings of the last run, until its errors are printed. */
-    private Explanations pending = Explanations.NONE;
+    /** The last run, until its errors are printed. */
+    private Optional<RunReport> pending = Optional.empty();
 
     /** @param preface is printed once the node is built */
     public TestPrinter(Context context, String preface) {
@@ -106,9 +107,8 @@ public final class TestPrinter implements TestListener {
         if (run.test().isQuietRun() && !run.test().hasPlan()) {
             out.println("Repeat      " + new SearchPrinter(context, test.spec())
                     .command(result.ranOn(EngineKind.SIM) ? run.test() : run.test().reset(TestOption.SEED)));
-        } else if (Judge.exceedsOnlyLimits(result.results())) {
-            out.println(CounterexamplePrinter.LIMITS);
-        } else if (result.ranOn(EngineKind.SIM) && !run.test().hasPlan() && run.failure().isEmpty()) {
+        } else if (result.ranOn(EngineKind.SIM) && !run.test().hasPlan() && run.failure().isEmpty()
+                && !Judge.exceedsOnlyLimits(result.results())) {
             out.println("Find the step that caused it:  "
                     + ShellWords.join(why.with(List.of("--seed", Long.toString(run.test().seed()))).all()));
         }
@@ -118,7 +118,10 @@ public final class TestPrinter implements TestListener {
     public static void printNextStep(TerminalStream out, TestSpec spec, TestResult result) {
         List<String> commands = new ArrayList<>();
         boolean endsWithTrace = result.ending() == Status.INVALID && !result.findings().trace().steps().isEmpty();
-        if (endsWithTrace && spec.shrinkTime().isEmpty()) { // --shrink has printed another run since
+        if (Judge.exceedsOnlyLimits(result.results())
+                || result.run().flatMap(RunResult::failure).filter(NodeFailure::isAboutTraffic).isPresent()) {
+            commands.add("maelstrom report has the whole profile");
+        } else if (endsWithTrace && spec.shrinkTime().isEmpty()) { // --shrink has printed another run since
             commands.add(result.findings().trace().extent() == Trace.Extent.WHOLE ? "maelstrom report draws these steps"
                     : "maelstrom " + (result.ranOn(EngineKind.SIM) ? "why" : "report") + " shows more steps");
         }
@@ -130,12 +133,16 @@ public final class TestPrinter implements TestListener {
         }
     }
 
-    /** Prints the errors of the last run with their trace, if it has any. */
+    /** Prints the errors of the last run with their trace or its profile, if it has any. */
     public void printFailure() {
-        if (!pending.errors().isEmpty()) {
-            new FindingPrinter(out).print(pending);
-        }
-        pending = Explanations.NONE;
+        pending.filter(report -> !report.findings().errors().isEmpty()).ifPresent(report -> {
+            if (report.failsByCost()) {
+                new ProfilePrinter(out, report.profile().get()).printFailure(report.findings());
+            } else {
+                new FindingPrinter(out).print(report.findings());
+            }
+        });
+        pending = Optional.empty();
     }
 
     /** Nothing is printed after this: the nodes are dying, too, and the test would blame them for it. */
@@ -160,7 +167,7 @@ public final class TestPrinter implements TestListener {
             case TestEvent.RunEnded(RunReport report, boolean getsShrunk) -> {
                 new Summary(context).print(report, began, getsShrunk);
                 isVerdictPrinted = getsShrunk;
-                pending = report.findings();
+                pending = Optional.of(report);
                 official = Optional.of(report.run().ending());
             }
             case TestEvent.ModelMatched(long requests) ->
@@ -173,7 +180,7 @@ public final class TestPrinter implements TestListener {
             case TestEvent.Shrunk shrunk -> {
                 new SearchPrinter(context, test.spec()).print(shrunk, isVerdictPrinted, began);
                 isShrunk = true;
-                pending = shrunk.replay().findings();
+                pending = Optional.of(shrunk.replay());
             }
             case TestEvent.Noticed(Finding finding) -> new FindingPrinter(out).printAlone(FindingText.of(finding));
             case TestEvent.Restart restart -> restart(restart);

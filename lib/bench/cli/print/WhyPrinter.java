@@ -51,8 +51,7 @@ public final class WhyPrinter {
         }
         out.println((test.hasPlan() ? "The scenario is " : "Seed " + test.seed() + " is ") + cause);
         if (cause.isOnlyLimits()) {
-            out.println("No single step decides whether a run stays within its limits. "
-                    + CounterexamplePrinter.LIMITS);
+            out.println("No single step decides whether a run stays within its limits.");
         }
     }
 }

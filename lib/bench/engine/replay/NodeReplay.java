@@ -2,6 +2,7 @@ package bench.engine.replay;
 
 import module java.base;
 import bench.engine.replay.NodeTrace.Step;
+import bench.engine.replay.ReplayPlan.Scope;
 import bench.engine.replay.Turn.Trigger;
 import bench.history.Event;
 import bench.net.Body;
@@ -72,10 +73,11 @@ final class NodeReplay {
     }
 
     private void apply(Event input) {
-        if (input instanceof Event.Send(long number, String src, String dest, String body, String claimedSrc)) {
-            isRestarting = beforeKill.isPresent() && Body.of(body).type().equals("init");
-            beginTurn(Trigger.MESSAGE, OptionalLong.of(number), plan.watches(number));
-            node.orElseThrow().receive(new Message(number, src, dest, Body.of(body), claimedSrc));
+        if (input instanceof Event.Send send) {
+            Body body = Body.of(send.body());
+            isRestarting = beforeKill.isPresent() && body.type().equals("init");
+            beginTurn(Trigger.MESSAGE, OptionalLong.of(send.id()), plan.watches(send));
+            node.orElseThrow().receive(new Message(send.id(), send.src(), send.dest(), body, send.claimedSrc()));
             stacks.endTurn(id, Optional.empty()); // a paused node has taken none
             return;
         }
@@ -111,7 +113,8 @@ final class NodeReplay {
         isRestarting &= message.isPresent();
         TurnRecorder recorder = new TurnRecorder(id, launcher.loop.now(), trigger, message);
         if (watchesState) {
-            recorder.watchState(this::state, isRestarting ? beforeKill : Optional.empty());
+            recorder.watchState(this::state, isRestarting ? beforeKill : Optional.empty(),
+                    plan.scope() != Scope.SAMPLE);
         }
         beforeKill = isRestarting ? Optional.empty() : beforeKill;
         stacks.beginTurn(id, recorder);
@@ -123,9 +126,9 @@ final class NodeReplay {
 
     /** In a large run, the state is read only around timers that send a message of the trace. */
     private boolean watchesTimer() {
-        return plan.watchesAll() || remaining.stream()
+        return plan.scope() == Scope.WHOLE || plan.scope() == Scope.SELECTION && remaining.stream()
                 .takeWhile(step -> step.isOwn() && step.nanos() <= launcher.loop.now())
-                .anyMatch(step -> step.event() instanceof Event.Send send && plan.watches(send.id()));
+                .anyMatch(step -> step.event() instanceof Event.Send send && plan.watches(send));
     }
 
     private void hear(StdoutLine line) {

@@ -11,14 +11,18 @@ import bench.node.SimulatedNode;
  * A copy of what a node has at one moment.
  *
  * @param fields    empty unless it is a script in this JVM
+ * @param isWhole   whether no field was too large to copy
  * @param fileBytes the size of each file on its disk, by its name; empty if that is not known
  */
-record NodeState(String node, Optional<Parts> fields, Optional<Map<String, Long>> fileBytes) {
+record NodeState(String node, Optional<Parts> fields, boolean isWhole, Optional<Map<String, Long>> fileBytes) {
     private static final int MAX_FILES = 100;
 
     /** @param disk empty if the node has not used it */
     static NodeState of(String id, SimulatedNode node, Optional<Path> disk) {
-        return new NodeState(id, node.state().map(main -> SnapshotReader.fieldsOf(main, node.handlers())),
+        AtomicBoolean isWhole = new AtomicBoolean(node.state().isPresent());
+        Optional<Parts> fields = node.state()
+                .map(main -> SnapshotReader.fieldsOf(main, node.handlers(), () -> isWhole.set(false)));
+        return new NodeState(id, fields, isWhole.get(),
                 disk.isEmpty() ? Optional.of(Map.of()) : sizes(disk.get()));
     }
 
@@ -31,6 +35,10 @@ record NodeState(String node, Optional<Parts> fields, Optional<Map<String, Long>
         } catch (IOException | UncheckedIOException e) {
             return Optional.empty();
         }
+    }
+
+    Turn.Change changeSince(NodeState before) {
+        return !equals(before) ? Turn.Change.SOME : isWhole ? Turn.Change.NONE : Turn.Change.UNKNOWN;
     }
 
     Stream<Change> fieldChangesSince(NodeState before) {

@@ -8,6 +8,7 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.net.Message;
+import bench.net.Service;
 
 /**
  * Chooses which nodes of a run to replay, and how far. All nodes run the same program, so a few of them show the
@@ -26,6 +27,19 @@ public final class ReplayPlan {
     /** A node that crashed is ended this much later, so that it gets to the turn in which it may loop. */
     private static final long CRASH_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** A sample has at least this many steps of its first node, so that a share is known to some percent. */
+    private static final int MIN_SAMPLE_STEPS = 300;
+
+    /** What a replay is for. */
+    public enum Scope {
+        /** The steps of a trace that was selected from a large run. */
+        SELECTION,
+        /** A trace with all events of its run, so that each turn of each node matters. */
+        WHOLE,
+        /** A profile, which needs the senders of the messages, and whether each turn has changed anything. */
+        SAMPLE
+    }
+
     /** The starts of all nodes, and all faults. */
     final List<Step> surroundings = new ArrayList<>();
     /** By node, the steps to replay. */
@@ -37,26 +51,26 @@ public final class ReplayPlan {
     private final CostModel costs;
     private final Map<String, NodeTrace> traces = new LinkedHashMap<>();
     private final Map<Long, Event.Send> sent = new HashMap<>();
-    private final boolean watchesAll;
+    private final Scope scope;
     private final double budgetMillis;
     private boolean hasCrashed;
     private double millisLeft;
 
     /**
-     * @param wanted     the messages of the trace, the most important first
-     * @param watchesAll whether the trace has all events of the run, so that each turn of each node matters
-     * @param culprit    the node that has broken the run, if one has
+     * @param wanted  the messages of the trace, the most important first
+     * @param culprit the node that has broken the run, if one has
      */
-    public ReplayPlan(Consumer<Journal> events, List<Long> wanted, boolean watchesAll, Optional<String> culprit,
+    public ReplayPlan(Consumer<Journal> events, List<Long> wanted, Scope scope, Optional<String> culprit,
                       CostModel costs) {
         this.events = events;
         this.costs = costs;
-        this.watchesAll = watchesAll;
-        this.budgetMillis = costs.replayMillis() * (watchesAll ? COMPLETE_TRACE_FACTOR : 1);
+        this.scope = scope;
+        this.budgetMillis = costs.replayMillis() * (scope == Scope.WHOLE ? COMPLETE_TRACE_FACTOR : 1);
         this.millisLeft = budgetMillis;
         wanted.forEach(id -> messages.put(id, List.of()));
         events.accept(this::read);
-        culprit.filter(traces::containsKey).ifPresentOrElse(this::extendToEnd, this::choose);
+        culprit.filter(traces::containsKey)
+                .ifPresentOrElse(this::extendToEnd, scope == Scope.SAMPLE ? this::chooseSenders : this::choose);
     }
 
     private void read(long nanos, Event event) {
@@ -127,6 +141,12 @@ public final class ReplayPlan {
                 .forEach(this::extendToEnd);
     }
 
+    private void chooseSenders() {
+        List<String> senders = messages.values().stream().map(List::getFirst).distinct().toList();
+        senders.forEach(this::extendToDecisive);
+        senders.stream().limit(1).forEach(node -> extend(node, Math.min(MIN_SAMPLE_STEPS, traces.get(node).steps.size())));
+    }
+
     private Stream<String> nodes(Predicate<NodeTrace> condition) {
         return traces.keySet().stream().filter(node -> condition.test(traces.get(node)));
     }
@@ -147,7 +167,7 @@ public final class ReplayPlan {
     private void extend(String node, int count) {
         NodeTrace trace = traces.get(node);
         double millis = trace.millis(count) - trace.millis(planned(node));
-        if (count > planned(node) && millis <= millisLeft && (watchesAll || steps.size() < MAX_NODES
+        if (count > planned(node) && millis <= millisLeft && (scope == Scope.WHOLE || steps.size() < MAX_NODES
                 || steps.containsKey(node))) {
             steps.put(node, trace.steps.subList(0, count));
             millisLeft -= millis;
@@ -155,12 +175,16 @@ public final class ReplayPlan {
     }
 
     /** Whether the state of a node is read around the turn that this message begins. */
-    boolean watches(long message) {
-        return watchesAll || messages.containsKey(message);
+    boolean watches(Event.Send message) {
+        return switch (scope) {
+            case SELECTION -> messages.containsKey(message.id());
+            case WHOLE -> true;
+            case SAMPLE -> !Message.isClient(message.src()) && !Service.NAMES.contains(message.src());
+        };
     }
 
-    boolean watchesAll() {
-        return watchesAll;
+    Scope scope() {
+        return scope;
     }
 
     private int planned(String node) {

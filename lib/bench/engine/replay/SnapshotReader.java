@@ -30,21 +30,24 @@ public final class SnapshotReader {
     };
 
     private final ClassLoader script;
+    private final Runnable onOmission;
     /** The objects on the way from the field to the current value. */
     private final Set<Object> path = Collections.newSetFromMap(new IdentityHashMap<>());
     private int valuesLeft = MAX_VALUES;
 
-    private SnapshotReader(ClassLoader script) {
+    private SnapshotReader(ClassLoader script, Runnable onOmission) {
         this.script = script;
+        this.onOmission = onOmission;
     }
 
     /**
      * The fields of a script, and of the objects that its handlers belong to. A local variable that a handler has
      * captured is named after its class, because the JVM does not keep its name.
      *
-     * @param main the instance of the script, or its class if main is static
+     * @param main       the instance of the script, or its class if main is static
+     * @param onOmission is called for each value that is too large to copy
      */
-    public static Parts fieldsOf(Object main, Collection<?> handlers) {
+    public static Parts fieldsOf(Object main, Collection<?> handlers, Runnable onOmission) {
         ClassLoader script = classOf(main).getClassLoader();
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Map<String, Snapshot> fields = new LinkedHashMap<>();
@@ -53,15 +56,15 @@ public final class SnapshotReader {
             if (!seen.add(root)) {
                 continue;
             }
-            if (root != main && !new SnapshotReader(script).isOfScript(root.getClass())) {
-                put(fields, root.getClass().getSimpleName(), new SnapshotReader(script).read(root));
+            if (root != main && !new SnapshotReader(script, onOmission).isOfScript(root.getClass())) {
+                put(fields, root.getClass().getSimpleName(), new SnapshotReader(script, onOmission).read(root));
                 continue;
             }
             for (Field field : FIELDS.get(classOf(root))) {
                 boolean isConstant = Modifier.isFinal(field.getModifiers()) && field.getType().isPrimitive();
                 if (isStatic(field) ? !isConstant && seen.add(field) : !(root instanceof Class<?>)) {
                     seen.add(valueOf(field, root));
-                    put(fields, field.getName(), new SnapshotReader(script).read(valueOf(field, root)));
+                    put(fields, field.getName(), new SnapshotReader(script, onOmission).read(valueOf(field, root)));
                 }
             }
         }
@@ -98,14 +101,16 @@ public final class SnapshotReader {
     private Snapshot read(Object value) {
         if (value == null) {
             return new Scalar("null");
-        } else if (--valuesLeft < 0 || path.size() == MAX_DEPTH || !path.add(value)) {
+        } else if (--valuesLeft < 0 || path.size() == MAX_DEPTH) {
+            return omitted("…");
+        } else if (!path.add(value)) {
             return new Scalar("…");
         }
         try {
             return isOfScript(value.getClass()) && !(value instanceof Enum<?>) && !inheritsContent(value)
                     ? object(value) : libraryValue(value);
         } catch (RuntimeException | LinkageError e) {
-            return new Scalar("(unreadable)"); // such as a sublist whose list has changed
+            return omitted("(unreadable)"); // such as a sublist whose list has changed
         } finally {
             path.remove(value);
         }
@@ -167,7 +172,12 @@ public final class SnapshotReader {
     /** A collection is copied completely or not at all, because the difference between two parts would mislead. */
     private Snapshot whole(int size, Supplier<Snapshot> copy) {
         Optional<Snapshot> copied = size > valuesLeft ? Optional.empty() : Optional.of(copy.get());
-        return copied.filter(_ -> valuesLeft >= 0).orElseGet(() -> new Scalar("(" + Nouns.count(size, "item") + ")"));
+        return copied.filter(_ -> valuesLeft >= 0).orElseGet(() -> omitted("(" + Nouns.count(size, "item") + ")"));
+    }
+
+    private Snapshot omitted(String text) {
+        onOmission.run();
+        return new Scalar(text);
     }
 
     private static boolean isStatic(Field field) {

@@ -17,10 +17,15 @@ import bench.finding.Frame;
  */
 public record Turn(String node, long nanos, Trigger trigger, OptionalLong message, List<Long> sent, List<Frame> lines,
                    Optional<Frame> lastBranch, Optional<Effect> timeout, List<Effect> effects,
-                   Optional<Map<String, String>> fields, Map<String, Frame> logged) {
+                   Change change, Optional<Map<String, String>> fields, Map<String, Frame> logged) {
 
     public enum Trigger {
         START, MESSAGE, TIMER, END_OF_PAUSE
+    }
+
+    /** Whether it has changed the node's fields or files. That is unknown unless all of them were read. */
+    public enum Change {
+        NONE, UNKNOWN, SOME
     }
 
     /**
@@ -40,7 +45,7 @@ public record Turn(String node, long nanos, Trigger trigger, OptionalLong messag
         allLogged.putAll(next.logged);
         return new Turn(node, nanos, trigger, message, both(sent, next.sent), both(lines, next.lines),
                 next.lastBranch.or(() -> lastBranch), timeout.or(next::timeout), both(effects, next.effects),
-                next.fields.or(() -> fields), allLogged);
+                Collections.max(List.of(change, next.change)), next.fields.or(() -> fields), allLogged);
     }
 
     private static <T> List<T> both(List<T> first, List<T> second) {
@@ -54,6 +59,6 @@ public record Turn(String node, long nanos, Trigger trigger, OptionalLong messag
         return new Turn(node, nanos, trigger, message, sent,
                 lines.stream().flatMap(line -> mapping.apply(line).stream()).toList(), lastBranch.flatMap(mapping),
                 timeout.map(effect -> effect.withLines(mapping)),
-                effects.stream().map(effect -> effect.withLines(mapping)).toList(), fields, mapped);
+                effects.stream().map(effect -> effect.withLines(mapping)).toList(), change, fields, mapped);
     }
 }

@@ -31,6 +31,7 @@ final class TurnRecorder implements LineListener {
     private Supplier<NodeState> reader;
     private NodeState first;
     private NodeState last;
+    private boolean describesChanges;
     private int readings;
 
     TurnRecorder(String node, long nanos, Trigger trigger, OptionalLong message) {
@@ -40,8 +41,12 @@ final class TurnRecorder implements LineListener {
         this.trigger = trigger;
     }
 
-    /** @param beforeKill for the init of a restarted node, which is then compared with that to show what it has lost */
-    void watchState(Supplier<NodeState> state, Optional<NodeState> beforeKill) {
+    /**
+     * @param beforeKill       for the init of a restarted node, which is compared with that to show what it has lost
+     * @param describesChanges false if it matters only whether there are any
+     */
+    void watchState(Supplier<NodeState> state, Optional<NodeState> beforeKill, boolean describesChanges) {
+        this.describesChanges = describesChanges;
         reader = state;
         last = state.get();
         first = beforeKill.orElse(last);
@@ -63,7 +68,7 @@ final class TurnRecorder implements LineListener {
 
     @Override
     public void acted(Frame line) {
-        if (reader != null && ++readings <= MAX_READINGS) {
+        if (describesChanges && ++readings <= MAX_READINGS) {
             NodeState now = reader.get();
             Stream.concat(now.fieldChangesSince(last), now.fileLossesSince(last))
                     .forEach(change -> changedAt.putLast(change.subject(), line));
@@ -93,13 +98,15 @@ final class TurnRecorder implements LineListener {
     Turn end(boolean isRestart) {
         List<Effect> effects = new ArrayList<>(caught);
         Optional<NodeState> after = Optional.ofNullable(reader).map(Supplier::get);
-        after.ifPresent(now -> {
+        Optional<NodeState> described = after.filter(_ -> describesChanges);
+        described.ifPresent(now -> {
             now.fileLossesSince(first).forEach(change -> effects.add(effect(change, true)));
             now.fieldChangesSince(first).limit(MAX_EFFECTS).forEach(change -> effects.add(effect(change, !isRestart)));
         });
         effects.sort(Comparator.comparingInt(effect -> effect.line().map(Frame::line).orElse(Integer.MAX_VALUE)));
         return new Turn(node, nanos, trigger, message, sent, List.copyOf(lines), lastBranch, timeout, effects,
-                after.flatMap(NodeState::fieldTexts), logged);
+                after.map(now -> now.changeSince(first)).orElse(Turn.Change.UNKNOWN),
+                described.flatMap(NodeState::fieldTexts), logged);
     }
 
     /** The line is the last one that has changed the same thing, a part of it, or something that contains it. */

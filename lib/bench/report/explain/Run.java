@@ -1,6 +1,7 @@
 package bench.report.explain;
 
 import module java.base;
+import bench.base.Lazy;
 import bench.base.text.Times;
 import bench.check.DurabilityChecker;
 import bench.check.Violation;
@@ -11,6 +12,8 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.net.Message;
+import bench.report.cost.Profiler;
+import bench.report.cost.Spread;
 import bench.run.log.LoggedMistakes;
 
 /** What explanations need to know about a run, such as which client belongs to which node, and the faults. */
@@ -24,18 +27,19 @@ public final class Run {
     final Map<String, Deafness> deafness = new LinkedHashMap<>();
     public final LoggedMistakes log = new LoggedMistakes();
     private final Map<String, Long> lastReplies = new HashMap<>();
-    /** When each value of a set was first given to a node. */
-    private final Map<Object, Long> additions = new HashMap<>();
-    private Carriers.ValueFields valueFields;
+    private final Supplier<Spread> spread;
+    private final Supplier<Profiler> profiler;
     private Optional<Violation> leftOver;
     /** Whether there is a journal; otherwise all that is known of the run is its history. */
     boolean isKnown;
     private boolean nodesTalked;
     private long endNanos;
-    /** Of the bodies of messages between nodes and services; lost ones count, too. */
-    private long bytesBetweenServers;
-    /** Like the count of messages, this leaves out what nodes send during the closing audit. */
-    long bytesUntilLastOperation;
+    private long eventCount;
+    /** Of the bodies of messages between nodes and services, so far, and among the counted events. */
+    private long bytes;
+    private long countedBytes;
+    /** Messages count until the last operation ends or the run breaks, and not during the closing audit. */
+    private long countedEvents;
 
     /** A node's output is not read from this time on. */
     record Deafness(long nanos, String why) {
@@ -45,27 +49,28 @@ public final class Run {
     public Run(History history, Consumer<Journal> events) {
         this.history = history;
         this.events = events;
+        this.spread = new Lazy<>(() -> new Spread(events));
+        this.profiler = new Lazy<>(() -> new Profiler(this::replayCounted, spread()));
         events.accept(this::note);
         faults.close(endNanos);
     }
 
     private void note(long nanos, Event event) {
         isKnown = true;
+        eventCount++;
         endNanos = Math.max(endNanos, nanos);
         switch (event) {
             case Event.Send send -> noteSend(nanos, send);
             case Event.Operation operation -> {
-                Op op = operation.op();
-                lastOfProcess.put(op.process(), operation);
-                bytesUntilLastOperation = bytesBetweenServers;
-                if (op.isInvoke() && Carriers.ADDITIONS.contains(op.f())) {
-                    additions.putIfAbsent(op.value(), op.time());
-                }
+                lastOfProcess.put(operation.op().process(), operation);
+                countUntilHere();
             }
             case Event.NodeChange change -> {
                 nodes.add(change.node());
                 faults.note(nanos, change);
-                if (change.state() == Event.State.DEAF) {
+                if (change.state() == Event.State.CRASHED) {
+                    countUntilHere();
+                } else if (change.state() == Event.State.DEAF) {
                     deafness.putIfAbsent(change.node(), new Deafness(nanos, change.why()));
                 }
             }
@@ -75,10 +80,15 @@ public final class Run {
         }
     }
 
+    private void countUntilHere() {
+        countedEvents = eventCount;
+        countedBytes = bytes;
+    }
+
     private void noteSend(long nanos, Event.Send send) {
         if (Message.isBetweenServers(send.src(), send.dest())) {
             nodesTalked |= !send.src().equals(send.dest());
-            bytesBetweenServers += send.body().getBytes(StandardCharsets.UTF_8).length;
+            bytes += send.body().getBytes(StandardCharsets.UTF_8).length;
         }
         if (Message.isClient(send.dest())) {
             lastReplies.put(send.src(), nanos);
@@ -91,11 +101,6 @@ public final class Run {
         return leftOver;
     }
 
-    /** Whether this is a message to a node that no client sent. */
-    public boolean isToNode(String src, String dest) {
-        return !Message.isClient(src) && nodes.contains(dest);
-    }
-
     public void replay(Journal listener) {
         events.accept(listener);
     }
@@ -104,10 +109,26 @@ public final class Run {
         return List.copyOf(nodes);
     }
 
-    /** In which fields messages carry the values of a set. */
-    public Carriers.ValueFields valueFields() {
-        valueFields = valueFields == null ? Carriers.valueFields(additions, nodes, events) : valueFields;
-        return valueFields;
+    private void replayCounted(Journal listener) {
+        AtomicLong count = new AtomicLong();
+        events.accept((nanos, event) -> {
+            if (count.getAndIncrement() < countedEvents) {
+                listener.record(nanos, event);
+            }
+        });
+    }
+
+    /** The profile has this, too, but a verdict does not wait for that. */
+    public double bytesPerOperation() {
+        return (double) countedBytes / Math.max(1, history.invocations().count());
+    }
+
+    public Spread spread() {
+        return spread.get();
+    }
+
+    public Profiler profiler() {
+        return profiler.get();
     }
 
     /** The node that received an operation; null if the journal does not say. */

@@ -12,6 +12,8 @@ import bench.history.History;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.format.Json;
+import bench.report.cost.Profile;
+import bench.report.cost.Sample;
 import bench.report.explain.trace.Replay;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.Tracer;
@@ -101,7 +103,10 @@ public final class RunExplainer {
     private Explanation withFacts(Explanation proof, ViolationDetail detail) {
         Violation violation = detail.violation();
         Finding finding = proof.finding();
-        List<String> facts = new ArrayList<>(Traffic.behind(violation, run));
+        List<String> facts = new ArrayList<>();
+        if (violation.anomaly().equals(Judge.LIMITS) && !isLatencyLimit(violation)) {
+            mostFrequentType().ifPresent(facts::add);
+        }
         detail.failed().flatMap(this::whyNoReply).ifPresent(facts::add);
         if (detail.failed().isEmpty() && !finding.operations().isEmpty()) {
             run.silence().filter(_ -> detail.needsOthers()).ifPresent(facts::add);
@@ -109,10 +114,17 @@ public final class RunExplainer {
                     .ifPresent(value -> facts.add(value.proof().lines(run.clients(false)).getFirst()));
         }
         Explanation explained = proof.and(facts);
-        if (detail.isSlowest() && detail.workload().isPresent()) {
-            return ValueRoute.ofSlowest(explained, detail.workload().get(), run);
+        if (detail.isSlowest()) {
+            return ValueRoute.ofSlow(explained, violation, run);
         }
         return violation.anomaly().equals("lost") ? ValueRoute.ofLost(explained, violation, run) : explained;
+    }
+
+    /** For those who see only the findings, and not the profile. */
+    private Optional<String> mostFrequentType() {
+        Profile profile = run.profiler().profile(Sample.NONE);
+        return profile.messages().stream().findFirst().map(row -> "%d %% of them have the type %s."
+                .formatted(100 * row.count() / profile.messageCount(), Phrases.plain(row.type())));
     }
 
     /** What the journal shows about a request that has timed out, beyond its steps. */
@@ -178,15 +190,5 @@ public final class RunExplainer {
     /** All faults of a run with their times, one line each, such as {@code partition: n2 | n0 n1, 0 to 9.94 s}. */
     public List<String> faults() {
         return run.faults.lines(run.nodes());
-    }
-
-    /** The bytes that nodes and services sent each other, for each operation of a client. */
-    public double bytesPerOperation() {
-        return (double) run.bytesUntilLastOperation / Math.max(1, run.history.invocations().count());
-    }
-
-    /** Says what most messages were, if there were far too many for each operation. */
-    public Optional<String> excess(double messagesPerOperation) {
-        return Traffic.excess(messagesPerOperation, run::replay);
     }
 }

@@ -2,12 +2,11 @@ package bench.report.explain;
 
 import module java.base;
 import bench.base.text.Nouns;
-import bench.check.Verdict;
 import bench.check.Violation;
 import bench.history.Op;
-import bench.history.format.EdnMap;
 import bench.history.format.Json;
-import bench.report.explain.Carriers.Delivery;
+import bench.report.cost.Route;
+import bench.run.result.Judge;
 
 /** Adds to a finding about a value of a set the messages that carried this value. */
 final class ValueRoute {
@@ -19,55 +18,24 @@ final class ValueRoute {
     static Explanation ofLost(Explanation proof, Violation lost, Run run) {
         Object value = lost.values().getFirst();
         Op read = lost.operations().getLast();
-        long added = addition(value, run).time();
-        List<Delivery> attempts = new Carriers(run, value).to(run.nodeOf(read)).stream()
-                .filter(each -> each.sentNanos() >= added && each.sentNanos() < read.time())
-                .toList();
-        Stream<Delivery> shown = Stream.concat(attempts.stream().limit(1),
-                Stream.concat(attempts.stream().filter(Delivery::arrived), attempts.reversed().stream()).limit(1));
-        return proof.withValue(Json.write(value)).withMessages(shown
-                .filter(each -> !each.arrived() || each.received() < read.time()).map(Delivery::id).distinct()
-                .toList());
+        return proof.withValue(Json.write(value))
+                .withMessages(run.spread().attempts(value, run.nodeOf(read), read.time()));
     }
 
-    /** The route of the slowest value to the last node whose read missed it, if the journal shows all of it. */
-    static Explanation ofSlowest(Explanation limit, Verdict workload, Run run) {
-        if (!(workload.fields().get("worst-stale") instanceof List<?> stale) || stale.isEmpty()) {
-            return limit;
+    /** The hops of a value that stands for an exceeded limit on latency. */
+    static Explanation ofSlow(Explanation limit, Violation violation, Run run) {
+        boolean isMedian = violation.values().contains(Judge.MEDIAN);
+        if (!((isMedian ? run.spread().median() : run.spread().slowestKnown()).orElse(null) instanceof Route route)) {
+            return run.nodes().size() == 1 ? limit : limit.and(List.of("No slow value can be followed from hop to "
+                    + "hop, because the messages do not have it as a number."));
         }
-        EdnMap slowest = EdnMap.of(stale.getFirst());
-        Object value = slowest.get("element");
-        Op addition = addition(value, run);
-        List<Delivery> route = route(new Carriers(run, value), run.nodeOf(addition),
-                run.nodeOf(slowest.get("last-absent", Op.class).orElseThrow()));
-        if (route.isEmpty()) {
-            return limit;
-        }
-        long inNetwork = route.stream().mapToLong(hop -> hop.received() - hop.sentNanos()).sum();
-        long total = Math.max(inNetwork, route.getLast().received() - addition.time());
-        return limit.and(List.of("The slowest value, %s, took %s and %d ms, of which %d ms were between nodes."
-                        .formatted(Json.write(value), Nouns.count(route.size(), "hop"),
-                                TimeUnit.NANOSECONDS.toMillis(total), TimeUnit.NANOSECONDS.toMillis(inNetwork))))
-                .withValue(Json.write(value)).withOperations(List.of(addition))
-                .withMessages(route.stream().map(Delivery::id).toList());
-    }
-
-    private static Op addition(Object value, Run run) {
-        return run.history.invocations().filter(op -> Carriers.ADDITIONS.contains(op.f()) && value.equals(op.value()))
-                .findFirst().orElseThrow();
-    }
-
-    /** The messages that first brought the value to each node on its way; empty if one is missing. */
-    private static List<Delivery> route(Carriers carriers, String origin, String target) {
-        List<Delivery> route = new ArrayList<>();
-        for (String node = target; !Objects.equals(node, origin); node = route.getFirst().src()) {
-            Optional<Delivery> hop = carriers.firstArrival(node)
-                    .filter(first -> route.isEmpty() || first.id() < route.getFirst().id());
-            if (hop.isEmpty()) {
-                return List.of();
-            }
-            route.addFirst(hop.get());
-        }
-        return route;
+        return limit.and(List.of("A %s value, %s, reached the last node in %s: it waited %d ms, and travelled %d ms."
+                        .formatted(isMedian ? "typical" : "slow", route.value(),
+                                Nouns.count(route.hops().size(), "hop"), route.totalMillis(Route.Hop::waitedNanos),
+                                route.totalMillis(Route.Hop::travelledNanos))))
+                .withValue(route.value())
+                .withOperations(run.history.invocations()
+                        .filter(op -> route.value().equals(Json.write(op.value()))).limit(1).toList())
+                .withMessages(route.hops().stream().map(Route.Hop::message).toList());
     }
 }

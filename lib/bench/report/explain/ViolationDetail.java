@@ -12,7 +12,7 @@ import bench.history.Op;
  * @param failed      the last operation of the proof, if it ended with an error
  * @param needsOthers whether a value had to travel between nodes for the proof's operations to be right
  * @param workload    the verdict of the workload's own checker, if it is among those that the violation came with
- * @param isSlowest   whether this is the first exceeded limit on latency, which shows the route of the slowest value
+ * @param isSlowest   whether this is the first exceeded limit on latency, which shows the route of a value
  * @param isStaleRead whether a wrong number would have been right with the newest values of a store. Only the leading
  *                    finding of a run is examined for that
  */

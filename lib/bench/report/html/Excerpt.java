@@ -13,8 +13,8 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Selects what the page shows of a journal that is too large. Log lines get a tenth of the page, and long values of
  * operations are cut. To make the messages fit, it leaves out long replies to clients, then all long bodies, and then
- * messages between nodes. Of these it keeps a sample, all lost messages, and all messages around the operations of a
- * story. It counts what it leaves out, so that the page's totals stay right.
+ * messages between nodes. Of these it keeps a sample, all lost messages, the hops of slow values, and all messages
+ * around the operations of a story. It counts what it leaves out, so that the page's totals stay right.
  */
 public final class Excerpt {
 
@@ -31,7 +31,7 @@ public final class Excerpt {
     private final long mostLogBytes;
     private final Set<Integer> marks = new HashSet<>();
     private final List<Long> markedNanos = new ArrayList<>();
-    /** The messages that are lost, or that a story names. */
+    /** The messages that are lost, or that a story or the profile names. */
     private final Set<Long> kept = new HashSet<>();
     private final Map<Kind, Integer> left = new TreeMap<>(
             Comparator.comparing(Kind::second).thenComparing(Kind::type).thenComparing(Kind::src));
@@ -54,19 +54,21 @@ public final class Excerpt {
     }
 
     /** What was omitted, in words for people; the messages between nodes are counted by kind. */
-    record Omission(List<String> words, boolean nodesHearAll, Map<Kind, Integer> messages) {
+    record Omission(List<String> words, Map<Kind, Integer> messages) {
 
-        static final Omission NONE = new Omission(List.of(), true, Map.of());
+        static final Omission NONE = new Omission(List.of(), Map.of());
     }
 
     /**
      * Decides what to leave out.
      *
      * @param events replays all events of the run to a journal
+     * @param hops   the messages that the profile names
      */
-    Excerpt(Consumer<Journal> events, Explanations findings, long maxBytes) {
+    Excerpt(Consumer<Journal> events, Explanations findings, List<Long> hops, long maxBytes) {
         this.events = events;
         this.mostLogBytes = maxBytes / SHARE_OF_LOGS;
+        kept.addAll(hops);
         findings.problems().forEach(story -> {
             marks.addAll(story.finding().operations());
             kept.addAll(story.finding().messages());
@@ -134,7 +136,7 @@ public final class Excerpt {
         if (logLines > 0) {
             words.add(Nouns.count(logLines, "line") + " that nodes logged");
         }
-        return new Omission(words, longBodies == 0 && messages == 0, left);
+        return new Omission(words, left);
     }
 
     private boolean leavesOut(Event.Send send, long nanos) {

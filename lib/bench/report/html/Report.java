@@ -14,6 +14,8 @@ import bench.history.format.JournalFile;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
 import bench.report.RunReport;
+import bench.report.cost.ProfileFile;
+import bench.report.cost.Sample;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
 import bench.report.explain.Run;
@@ -121,14 +123,16 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
     /** @param whole the journal in gzip format; empty if it is too long */
     private Path write(Optional<Path> build, Path folder, Run known, Optional<byte[]> whole, long maxBytes)
             throws IOException {
+        JsonNode profile = ProfileFile.readJson(folder)
+                .orElseGet(() -> ProfileFile.toJson(known.profiler().profile(Sample.NONE)));
         Excerpt.Omission omission = Excerpt.Omission.NONE;
         ByteArrayOutputStream excerpt = new ByteArrayOutputStream();
         if (whole.isEmpty()) {
             try (JournalFile.Writer writer = new JournalFile.Writer(new FastGzip(excerpt))) {
-                omission = new Excerpt(known::replay, findings, maxBytes).copy(writer);
+                omission = new Excerpt(known::replay, findings, hops(profile), maxBytes).copy(writer);
             }
         }
-        String head = head(omission, why(folder), SuggestedCommands.after(folder, this), known);
+        String head = head(omission, profile, folder, known);
         Path report = folder.resolve(REPORT);
         try (OutputStream out = Files.newOutputStream(report)) {
             String[] around = template(build).split(Pattern.quote("{{journal}}"), 2);
@@ -139,20 +143,26 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
         return report;
     }
 
+    /** The messages that have carried the slow values of a profile. */
+    private static List<Long> hops(JsonNode profile) {
+        return Stream.concat(Stream.of(profile.path("median-value")), profile.path("slowest-values").valueStream())
+                .flatMap(route -> route.path("hops").valueStream()).map(hop -> hop.path("message").asLong()).toList();
+    }
+
     /**
      * The headline and what else the page cannot tell from the journal, as JSON for a script element. It contains no
      * {@code <}, so no text in it can end the element.
      */
-    private String head(Excerpt.Omission omission, Object why, Object steps, Run known) {
+    private String head(Excerpt.Omission omission, JsonNode profile, Path folder, Run known) throws IOException {
         List<Map<Keyword, Object>> omitted = new ArrayList<>();
         omission.messages().forEach((kind, count) -> omitted.add(Keyword.map("second", kind.second(),
                 "type", kind.type(), "src", kind.src(), "count", count)));
         return Json.write(Keyword.map("title", workload(), "ending", ending().toString(),
                 "facts", facts().stream().map(fact -> List.of(fact.name(), fact.value())).toList(),
-                "stories", ExplanationFile.toMaps(findings.problems()), "why", why, "steps", steps,
-                "leftOut", omission.words(), "nodesHearAll", omission.nodesHearAll(), "omitted", omitted,
-                "valueFields", omission.nodesHearAll() ? known.valueFields().all() : List.of(),
-                "hasRates", hasRates(), "faults", known.faults.shown(known.nodes())))
+                "stories", ExplanationFile.toMaps(findings.problems()), "why", why(folder),
+                "steps", SuggestedCommands.after(folder, this),
+                "leftOut", omission.words(), "omitted", omitted, "spread", known.spread().toMap(),
+                "profile", profile, "hasRates", hasRates(), "faults", known.faults.shown(known.nodes())))
                 .replace("<", "\\u003c");
     }
 

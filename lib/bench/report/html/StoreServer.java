@@ -2,12 +2,16 @@ package bench.report.html;
 
 import module java.base;
 import bench.base.os.Platform;
+import bench.history.History;
+import bench.history.format.JournalFile;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
 import bench.report.ClassroomTable;
 import bench.report.RunSummary;
 import bench.report.StoredRun;
-import bench.report.explain.Traffic;
+import bench.report.cost.Profile;
+import bench.report.cost.Sample;
+import bench.report.explain.Run;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
@@ -105,12 +109,19 @@ public final class StoreServer implements AutoCloseable {
         Optional<Path> journal = find(run + "/journal.jsonl");
         Map<String, Object> messages;
         try {
-            messages = journal.isPresent() ? Traffic.count(journal.get())
+            messages = journal.isPresent() ? messagesByType(journal.get())
                     : Map.of("trouble", "There are no messages by type, because a run has no journal.jsonl.");
         } catch (RuntimeException e) { // a broken file may break its reader in any way
             messages = Map.of("trouble", "journal.jsonl cannot be read.");
         }
         send(exchange, 200, "application/json", Json.write(messages));
+    }
+
+    private static Map<String, Object> messagesByType(Path journal) {
+        Profile profile = new Run(new History(List.of()), events -> JournalFile.read(journal, events)).profiler()
+                .profile(Sample.NONE);
+        return Map.of("operations", profile.operations(), "types", profile.messages().stream()
+                .collect(Collectors.toMap(Profile.Row::type, Profile.Row::count, Long::sum)));
     }
 
     private Optional<Path> find(String name) throws IOException {

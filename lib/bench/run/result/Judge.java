@@ -27,6 +27,9 @@ public final class Judge {
     /** The limit of the number of messages. */
     public static final String MSGS_PER_OP = "msgs-per-op";
 
+    /** The limit of the median stable latency. */
+    public static final String MEDIAN = "median";
+
     private Judge() {
     }
 
@@ -113,7 +116,7 @@ public final class Judge {
         List<Violation> violations = new ArrayList<>();
         compare(MSGS_PER_OP, "There were %s server messages per operation; the limit is %s.",
                 limits.maxMsgsPerOp(), msgsPerOp, details, violations);
-        compare("median", "The median stable latency is %s ms; the limit is %s ms.",
+        compare(MEDIAN, "The median stable latency is %s ms; the limit is %s ms.",
                 limits.maxMedianMillis(), medianMillis, details, violations);
         compare("max-latency", "The largest stable latency is %s ms; the limit is %s ms.",
                 limits.maxLatencyMillis(), maxMillis, details, violations);

@@ -31,7 +31,7 @@ class SnapshotTest {
     private static Snapshot of(Object value) {
         State state = new State();
         state.value = value;
-        return SnapshotReader.fieldsOf(state, List.of()).parts().get("value");
+        return SnapshotReader.fieldsOf(state, List.of(), () -> { }).parts().get("value");
     }
 
     private static String change(Object before, Object after) {
@@ -66,6 +66,6 @@ class SnapshotTest {
         Runnable clear = seen::clear;
         List<Runnable> handlers = List.of(clear::run, () -> seen.add(vote.term()));
         assertEquals("{value:null,TreeSet:[7],term:2,node:\"n0\"}",
-                SnapshotReader.fieldsOf(new State(), handlers).text());
+                SnapshotReader.fieldsOf(new State(), handlers, () -> { }).text());
     }
 }

@@ -42,7 +42,8 @@ class StackReplayTest extends ScriptPromise {
         Steps journal = new Steps();
         scripts.run("raft", test, journal);
         String node = "n" + seed % 3;
-        ReplayPlan plan = new ReplayPlan(journal::replay, List.of(), false, Optional.of(node), CostModel.IN_JVM);
+        ReplayPlan plan = new ReplayPlan(journal::replay, List.of(), ReplayPlan.Scope.SELECTION,
+                Optional.of(node), CostModel.IN_JVM);
         Player player = scripts.player(script);
         Set<String> started = new HashSet<>();
 

@@ -12,11 +12,11 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.history.format.Edn;
 import bench.net.Message;
+import bench.report.cost.Header;
 import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
 import bench.report.explain.ViolationDetail;
-import bench.report.explain.Traffic;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.TraceTable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,7 +86,7 @@ class TraceTest {
             };
             if (message != null) {
                 assertEquals(message.id(), step.messages().getFirst());
-                assertTrue(step.text().contains(Traffic.typeOf(message.body())), step::toString);
+                assertTrue(step.text().contains(Header.of(message.body()).type()), step::toString);
                 assertTrue(Message.isClient(message.src()) || step.actors().startsWith(message.src()), step::toString);
                 assertEquals(timed.event() instanceof Event.Recv,
                         !step.outcome().matches("(dropped|lost|still under way).*"), step::toString);

@@ -1,11 +1,18 @@
 //DEPS org.seleniumhq.selenium:selenium-chrome-driver:4.38.0
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.finding.Frame;
-import bench.report.StoredRun;
+import bench.report.cost.Profile;
+import bench.report.cost.Profile.Latency;
+import bench.report.cost.Profile.Row;
+import bench.report.cost.Profile.Share;
+import bench.report.cost.Profile.SourceLine;
+import bench.report.cost.ProfileFile;
+import bench.report.cost.Route;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.SourceExcerpt;
@@ -23,6 +30,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
@@ -304,12 +313,7 @@ class ReportBrowserTest {
     /** Its story names neither the value nor the message. */
     @Test
     void aRunOfAFormerReleaseOpensAtItsFailure() throws IOException {
-        Path released = Shell.home().resolve("tests/released/cb090b7/stored/broadcast/20261218T182435.756");
-        Path run = Files.createDirectories(folder.resolve("store/broadcast/20261218T182435.756"));
-        for (String file : List.of("results.edn", "stories.edn", "journal.jsonl", "test.edn")) {
-            Files.copy(released.resolve(file), run.resolve(file));
-        }
-        open(new StoredRun(run).report(Contexts.installation()));
+        open(ReportSample.released(folder).report(Contexts.installation()));
         assertEquals("news from n1 to n0 is lost (partition)", text("#now-text"));
         assertEquals("6", element("#filter-value").getDomProperty("value"));
     }
@@ -331,6 +335,7 @@ class ReportBrowserTest {
         browser.executeCdpCommand("Emulation.setDeviceMetricsOverride",
                 Map.of("width", 390, "height", 844, "deviceScaleFactor", 1, "mobile", true));
         try {
+            storeProfile("z".repeat(10_000), "z".repeat(10_000));
             open("x".repeat(10_000), "y".repeat(10_000));
             assertEquals(390L, browser.executeScript("return document.documentElement.scrollWidth"));
         } finally {
@@ -416,23 +421,6 @@ class ReportBrowserTest {
         assertEquals(List.of("n0 1 of 1 all", "n1 1 of 1 all", "n2 0 of 1 lacks value 7"), views());
     }
 
-    /** n0 is asked to keep 0 to 19. It tells n1 those from 10 on, each with a count from 0 to 4; n1 shows 7, too. */
-    @Test
-    void aNodeHasBeenToldAValueInWhateverFormAndACountIsNone() {
-        assertEquals(List.of(true, false, true), browser.executeScript(JOURNAL + """
-                ["n0", "n1"].forEach(node => say(0, "node", {node, state: "started"}));
-                for (let id = 0; id < 20; id++) {
-                  operate(id, "n0", "broadcast", id, id);
-                  if (id >= 10) {
-                    travel(id, id, "n0", "n1", {type: "news", entries: [{count: id % 5, value: id}]});
-                  }
-                }
-                operate(21, "n1", "read", null, [7]);
-                const run = read();
-                const knowledge = new Knowledge(run, true, ["value"]);
-                return ["10", "3", "7"].map(value => knowledge.has(1, value, run.end));"""));
-    }
-
     @Test
     void whatAnotherClientAskedMeanwhileIsNoPartOfAnOperationsPath() {
         assertEquals("c0 → n0 (1.0 ms) waited 4.0 ms → c0 (1.0 ms)", browser.executeScript(JOURNAL + """
@@ -479,46 +467,88 @@ class ReportBrowserTest {
                 return [before, !isBlank()];"""));
     }
 
-    @Test
-    void aValueThatReachedNoNodeIsLackedByNone() {
-        assertEquals(List.of("7"), browser.executeScript(JOURNAL + """
-                operate(1, "n0", "broadcast", 7, 7);
-                operate(2, "n0", "broadcast", 8, 8, "info");
-                operate(3, "n0", "read", null, [7]);
-                return new Knowledge(read(), true, []).values;"""));
+    /** The smaller page has room for few of the messages. */
+    @ParameterizedTest
+    @ValueSource(longs = {1_000_000, 10_000})
+    void valuesAreFollowedWhateverThePageLeavesOut(long maxBytes) throws IOException {
+        ReportSample.writeRelay(folder);
+        open(new Report("broadcast", Optional.empty(), ReportSample.results(), Explanations.NONE)
+                .write(Optional.empty(), folder, maxBytes));
+        assertEquals(maxBytes == 10_000, element("#left-out").isDisplayed());
+        assertEquals(List.of("n0 2 of 2 all", "n1 2 of 2 all", "n2 – crashed"), views());
+        assertEquals(List.of(false, true, false, false, true), browser.executeScript(
+                "return [300, 301, 3_500, 4_500, 5_001].map(millis => page.knowledge.has(1, '7', millis * 1e6))"));
+        assertEquals(List.of(List.of(0L, 201L), List.of(1L, 301L), List.of(1L, 5_001L), List.of(2L, 501L)),
+                browser.executeScript("""
+                        const {overlay, layout, pens} = page.diagram;
+                        const dots = [];
+                        const rowAt = y => page.run.rows.findIndex((row, i) => layout.lineY(i) === y);
+                        const millisAt = x => d3.least(d3.range(8_000), at => Math.abs(layout.x(at * 1e6) - x));
+                        pens.overlay.arc = (x, y) => dots.push([rowAt(y), millisAt(x)]);
+                        overlay.drawSpread(pens.overlay, "7");
+                        return dots;"""));
+        assertEquals(List.of("missing at n2", "n2 crashed before it got it"), texts("#slow li"));
+        assertEquals("2 hops from n0 to n2: it waited 298 ms, and travelled 2 ms", text("#slow summary"));
+        assertEquals(List.of("0.300 99 1 n0 → n1 gossip", "0.500 199 1 n1 → n2 gossip"), rows("#slow details"));
+        assertEquals(List.of("clients work 1,004 100 % 335", "n2 1,000 100 % 333", "n0 3 0.3 % 1", "n1 1 0.1 % 0.333"),
+                rows("#cost"));
+        browser.findElements(By.cssSelector("#slow details button")).getLast().click();
+        assertEquals("n1 sends gossip to n2", text("#now-text"));
     }
 
     @Test
-    void aNodeThatHasCrashedLearnsNothingMore() {
-        assertEquals(List.of(true, false, "n1 – crashed"), browser.executeScript(JOURNAL + """
-                ["n0", "n1"].forEach(node => say(0, "node", {node, state: "started"}));
-                operate(0, "n0", "broadcast", 7, 7);
-                operate(1, "n0", "broadcast", 8, 8);
-                operate(2, "n0", "read", null, [7, 8]);
-                travel(3, 0, "n0", "n1", {type: "news", message: 7});
-                say(5, "node", {node: "n1", state: "crashed"});
-                travel(6, 1, "n0", "n1", {type: "news", message: 8});
-                const run = read();
-                const knowledge = new Knowledge(run, true, ["message"]);
-                const row = new Views(run, knowledge).sets(run.end).querySelectorAll("tbody tr")[1];
-                return [knowledge.has(1, "7", 4e6), knowledge.has(1, "8", run.end),
-                  [...row.cells].map(cell => cell.textContent).filter(text => text !== "").join(" ")];"""));
+    void aValueThatANodeLacksNamesTheLostMessage() {
+        assertEquals(List.of("7 – missing at n2 n0 → n2: gossip, sent at 0.203 s, lost at 0.303 s (partition)"),
+                rows("#slow"));
     }
 
-    /** n1 is told at 1 s, killed at 5 s, and told again at 9 s. */
     @Test
-    void aNodeThatWasToldAgainAfterAKillWasNotSlow() {
-        assertEquals(List.of(List.of("7", 1_000_000_000L)), browser.executeScript(JOURNAL + """
-                const news = {type: "news", message: 7};
-                ["n0", "n1"].forEach(node => say(0, "node", {node, state: "started"}));
-                operate(0, "n0", "broadcast", 7, 7);
-                operate(0, "n0", "read", null, [7]);
-                travel(999, 0, "n0", "n1", news);
-                ["killed", "started"].forEach((state, i) => say(5_000 + i, "node", {node: "n1", state}));
-                travel(9_000, 1, "n0", "n1", news);
-                operate(10_000, "n1", "read", null, [7]);
-                const knowledge = new Knowledge(read(), true, ["message"]);
-                return knowledge.slowest(1).map(slow => [slow.value, slow.took]);"""));
+    void theProfileHasEveryShareAndEveryLatency() throws IOException {
+        storeProfile("cas", "swap(key);");
+        open();
+        assertEquals(List.of("cas to lin-kv 1,000 100 % 2.5 120 a.py:3 swap(key); 300 (30 %) got error 22 "
+                + "1 (below 1 %) was lost 999 (99 %) repeat an earlier one 25 % of a sample of 8 changed nothing "
+                + "50 % of a sample of 40 came after their timeout 20 (2 %) came after a retry 1.25 per send"),
+                rows("#profile"));
+        assertEquals(List.of("poll 3 3 – –", "send 800 2 1.5 40", "90 0 1,200"), rows("#latencies"));
+        assertEquals(List.of("0.203 2 1 n0 → n1 cas a.py:3 swap(key);"), rows("#slow details"));
+    }
+
+    @Test
+    void aShrunkRunShowsNoRatesAndNoLatencies() throws IOException {
+        storeProfile("cas", "swap(key);");
+        StoredCommand test = new StoredCommand("sim", List.of("test", "--scenario", "a.scenario", "--bin", "a.py"));
+        open("hello", new Report("broadcast", Optional.of(test), ReportSample.results(), Explanations.NONE));
+        String section = text("[aria-labelledby=cost-title]");
+        assertTrue(section.contains("300 (30 %) got error 22"), section);
+        assertFalse(section.contains("per ") || section.contains("bytes"), section);
+        assertFalse(element("#latency").isDisplayed());
+    }
+
+    @Test
+    void aTypeAndASourceLineOfTheProfileStayText() throws IOException {
+        storeProfile(HOSTILE, HOSTILE);
+        open();
+        assertEquals(List.of(HOSTILE + " to lin-kv", HOSTILE, HOSTILE, HOSTILE), browser.executeScript("""
+                return ["#profile td", "#profile code", "#slow details td:nth-child(5)", "#slow code"]
+                  .map(selector => document.querySelector(selector).textContent);"""));
+        assertEquals(0, browser.findElements(By.tagName("img")).size());
+        assertEquals("✗ invalid broadcast", browser.getTitle());
+        assertEquals(List.of(), logs(LogType.BROWSER));
+    }
+
+    /** A made-up profile with all that one can have. Its row and its hop have this type, and a line with this code. */
+    private void storeProfile(String type, String code) throws IOException {
+        List<SourceLine> lines = List.of(new SourceLine("a.py", 3, code));
+        Row row = new Row(type, "lin-kv", false, lines, 1_000, 2.5, 120, 1, 999, Map.of("22", 300L), 20,
+                Map.of("send", 1.25), new Share(2, 8), new Share(20, 40));
+        Route route = new Route("7", "n0", 201_000_000, "n1", 3_000_000,
+                List.of(new Route.Hop(2, type, "n0", "n1", 203_000_000, 2_000_000, 1_000_000, lines)), List.of(),
+                List.of());
+        ProfileFile.write(folder, new Profile(400, List.of(row),
+                List.of(new Latency("poll", 3, 3, 0, 0), new Latency("send", 800, 2, 1.5, 40)),
+                Optional.of(new Latency("poll", 90, 0, 0, 1_200)), Optional.of(route), List.of(route)),
+                Optional.empty());
     }
 
     @Test
@@ -552,7 +582,11 @@ class ReportBrowserTest {
     }
 
     private static List<String> views() {
-        return browser.findElements(By.cssSelector("#views tbody tr")).stream()
+        return rows("#views");
+    }
+
+    private static List<String> rows(String selector) {
+        return browser.findElements(By.cssSelector(selector + " > .scroll > table > tbody > tr")).stream()
                 .map(row -> row.getText().replaceAll("\\s+", " ").strip()).toList();
     }
 

@@ -95,7 +95,6 @@ class ReportTest {
         JsonNode head = headOf(page);
         assertEquals("the content of 1 long message to clients", head.path("leftOut").path(0).asString());
         assertTrue(head.path("leftOut").path(1).asString().contains("messages between servers"), head.toString());
-        assertEquals(false, head.path("nodesHearAll").asBoolean());
         String journal = journalOf(page);
         long shown = count("\"event\":\"send\",", journal) - 1;
         assertTrue(shown < 200, shown + " messages are shown");
@@ -127,9 +126,29 @@ class ReportTest {
         assertEquals(50, count("\"event\":\"op\"", journal));
     }
 
-    /** n0 is asked to keep 0 to 19. It tells n1 those from 10 on, each with a count from 0 to 4. */
     @Test
-    void thePageIsToldInWhichFieldsValuesAreAndWhomAFaultHits() throws IOException {
+    void thePageIsToldWhenEachNodeGotEachValue() throws IOException {
+        ReportSample.write(folder, "hello");
+        JsonNode spread = headOf(page(ReportSample.run("7 is lost").write(Optional.empty(), folder))).path("spread");
+        assertEquals(JsonMapper.shared().readTree("""
+                {"values": [7], "lives": {"n0": [{"begun": 0, "micros": [201000]}],
+                 "n1": [{"begun": 0, "micros": [204000]}], "n2": [{"begun": 0, "micros": [null]}]}}"""), spread);
+    }
+
+    @Test
+    void aRunOfAFormerReleaseGetsAProfileWithoutLinesFromItsJournal() throws IOException {
+        JsonNode profile = headOf(page(ReportSample.released(folder).report(Contexts.installation()))).path("profile");
+        String journal = Files.readString(ReportSample.RELEASED.resolve("journal.jsonl"));
+        JsonNode row = profile.path("messages").path(0);
+        assertEquals("news", row.path("type").asString());
+        assertEquals(count("\"type\":\"news\"", journal), row.path("count").asLong());
+        assertEquals(count("\"type\":\"invoke\"", journal), profile.path("operations").asLong());
+        assertEquals(Set.of("[]"),
+                profile.findValues("sent-at").stream().map(JsonNode::toString).collect(Collectors.toSet()));
+    }
+
+    @Test
+    void thePageIsToldWhomAFaultHits() throws IOException {
         try (var journal = new JournalFile.Writer(Files.newOutputStream(folder.resolve("journal.jsonl")))) {
             for (String node : List.of("n0", "n1", "n2")) {
                 journal.record(0, new Event.NodeChange(node, Event.State.STARTED, null));
@@ -140,18 +159,8 @@ class ReportTest {
                     Partition.of(List.of("ring", Map.of("n0", List.of("n1"))))));
             journal.record(0, new Event.Fault("clock", true, new Skew("n2", 300, 107)));
             journal.record(0, new Event.Fault("kill", true, FaultTarget.of("n1")));
-            for (int i = 0; i < 20; i++) {
-                journal.record(i, new Event.Operation(new Op(i, i, Op.Type.INVOKE, i, "broadcast", i, null, List.of()),
-                        "n0", "c0"));
-                journal.record(i, new Event.Send(i, "c0", "n0", "{\"type\":\"broadcast\",\"message\":" + i + "}"));
-                if (i >= 10) {
-                    journal.record(i, new Event.Send(100 + i, "n0", "n1",
-                            "{\"type\":\"news\",\"entries\":[{\"count\":%d,\"value\":%d}]}".formatted(i % 5, i)));
-                }
-            }
         }
         JsonNode head = headOf(page(ReportSample.run("0 is lost").write(Optional.empty(), folder)));
-        assertEquals("[\"message\",\"value\"]", head.path("valueFields").toString());
         assertEquals(List.of("partition: n0 | n1 n2 [\"n0\"]", "partition: ring (each node hears only some others) []",
                 "clock of n2 leaps 300 ms ahead and runs at 107 % [\"n2\"]", "kill n1 [\"n1\"]"),
                 head.path("faults").valueStream().map(fault -> fault.path("words").asString() + " "

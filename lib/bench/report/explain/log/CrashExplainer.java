@@ -5,7 +5,6 @@ import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Phrases;
 import bench.finding.Frame;
-import bench.finding.Mistake;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.net.Exit;
@@ -44,9 +43,7 @@ public final class CrashExplainer implements Journal {
 
     /** @param log the last lines of the node's log */
     public static Explanation tell(NodeFailure broken, Run run, List<String> log) {
-        Mistake.Type type = broken.mistake().type();
-        boolean isFlood = type == Mistake.Type.MESSAGE_RATE || type == Mistake.Type.CONGESTION;
-        return broken.kind().isRunaway() || isFlood ? RunawayExplainer.explain(broken, run)
+        return broken.isAboutTraffic() ? RunawayExplainer.explain(broken, run)
                 : new CrashExplainer(broken, run).tell(log);
     }
 

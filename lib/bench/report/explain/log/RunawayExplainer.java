@@ -8,9 +8,9 @@ import bench.history.Journal;
 import bench.net.Message;
 import bench.net.Service;
 import bench.node.NodeFailure;
+import bench.report.cost.Header;
 import bench.report.explain.Explanation;
 import bench.report.explain.Run;
-import bench.report.explain.Traffic;
 
 /** Explains a run that has exhausted its work budget, by what the busiest node sent most. */
 final class RunawayExplainer implements Journal {
@@ -79,7 +79,7 @@ final class RunawayExplainer implements Journal {
             onlyBounces &= sender.equals(send.dest());
             forwards.merge(new Forward(send.dest(), Message.withoutIds(received)), 1, Integer::sum);
         }
-        String type = Traffic.typeOf(send.body());
+        String type = Printable.brief(Header.of(send.body()).type());
         if (countsByType.merge(type, 1, Integer::sum) <= EXAMPLE_NUMBER) {
             examplesByType.put(type, send);
         }

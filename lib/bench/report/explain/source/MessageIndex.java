@@ -8,6 +8,7 @@ import bench.history.Journal;
 import bench.history.format.Json;
 import bench.net.Message;
 import bench.net.Service;
+import bench.report.cost.Header;
 import bench.report.explain.source.SourceFiles.Line;
 import tools.jackson.databind.JsonNode;
 
@@ -32,11 +33,12 @@ final class MessageIndex implements Journal {
     /**
      * A message.
      *
+     * @param isBare  whether it has only the fields of the protocol
      * @param stack   the user's frames that sent it, innermost first
      * @param request the message that it answers, if any
      */
-    record Sent(long id, long nanos, String src, String dest, String type, boolean isTimeout, List<Line> stack,
-                Optional<Sent> request) {
+    record Sent(long id, long nanos, String src, String dest, String type, boolean isTimeout, boolean isBare,
+                List<Line> stack, Optional<Sent> request) {
 
         String describeType() {
             return type.isEmpty() ? "the message" : "\"" + Printable.brief(type) + "\"";
@@ -86,7 +88,8 @@ final class MessageIndex implements Journal {
     private void add(long nanos, Event.Send send) {
         JsonNode body = Json.tree(send.body());
         Sent sent = new Sent(send.id(), nanos, send.src(), send.dest(), body.path("type").asString(""),
-                body.path("code").asInt(-1) == 0, files.own(stacks.take(send)), Optional.ofNullable(requestsByKey.get(
+                body.path("code").asInt(-1) == 0, Header.NAMES.containsAll(body.propertyNames()),
+                files.own(stacks.take(send)), Optional.ofNullable(requestsByKey.get(
                         new RequestKey(send.dest(), send.src(), body.path("in_reply_to").toString()))));
         messages.put(sent.id, sent);
         sent.request.ifPresent(request -> replies.putIfAbsent(request.id, sent));

@@ -85,18 +85,6 @@ public final class SourceAnnotator {
                 : "the same lines send all types of message";
     }
 
-    /** The line that sent the most messages between nodes; empty if there is none. */
-    public List<SourceExcerpt> busiestSender() {
-        List<Sent> all = messages.all().stream().filter(sent -> !sent.stack().isEmpty() && sent.isToNode()).toList();
-        Map<Line, Long> counts = all.stream().filter(sent -> sent.request().isEmpty())
-                .flatMap(sent -> messages.specificFrames(sent).stream().limit(1))
-                .collect(Collectors.groupingBy(line -> line, LinkedHashMap::new, Collectors.counting()));
-        return counts.entrySet().stream().max(Map.Entry.comparingByValue()).map(busiest -> files.quote(
-                String.format(Locale.ROOT, "%,d of %,d replayed messages between nodes were sent at %s.",
-                        busiest.getValue(), all.size(), files.name(busiest.getKey())),
-                busiest.getKey(), List.of())).stream().toList();
-    }
-
     /** The line that sent a message, and a caller, which for a timer is often where it was started. */
     private Optional<SourceExcerpt> sender(Sent message) {
         List<Line> frames = messages.specificFrames(message);

@@ -2,24 +2,20 @@ package bench.report.explain.source;
 
 import module java.base;
 import bench.base.Context;
-import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
 import bench.engine.replay.RecordedStacks;
 import bench.engine.replay.ReplayPlan;
+import bench.engine.replay.ReplayPlan.Scope;
 import bench.engine.replay.StackReplay;
 import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.NodeRuntime.Preloaded;
-import bench.engine.sim.Player;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.finding.Finding.Kind;
 import bench.history.Event;
 import bench.history.Journal;
-import bench.node.NodeFactory;
 import bench.node.NodeFailure;
-import bench.node.external.ExternalSimNode;
-import bench.node.preload.hook.StackHook;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
@@ -33,8 +29,6 @@ import bench.run.result.RunResult;
 /** Finds the source lines behind the explanations of a simulated run, by a {@link StackReplay} of that run. */
 public record SourceLocator(SimEngine engine, Request request, RunExplainer explainer) {
 
-    /** The original run has shown that a node loops, so the replay stops it after this much processor time. */
-    private static final Duration LOOP_PATIENCE = Duration.ofMillis(200);
     private static final String PARTIAL = "only a part of the run is replayed. Add --shrink to get a smaller run";
     private static final String DIFFERED = "the replay that records stacks differed from this run";
 
@@ -103,7 +97,8 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         } else if (broken.kind().isRunaway() || broken.kind() == NodeFailure.Kind.OVERLOAD) {
             return locate(stories, events, Optional.of(broken), annotator -> {
                 Explanation annotated = annotator.annotate(story);
-                return List.of(annotated.withSource(sourceOfTraffic(annotated, broken, annotator)));
+                return List.of(annotated.withSource(annotated.source().stream()
+                        .filter(excerpt -> !excerpt.messages().isEmpty()).limit(1).toList()));
             });
         }
         NodeRuntime runtime = engine.runtime(request);
@@ -129,44 +124,27 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         return deaf;
     }
 
-    /** The excerpt for a single message also names the caller, which for a timer is often where it was started. */
-    private static List<SourceExcerpt> sourceOfTraffic(Explanation story, NodeFailure broken,
-                                                       SourceAnnotator annotator) {
-        List<SourceExcerpt> busiest = annotator.busiestSender();
-        List<SourceExcerpt> ofExample = story.source().stream()
-                .filter(excerpt -> broken.kind().isRunaway() && !excerpt.messages().isEmpty()).toList();
-        return (broken.kind() == NodeFailure.Kind.TIMER_LEAK ? Stream.of(ofExample, busiest)
-                : Stream.of(busiest, ofExample)).flatMap(List::stream).limit(1).toList();
-    }
-
     private Located locate(List<Explanation> stories, Consumer<Journal> events, Optional<NodeFailure> broken,
                            Function<SourceAnnotator, List<Explanation>> annotation) {
-        NodeRuntime runtime = engine.runtime(request);
+        Replayer replayer = new Replayer(engine, request);
         if (context().isDebugged()) {
             return Located.unchanged(stories);
-        } else if (runtime instanceof Preloaded process && !StackHook.existsFor(process.launch())) {
-            return without(stories, CostModel.of(engine, request) == CostModel.MANAGED
-                    ? "the nodes run as Java or .NET processes"
-                    : "stacks cannot be recorded for this kind of program (C, C++ and Rust need debug information)");
+        } else if (replayer.refusal().orElse(null) instanceof String reason) {
+            return without(stories, reason);
         }
         Explanation leading = stories.getFirst();
         ReplayPlan plan = new ReplayPlan(events, leading.trace().messages(),
-                leading.trace().extent() != Trace.Extent.SELECTION, broken.map(NodeFailure::node),
-                CostModel.of(engine, request));
-        Optional<String> loopingTurn = broken.flatMap(NodeFailure::loopingTurn);
+                leading.trace().extent() == Trace.Extent.SELECTION ? Scope.SELECTION : Scope.WHOLE,
+                broken.map(NodeFailure::node), replayer.costs());
         RecordedStacks stacks = new RecordedStacks();
-        Duration patience = loopingTurn.isPresent() ? LOOP_PATIENCE : context().patience();
-        Predicate<NodeFactory> play = nodes ->
-                StackReplay.play(plan, request.options(), new Player(nodes, patience), stacks, loopingTurn);
         boolean isSame;
         try {
-            isSame = runtime instanceof Preloaded process ? playWithHook(process, play)
-                    : play.test(engine.player(request).nodes());
+            isSame = replayer.play(plan, stacks, broken.flatMap(NodeFailure::loopingTurn));
         } catch (IOException | UncheckedIOException e) {
             return without(stories, "stacks could not be recorded: " + e.getMessage());
         }
-        SourceAnnotator annotator = new SourceAnnotator(plan::events, stacks,
-                SourceFiles.of(request.program(), context()), replay -> explainer.trace(leading.finding(), replay));
+        SourceAnnotator annotator = new SourceAnnotator(plan::events, stacks, replayer.files(),
+                replay -> explainer.trace(leading.finding(), replay));
         List<Explanation> annotated = annotation.apply(annotator);
         if (hasLines(annotated)) {
             return new Located(annotated, isSame && plan.coversTrace() ? Optional.empty()
@@ -181,15 +159,6 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         return annotated.stream().anyMatch(each -> !each.source().isEmpty())
                 || annotated.getFirst().trace().steps().stream()
                         .anyMatch(step -> !step.fields().isEmpty() || step.source().isPresent());
-    }
-
-    private boolean playWithHook(Preloaded process, Predicate<NodeFactory> play) throws IOException {
-        try (StackHook hook = StackHook.open(process.launch(), context(), engine.programs().builder().cache())) {
-            boolean isSame = play.test(
-                    ExternalSimNode.preloaded(process.launch(), process.library(), Optional.of(hook)));
-            hook.report();
-            return isSame;
-        }
     }
 
     private static Located without(List<Explanation> stories, String reason) {

@@ -73,7 +73,7 @@ record StepLines(Replay replay, TurnEntries turns) {
     static Optional<Frame> ignoredAt(Fold fold) {
         Entry message = fold.first();
         Turn turn = message.turn;
-        if (turn == null || !message.isMessage() || message.isSetup || turn.fields().isEmpty()
+        if (turn == null || !message.isMessage() || message.isSetup || turn.change() != Turn.Change.NONE
                 || !turn.effects().isEmpty()) {
             return Optional.empty();
         }

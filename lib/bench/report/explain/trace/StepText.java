@@ -11,7 +11,7 @@ import bench.history.OpError;
 import bench.history.Partition;
 import bench.net.Message;
 import bench.node.stack.Stall;
-import bench.report.explain.Carriers;
+import bench.report.cost.Header;
 import bench.report.explain.FaultHistory;
 import bench.run.log.HelperLine;
 import bench.workload.model.QuietRun;
@@ -146,7 +146,7 @@ final class StepText {
     }
 
     private static Stream<String> fields(JsonNode body) {
-        return body.propertyNames().stream().filter(name -> !Carriers.PROTOCOL.contains(name));
+        return body.propertyNames().stream().filter(name -> !Header.NAMES.contains(name));
     }
 
     static boolean isBare(Entry message) {

@@ -31,19 +31,15 @@ class Overlay {
     this.drawFlags(pen, flags, chosen);
   }
 
-  /** Where the filter names a value of a set: each node's line is thick from when it was told. */
+  /** Where the filter names a value of a set: each node's line is thick while it has the value. */
   drawSpread(pen, value) {
-    if (!this.knowledge.additions.has(value)) {
-      return;
-    }
     pen.strokeStyle = pen.fillStyle = Style.accent;
     pen.lineWidth = 4;
-    this.knowledge.lives.forEach((lives, row) => lives.forEach((life, i) => {
-      const telling = life.told.get(value);
-      if (telling !== undefined) {
+    for (const row of this.run.rows.keys()) {
+      for (const {from, to} of this.knowledge.spans(row, value)) {
         const y = this.layout.lineY(row);
-        const begin = this.layout.x(telling.time);
-        const end = this.layout.x(lives[i + 1]?.begun ?? this.run.end);
+        const begin = this.layout.x(from);
+        const end = this.layout.x(Math.min(to, this.run.end));
         pen.beginPath();
         pen.moveTo(begin, y);
         pen.lineTo(Math.max(begin, Math.min(end, this.layout.width - RIGHT_MARGIN)), y);
@@ -52,7 +48,7 @@ class Overlay {
         pen.arc(begin, y, 5, 0, 2 * Math.PI);
         pen.fill();
       }
-    }));
+    }
   }
 
   drawCursor(pen, time) {

@@ -15,7 +15,7 @@ class Page {
     this.head = head;
     this.run = new Run(text);
     this.run.faults.forEach((fault, i) => Object.assign(fault, head.faults[i]));
-    this.knowledge = new Knowledge(this.run, head.nodesHearAll, head.valueFields);
+    this.knowledge = new Knowledge(this.run, head);
     this.filter = new Filter();
     this.current = -1;
     head.stories = head.stories.map(story => withClues(story, this.run, this.knowledge));
@@ -36,8 +36,9 @@ class Page {
     this.charts.draw();
     this.fillFilters();
     showLegend(this.run);
-    showCost(this.run, head.omitted, head.hasRates);
-    showSlowest(this.run, this.knowledge, operation => this.goToMark(operation));
+    showCost(this.run, head);
+    showLatencies(head);
+    showSlowest(this.run, this.knowledge, head.stories, of => this.goToMark(of));
     this.views.show(this.run.end, this.filter);
     byId("now-title").textContent = "At the end";
     this.listen();

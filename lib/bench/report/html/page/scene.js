@@ -46,7 +46,6 @@ function withClues(story, run, knowledge) {
     return story;
   }
   const value = String(first.asked);
-  const lost = run.messages.find(message =>
-      message.fate === LOST && !message.client && knowledge.valuesIn(message).includes(value));
-  return {...story, value, messages: lost === undefined ? [] : [lost.id]};
+  const lost = knowledge.slowest.find(route => route.value === value)?.lost ?? [];
+  return {...story, value, messages: lost.slice(0, 1)};
 }

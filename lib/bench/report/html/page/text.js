@@ -81,3 +81,15 @@ function table(caption, headers, rows, numeric = []) {
       element("thead", {}, element("tr", {}, ...headers.map((header, i) => cell("th", header, i, {scope: "col"})))),
       element("tbody", {}, ...rows.map(row => element("tr", {}, ...row.map((content, i) => cell("td", content, i)))))));
 }
+
+/** A table without the columns in which all cells are empty strings. */
+function compactTable(caption, headers, rows, numeric) {
+  const columns = [...headers.keys()].filter(column => rows.some(row => row[column] !== ""));
+  const cells = row => columns.map(column => row[column]);
+  return table(caption, cells(headers), rows.map(cells), numeric.map(column => columns.indexOf(column)));
+}
+
+/** The items of a cell, one below the other; an empty string if there are none. */
+function list(items) {
+  return items.length === 0 ? "" : element("ul", {class: "plain"}, ...items.map(item => element("li", {}, item)));
+}

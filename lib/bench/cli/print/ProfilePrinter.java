@@ -1,0 +1,178 @@
+package bench.cli.print;
+
+import module java.base;
+import bench.base.term.TerminalStream;
+import bench.base.text.LineWrapper;
+import bench.base.text.Nouns;
+import bench.base.text.Printable;
+import bench.base.text.Times;
+import bench.report.cost.Cost;
+import bench.report.cost.Profile;
+import bench.report.cost.Profile.Row;
+import bench.report.cost.Profile.Share;
+import bench.report.cost.Profile.SourceLine;
+import bench.report.cost.Route;
+import bench.report.explain.Explanation;
+import bench.report.explain.Explanations;
+import bench.run.result.Figures;
+
+/** Prints where the messages and the time of a run went. The report has all of it. */
+public record ProfilePrinter(TerminalStream out, Profile profile) {
+    private static final int ROWS_OF_A_PASS = 4;
+    private static final int ROWS_OF_A_FAILURE = 6;
+    private static final int MAX_HOPS = 12;
+    private static final int MAX_TYPE_LENGTH = 28;
+    private static final int MIN_NOTE_COLUMNS = 24;
+    /** A share of fewer messages says little. */
+    private static final int MIN_SAMPLE = 10;
+
+    /** Prints the findings of a run that has failed by its cost, and what is behind them. */
+    public void printFailure(Explanations findings) {
+        new FindingPrinter(out).printSentences(findings);
+        List<SourceLine> lines = new ArrayList<>();
+        for (Explanation limit : findings.errors()) {
+            Stream.concat(profile.medianValue().stream(), profile.slowestValues().stream())
+                    .filter(route -> route.value().equals(limit.value())).findFirst().ifPresent(route -> {
+                        if (limit != findings.errors().getFirst()) {
+                            limit.lines().forEach(line -> out.println("\n" + out.fitted("  " + line, 2)));
+                        }
+                        printHops(route);
+                        route.hops().forEach(hop -> lines.addAll(hop.sentAt()));
+                    });
+        }
+        printRows(ROWS_OF_A_FAILURE).forEach(row -> lines.addAll(row.sentAt()));
+        printCode(lines);
+    }
+
+    void printLargestRows() {
+        printRows(ROWS_OF_A_PASS);
+    }
+
+    /** @param costs by the heading of their column */
+    void printComparison(SequencedMap<String, Cost> costs) {
+        List<List<String>> table = new ArrayList<>();
+        table.add(Stream.concat(Stream.of(""), costs.keySet().stream()).toList());
+        List<Map<String, Double>> columns = costs.values().stream().<Map<String, Double>>map(Cost::metrics).toList();
+        columns.getFirst().keySet().forEach(name -> table.add(Stream.concat(Stream.of(Printable.text(name)),
+                columns.stream().map(column -> column.containsKey(name) ? Figures.digits(column.get(name)) : ""))
+                .toList()));
+        print(table, column -> column > 0);
+    }
+
+    /** Returns those that it has printed. The replies of services share a row. */
+    private List<Row> printRows(int maxRows) {
+        Predicate<Row> isOfService = row -> row.isReply() && !row.service().isEmpty();
+        List<Row> shown = profile.messages().stream().filter(isOfService.negate()).limit(maxRows).toList();
+        List<List<String>> table = new ArrayList<>();
+        table.add(List.of("messages", "per op", "bytes/op", "type", "sent at", "what became of them"));
+        shown.forEach(row -> table.add(cells(List.of(row), Printable.truncated(Printable.text(row.type()),
+                MAX_TYPE_LENGTH) + (row.service().isEmpty() ? "" : " to " + row.service()), place(row.sentAt()),
+                fate(row))));
+        profile.messages().stream().filter(row -> !shown.contains(row))
+                .collect(Collectors.partitioningBy(isOfService)).forEach((areReplies, rest) -> {
+                    if (!rest.isEmpty()) {
+                        table.add(cells(rest, areReplies ? "their replies" : Nouns.count(rest.size(), "more row"), "",
+                                ""));
+                    }
+                });
+        if (table.size() > 1) {
+            print(table, column -> column < 3);
+        }
+        return shown;
+    }
+
+    private static List<String> cells(List<Row> rows, String type, String place, String fate) {
+        return List.of(String.format(Locale.ROOT, "%,d", rows.stream().mapToLong(Row::count).sum()),
+                Figures.digits(rows.stream().mapToDouble(Row::perOperation).sum()),
+                Figures.digits(rows.stream().mapToDouble(Row::bytesPerOperation).sum()), type, place, fate);
+    }
+
+    private static String fate(Row row) {
+        List<String> facts = new ArrayList<>();
+        row.refused().forEach((code, count) -> share(count, row.count()).ifPresent(share -> facts.add(
+                String.format(Locale.ROOT, "%,d (%s) got error %s", count, share, Printable.brief(code)))));
+        share(row.lost(), row.count()).ifPresent(share -> facts.add(share + " were lost"));
+        share(row.repeated(), row.count()).ifPresent(share -> facts.add(share + " repeat an earlier one"));
+        share(row.useless()).ifPresent(share -> facts.add(share + " changed nothing"));
+        share(row.timedOut()).map(share -> share + " came after their timeout")
+                .or(() -> share(row.afterRetry(), row.count()).map(share -> share + " came after a retry"))
+                .ifPresent(facts::add);
+        row.perRequest().forEach((request, count) -> facts.add(Figures.digits(count) + " per " + request));
+        return String.join("; ", facts);
+    }
+
+    private static Optional<String> share(Share sample) {
+        return share(sample.count(), sample.sampled()).filter(_ -> sample.sampled() >= MIN_SAMPLE)
+                .map(share -> share + " of " + sample.sampled() + " early ones");
+    }
+
+    /** Empty if it is below half a percent. Only all are 100 %. */
+    private static Optional<String> share(long part, long all) {
+        long percent = Math.min(Math.round(100.0 * part / all), part < all ? 99 : 100);
+        return percent == 0 ? Optional.empty() : Optional.of(percent + " %");
+    }
+
+    /** Of a long route, it prints the hops that took longest. */
+    private void printHops(Route route) {
+        List<Route.Hop> longest = route.hops().stream()
+                .sorted(Comparator.comparingLong(hop -> -hop.waitedNanos() - hop.travelledNanos())).limit(MAX_HOPS)
+                .toList();
+        List<List<String>> table = new ArrayList<>();
+        table.add(List.of("sent (s)", "waited (ms)", "travelled (ms)", "hop", "type", "sent at"));
+        route.hops().stream().filter(longest::contains).forEach(hop -> table.add(List.of(Times.exact(hop.sentNanos()),
+                "" + Route.millis(hop.waitedNanos()), "" + Route.millis(hop.travelledNanos()),
+                hop.src() + " → " + hop.dest(),
+                Printable.truncated(Printable.text(hop.type()), MAX_TYPE_LENGTH), place(hop.sentAt()))));
+        print(table, column -> column < 3);
+        if (route.hops().size() > MAX_HOPS) {
+            out.println("  (the " + MAX_HOPS + " longest of " + route.hops().size() + " hops)");
+        }
+    }
+
+    /** Such as {@code node.java:21,34}. */
+    private static String place(List<SourceLine> lines) {
+        return lines.stream().collect(Collectors.groupingBy(line -> new File(line.file()).getName(), TreeMap::new,
+                        Collectors.mapping(line -> Integer.toString(line.line()), Collectors.joining(","))))
+                .entrySet().stream().map(file -> Printable.text(file.getKey()) + ":" + file.getValue())
+                .collect(Collectors.joining(" "));
+    }
+
+    private void printCode(List<SourceLine> lines) {
+        if (!lines.isEmpty()) {
+            out.println();
+        }
+        lines.stream().distinct().sorted(Comparator.comparingInt(SourceLine::line))
+                .collect(Collectors.groupingBy(SourceLine::file, TreeMap::new, Collectors.toList()))
+                .forEach((file, own) -> {
+                    out.println("  " + Printable.text(file));
+                    String format = "    %" + Integer.toString(own.getLast().line()).length() + "d | %s";
+                    own.forEach(line ->
+                            out.println(Printable.fitted(format.formatted(line.line(), line.text()), out.columns())));
+                });
+    }
+
+    /** Leaves out a column that has only its heading, and wraps the last one. */
+    private void print(List<List<String>> table, IntPredicate isNumber) {
+        int[] columns = IntStream.range(0, table.getFirst().size())
+                .filter(column -> table.stream().skip(1).anyMatch(row -> !row.get(column).isEmpty())).toArray();
+        out.println();
+        for (List<String> row : table) {
+            StringBuilder line = new StringBuilder();
+            int indent = 0;
+            for (int column : columns) {
+                int width = table.stream().mapToInt(other -> other.get(column).length()).max().orElseThrow();
+                indent = line.append("  ").length();
+                line.append(((isNumber.test(column) ? "%" : "%-") + width + "s").formatted(row.get(column)));
+            }
+            int room = Math.max(MIN_NOTE_COLUMNS, out.columns() - indent);
+            out.println((line.substring(0, indent) + wrapped(line.substring(indent).stripTrailing(), room)
+                    .replace("\n", "\n" + " ".repeat(indent))).stripTrailing());
+        }
+    }
+
+    /** Breaks between facts before it breaks within one. */
+    private static String wrapped(String facts, int columns) {
+        return facts.length() <= columns ? facts : Stream.of(facts.split("; "))
+                .map(fact -> LineWrapper.wrap(fact, 2, columns)).collect(Collectors.joining("\n"));
+    }
+}

@@ -1,0 +1,139 @@
+package bench.report.cost;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.history.Op;
+import bench.net.Message;
+import bench.net.Service;
+import bench.report.cost.Sent.Content;
+import bench.report.cost.Sent.Flow;
+
+/**
+ * Links the messages of a journal to their replies, repetitions and causes. What a node sends at the moment at which
+ * it has received a message has that cause, so only virtual time shows causes.
+ */
+final class MessageLinker implements Journal {
+    private static final Pattern NUMBERED = Pattern.compile("[a-zA-Z]*+\\d[a-zA-Z\\d]*");
+
+    final SequencedMap<Long, Sent> messages = new LinkedHashMap<>();
+    final Map<Flow, List<Sent>> flows = new LinkedHashMap<>();
+    /** The requests of clients' operations, without those of the final phase. */
+    final List<Sent> requests = new ArrayList<>();
+    final Map<String, Integer> requestCounts = new HashMap<>();
+    final PollLag pollLag = new PollLag();
+    long operations;
+
+    private final Map<Call, Sent> calls = new HashMap<>();
+    private final Map<String, Arrival> lastArrivals = new HashMap<>();
+    private final Map<Digest, Content> contents = new HashMap<>();
+    private final Map<String, String> keyForms = new HashMap<>();
+    private final Set<String> busyClients = new HashSet<>();
+    /** Otherwise a receiver is dead only because the bench has ended the run. */
+    private boolean hasKills;
+    private boolean isInFinalPolls;
+
+    /** Any node may answer a client, so then the one that was asked is empty. */
+    private record Call(String asker, String asked, String msgId) {
+
+        static Call of(String asker, String asked, String msgId) {
+            return new Call(asker, Message.isClient(asker) ? "" : asked, msgId);
+        }
+    }
+
+    private record Arrival(long nanos, Sent message) { }
+
+    /** Two independent hashes of 32 bits stand for a body, because those of a run may not fit into memory. */
+    private record Digest(String src, String dest, int hash, long checksum) {
+
+        static Digest of(Event.Send send, String msgId) {
+            String body = send.body().replace("\"msg_id\":" + msgId, "");
+            CRC32C checksum = new CRC32C();
+            checksum.update(body.getBytes(StandardCharsets.UTF_8));
+            return new Digest(send.src(), send.dest(), body.hashCode(), checksum.getValue());
+        }
+    }
+
+    @Override
+    public void record(long nanos, Event event) {
+        switch (event) {
+            case Event.Send send -> send(nanos, send);
+            case Event.Recv(long id, _, String dest) when messages.get(id) instanceof Sent message -> {
+                arrive(message);
+                lastArrivals.put(dest, new Arrival(nanos, message));
+            }
+            case Event.Lost(long id, _, _, Event.Cause why) when messages.get(id) instanceof Sent message ->
+                    message.isLost = !message.hasArrived && (why != Event.Cause.DEAD || hasKills);
+            case Event.Fault fault -> hasKills |= fault.fault().equals("kill");
+            case Event.Operation(Op op, _, String client) -> {
+                operations += op.isInvoke() ? 1 : 0;
+                isInFinalPolls |= op.seeksToBeginning();
+                if (op.isInvoke() && !op.isFinal() && !isInFinalPolls) {
+                    busyClients.add(client);
+                } else {
+                    busyClients.remove(client);
+                }
+            }
+            default -> { }
+        }
+    }
+
+    private void send(long nanos, Event.Send send) {
+        Sent message = new Sent(send.id(), nanos, send.src(), Header.of(send.body()));
+        messages.put(message.id, message);
+        Sent cause = lastArrivals.get(send.src()) instanceof Arrival last && last.nanos == nanos ? last.message : null;
+        if (message.header.isReply()) {
+            answer(message, send);
+        } else {
+            message.origin = Message.isClient(send.src()) ? message.header.type() : cause == null ? "" : cause.origin;
+            if (!message.header.msgId().isEmpty()) {
+                calls.putIfAbsent(Call.of(send.claimedSrc(), send.dest(), message.header.msgId()), message);
+            }
+        }
+        if (Message.isBetweenServers(send.src(), send.dest())) {
+            classify(message, send, cause);
+        } else if (Message.isClient(send.src())) {
+            requestCounts.merge(message.header.type(), 1, Integer::sum);
+            if (busyClients.contains(send.src())) {
+                requests.add(message);
+                pollLag.request(message, send.body());
+            }
+        }
+    }
+
+    private void answer(Sent reply, Event.Send send) {
+        reply.request = calls.remove(Call.of(send.dest(), send.src(), reply.header.inReplyTo()));
+        if (reply.request != null) {
+            reply.request.reply = reply;
+            reply.origin = reply.request.origin;
+            pollLag.reply(reply, send.body());
+        }
+    }
+
+    private void classify(Sent message, Event.Send send, Sent cause) {
+        boolean isToService = Service.NAMES.contains(send.dest());
+        String service = isToService ? send.dest() : Service.NAMES.contains(send.src()) ? send.src() : "";
+        message.flow = new Flow(message.header.type(), service, message.header.isReply(),
+                isToService ? keyForm(message.header.key()) : "", cause == null ? "" : cause.header.type(),
+                message.origin);
+        flows.computeIfAbsent(message.flow, _ -> new ArrayList<>()).add(message);
+        message.bytes = send.body().getBytes(StandardCharsets.UTF_8).length;
+        if (!message.header.isReply()) {
+            message.content = contents.computeIfAbsent(Digest.of(send, message.header.msgId()), _ -> new Content());
+            message.isRepetition = message.content.count++ > 0;
+            message.content.lastRetry = cause == null ? message : message.content.lastRetry;
+        }
+    }
+
+    private String keyForm(String key) {
+        return keyForms.computeIfAbsent(key, _ -> NUMBERED.matcher(key).replaceAll("#"));
+    }
+
+    private static void arrive(Sent message) {
+        if (!message.hasArrived && message.request != null && message.request.content instanceof Content content) {
+            message.isAfterRetry = content.lastRetry != null && content.lastRetry.nanos > message.request.nanos;
+        }
+        message.hasArrived = true;
+        message.isLost = false; // that was its duplicate
+    }
+}

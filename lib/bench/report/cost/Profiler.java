@@ -1,0 +1,128 @@
+package bench.report.cost;
+
+import module java.base;
+import bench.history.Journal;
+import bench.report.cost.Profile.Latency;
+import bench.report.cost.Profile.Row;
+import bench.report.cost.Profile.Share;
+import bench.report.cost.Profile.SourceLine;
+import bench.report.cost.Sent.Flow;
+
+/**
+ * Makes the {@link Profile} of a journal. All counts are exact. A line is known only for the messages of a
+ * {@link Sample}, and stands for the others of their {@link Flow}.
+ */
+public final class Profiler {
+    /** A replay of this many senders shows a leader and its followers, or three levels of a tree. */
+    private static final int MAX_SAMPLED_NODES = 3;
+    /** A replay ends before a node has sent this many messages. */
+    private static final int MAX_SAMPLED_MESSAGES = 500;
+
+    private static final Comparator<Row> LARGEST_FIRST = Comparator.comparingLong(Row::count).reversed()
+            .thenComparing(Row::isReply).thenComparing(Row::type);
+
+    private final MessageLinker linked = new MessageLinker();
+    private final Map<Flow, List<Sent>> flows = linked.flows;
+    private final Optional<Latency> pollLag;
+    private final Spread spread;
+
+    /** @param events replays the part of the journal whose messages count */
+    public Profiler(Consumer<Journal> events, Spread spread) {
+        events.accept(linked);
+        this.pollLag = linked.pollLag.result();
+        this.spread = spread;
+    }
+
+    /** The messages that a replay should reach: an early one of each flow, from few nodes. The largest flow leads. */
+    public List<Long> examples() {
+        Map<Flow, SequencedMap<String, Long>> firsts = new LinkedHashMap<>();
+        Map<String, Integer> counts = new HashMap<>();
+        for (Sent message : linked.messages.values()) {
+            if (counts.merge(message.src, 1, Integer::sum) <= MAX_SAMPLED_MESSAGES && message.flow != null
+                    && !message.src.equals(message.flow.service())) {
+                firsts.computeIfAbsent(message.flow, _ -> new LinkedHashMap<>()).putIfAbsent(message.src, message.id);
+            }
+        }
+        Set<String> nodes = new LinkedHashSet<>();
+        List<Long> examples = new ArrayList<>();
+        firsts.keySet().stream().sorted(Comparator.comparingInt(flow -> -flows.get(flow).size())).map(firsts::get)
+                .forEach(bySender -> {
+                    if (Collections.disjoint(nodes, bySender.keySet()) && nodes.size() < MAX_SAMPLED_NODES) {
+                        nodes.add(bySender.firstEntry().getKey());
+                    }
+                    nodes.stream().filter(bySender::containsKey).map(bySender::get).min(Long::compare)
+                            .ifPresent(examples::add);
+                });
+        return examples;
+    }
+
+    public Profile profile(Sample sample) {
+        Map<Flow, SortedSet<SourceLine>> lines = new HashMap<>();
+        Comparator<SourceLine> inOrder = Comparator.comparing(SourceLine::file).thenComparingInt(SourceLine::line);
+        sample.sentAt().forEach((id, line) -> flowOf(id).stream().flatMap(flow -> Stream.of(flow, flow.withAnyCause()))
+                .forEach(flow -> lines.computeIfAbsent(flow, _ -> new TreeSet<>(inOrder)).add(line)));
+        Function<Flow, List<SourceLine>> linesOf = flow ->
+                List.copyOf(lines.getOrDefault(flow, lines.getOrDefault(flow.withAnyCause(), new TreeSet<>())));
+        Map<List<Object>, List<Flow>> rows = new LinkedHashMap<>();
+        flows.keySet().forEach(flow -> rows.computeIfAbsent(
+                List.of(flow.type(), flow.service(), flow.isReply(), linesOf.apply(flow)), _ -> new ArrayList<>())
+                .add(flow));
+        UnaryOperator<Route> located = route -> route.withLines(id -> flowOf(id).map(linesOf).orElse(List.of()));
+        return new Profile(linked.operations,
+                rows.values().stream().map(row -> row(row, linesOf.apply(row.getFirst()), sample))
+                        .sorted(LARGEST_FIRST).toList(),
+                latencies(), pollLag, spread.median().map(located), spread.slowest().stream().map(located).toList());
+    }
+
+    private Optional<Flow> flowOf(long id) {
+        return Optional.ofNullable(linked.messages.get(id)).map(message -> message.flow);
+    }
+
+    private Row row(List<Flow> parts, List<SourceLine> lines, Sample sample) {
+        long count = 0;
+        long bytes = 0;
+        long lost = 0;
+        long repeated = 0;
+        long afterRetry = 0;
+        Map<String, Long> refused = new TreeMap<>();
+        for (Flow flow : parts) {
+            for (Sent message : flows.get(flow)) {
+                count++;
+                bytes += message.bytes;
+                lost += message.isLost ? 1 : 0;
+                repeated += message.isRepetition ? 1 : 0;
+                afterRetry += message.isAfterRetry ? 1 : 0;
+                if (message.reply != null && message.reply.header.isError()) {
+                    refused.merge(message.reply.header.code(), 1L, Long::sum);
+                }
+            }
+        }
+        Flow first = parts.getFirst();
+        boolean hasOneOrigin = !first.origin().isEmpty()
+                && parts.stream().allMatch(flow -> flow.origin().equals(first.origin()));
+        double operations = Math.max(1, linked.operations);
+        return new Row(first.type(), first.service(), first.isReply(), lines, count, count / operations,
+                bytes / operations, lost, repeated, refused, afterRetry,
+                hasOneOrigin ? Map.of(first.origin(), (double) count / linked.requestCounts.get(first.origin()))
+                        : Map.of(),
+                share(sample.isUseless(), parts), share(sample.isTimedOut(), parts));
+    }
+
+    private Share share(Map<Long, Boolean> sample, List<Flow> parts) {
+        List<Boolean> own = sample.keySet().stream().filter(id -> flowOf(id).filter(parts::contains).isPresent())
+                .map(sample::get).toList();
+        return new Share(Collections.frequency(own, true), own.size());
+    }
+
+    private List<Latency> latencies() {
+        Map<String, List<Sent>> byType = linked.requests.stream()
+                .collect(Collectors.groupingBy(request -> request.header.type(), TreeMap::new, Collectors.toList()));
+        List<Latency> latencies = new ArrayList<>();
+        byType.forEach((type, requests) -> {
+            long[] nanos = requests.stream().filter(request -> request.reply != null && !request.reply.header.isError())
+                    .mapToLong(request -> request.reply.nanos - request.nanos).toArray();
+            latencies.add(Latency.of(type, nanos, requests.size() - nanos.length));
+        });
+        return latencies;
+    }
+}

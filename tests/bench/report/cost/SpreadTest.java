@@ -1,0 +1,123 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.Op;
+import bench.report.cost.Route;
+import bench.report.cost.Spread;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A value of a set is followed through the messages that carry it, whatever else they have. Times are in ms. */
+@Tag("quick")
+class SpreadTest {
+    private static final long MILLI = 1_000_000;
+
+    private final List<Specimen.Timed> events = new ArrayList<>();
+
+    SpreadTest() {
+        Stream.of("n0", "n1", "n2").forEach(node -> at(0, new Event.NodeChange(node, Event.State.STARTED, null)));
+    }
+
+    private void at(long millis, Event event) {
+        events.add(new Specimen.Timed(millis * MILLI, event));
+    }
+
+    private long send(long millis, String src, String dest, String body, long arrival) {
+        long id = events.size();
+        at(millis, new Event.Send(id, src, dest, body.replace('\'', '"')));
+        at(Math.abs(arrival), arrival < 0 ? new Event.Lost(id, src, dest, Event.Cause.CUT)
+                : new Event.Recv(id, src, dest));
+        return id;
+    }
+
+    private void broadcast(long millis, String node, long value) {
+        send(millis, "c1", node, "{'type':'broadcast','message':" + value + "}", millis);
+    }
+
+    private Spread spread() {
+        events.sort(Comparator.comparingLong(Specimen.Timed::nanos));
+        return new Spread(journal -> events.forEach(each -> journal.record(each.nanos(), each.event())));
+    }
+
+    private static List<String> hops(Route route) {
+        return route.hops().stream().map(hop -> "%s %s waited %d travelled %d".formatted(hop.src(), hop.dest(),
+                hop.waitedNanos() / MILLI, hop.travelledNanos() / MILLI)).toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'value':7", "'values':[7]", "'seen':{'7':true}", "'log':[['n0',1,[7]]]",
+        "'entries':[{'count':1,'value':7}]", "'by_node':{'n0':[7]}"})
+    void eachHopHasItsWaitAndItsTravel(String field) {
+        broadcast(10, "n0", 7);
+        send(40, "n0", "n1", "{'type':'news'," + field + "}", 140);
+        send(140, "n1", "n0", "{'type':'news'," + field + "}", 150);
+        send(640, "n1", "n2", "{" + field + ",'type':'news'}", 740);
+        send(700, "n0", "n2", "{'type':'news'," + field + "}", 800);
+
+        Route route = spread().slowestKnown().orElseThrow();
+        assertEquals(List.of("n0 n1 waited 30 travelled 100", "n1 n2 waited 500 travelled 100"), hops(route));
+        assertEquals(730 * MILLI, route.tookNanos());
+    }
+
+    /** The first size looks like the value 1. Only the second one is a number that n2 cannot have heard of. */
+    @Test
+    void aCountThatEqualsAValueDoesNotCarryIt() {
+        broadcast(10, "n0", 1);
+        send(20, "n0", "n2", "{'type':'digest','size':1}", 120);
+        send(30, "n2", "n0", "{'type':'digest','size':1}", 130);
+        send(200, "n0", "n1", "{'type':'news','values':[1]}", 300);
+        send(400, "n1", "n2", "{'type':'news','values':[1]}", 500);
+
+        assertEquals(List.of("n0 n1 waited 190 travelled 100", "n1 n2 waited 100 travelled 100"),
+                hops(spread().slowestKnown().orElseThrow()));
+    }
+
+    @Test
+    void aMessageThatCameAfterAReadHadTheValueIsNoHop() {
+        broadcast(10, "n0", 7);
+        send(20, "n0", "n1", "{'type':'news','values':[7]}", 30);
+        send(20, "n0", "n2", "{'type':'bits','base64':'gA=='}", 30);
+        at(50, new Event.Operation(new Op(0, 50 * MILLI, Op.Type.OK, 0, "read", List.of(7L), null, List.of()), "n2",
+                "c2"));
+        send(60, "n1", "n2", "{'type':'news','values':[7]}", 70);
+
+        assertEquals(Optional.empty(), spread().slowestKnown());
+    }
+
+    @Test
+    void aFieldThatOnlyMentionsAValueDoesNotCarryIt() {
+        broadcast(10, "n0", 7);
+        send(20, "n0", "n1", "{'type':'news','values':[7]}", 30);
+        send(20, "n0", "n2", "{'type':'pull','have':[7]}", 30);
+        at(50, new Event.Operation(new Op(0, 50 * MILLI, Op.Type.OK, 0, "read", List.of(), null, List.of()), "n2",
+                "c2"));
+        send(60, "n1", "n2", "{'type':'news','values':[7]}", 70);
+
+        assertEquals(List.of("n0 n1 waited 10 travelled 10", "n1 n2 waited 30 travelled 10"),
+                hops(spread().slowestKnown().orElseThrow()));
+    }
+
+    @Test
+    void theMedianValueIsNotTheSlowest() {
+        for (long value = 1; value <= 5; value++) {
+            broadcast(value, "n0", value);
+            for (String peer : List.of("n1", "n2")) {
+                send(100 * value, "n0", peer, "{'type':'news','value':" + value + "}", 100 * value + 10);
+            }
+        }
+        assertEquals("3", spread().median().orElseThrow().value());
+        assertEquals("5", spread().slowestKnown().orElseThrow().value());
+    }
+
+    @Test
+    void aLostValueHasItsFirstAndItsLastAttempt() {
+        broadcast(10, "n0", 7);
+        List<Long> tries = LongStream.of(20, 40, 60)
+                .mapToObj(millis -> send(millis, "n0", "n2", "{'type':'news','value':7}", -millis)).toList();
+
+        assertEquals(List.of(tries.getFirst(), tries.getLast()), spread().attempts(7L, "n2", 100 * MILLI));
+    }
+}
