@@ -20,7 +20,7 @@ class CourseTest {
     private static final Map<String, String> LESSONS = Map.of(
             "3b", "never sent each other a message",
             "3c", "dropped by the partition",
-            "3e", "messages in all",
+            "3e", "of them have the type",
             "5b", "never sent each other a message",
             "6b", "never sent each other a message",
             "6c", "G1b",

@@ -120,7 +120,7 @@ class SourceLinesTest {
                     else:
                         send("n0", type="again")
                 """);
-        assertNames(run(TWO_ECHOES, "python3 node.py"), "between nodes were sent at", program, "again");
+        assertNames(run(TWO_ECHOES, "python3 node.py"), "to n0 at", program, "again");
     }
 
     @Tag("slow")
@@ -305,7 +305,7 @@ class SourceLinesTest {
     @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)
-    void anExitWithoutAStackTraceShowsTheFatalMessageAndItsSender() throws IOException {
+    void anExitWithoutAStackTraceShowsTheFatalMessageAndWhereItEnded() throws IOException {
         Python.assumeSimulated();
         Path program = Files.writeString(folder.resolve("node.py"), """
                 import json, sys
@@ -324,7 +324,7 @@ class SourceLinesTest {
         String out = run(TWO_ECHOES.replace("--nodes n0", "--nodes n0,n1"), "python3 node.py");
 
         assertTrue(out.contains("before the crash came from n0 at 0.10 s: {\"type\":\"fatal\"}"), out);
-        assertNames(out, "n0 → n1", program, "fatal");
+        assertNames(out, "n0 → n1", program, "sys.exit");
     }
 
     @Tag("slow")

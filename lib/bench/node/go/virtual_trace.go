@@ -204,11 +204,13 @@ func virtualTraceObeyBody() {
 		virtualTraceList()
 		exit(0)
 	}
-	for _, gp := range allgs {
-		if virtualTrace.isOn && readgstatus(gp) == _Gwaiting && gp.waitreason == waitReasonSleep {
-			virtualTraceReport(virtualEventSleep, gp, 0, "")
+	virtualTraceQuietly(func() {
+		for _, gp := range allgs {
+			if virtualTrace.isOn && readgstatus(gp) == _Gwaiting && gp.waitreason == waitReasonSleep {
+				virtualTraceReport(virtualEventSleep, gp, 0, "")
+			}
 		}
-	}
+	})
 }
 
 func virtualTraceList() {

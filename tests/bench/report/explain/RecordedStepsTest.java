@@ -183,7 +183,8 @@ class RecordedStepsTest {
                         answer["messages"] = []
                     send(message["src"], type=body["type"] + "_ok", in_reply_to=body["msg_id"], **answer)
                 """, TWO_NODES + "0.1 s  n0 broadcast 1\n11 s  n1 read nil :final?");
-        assertNames("copy value=1", "type=\"copy\"");
+        assertNames("copy value=1", "continue");
+        row("type=\"copy\"", -1);
         row("ignored = body", -1);
         assertNames("read ⇒", "answer[\"messages\"]");
         assertFalse(String.join("\n", screen).contains("never answered"));
