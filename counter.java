@@ -38,8 +38,6 @@ record Share(long sum, long lastAddId) {
     }
 }
 
-boolean isAdding;
-
 void main() {
     Maelstrom.serve(node -> {
         node.on(Add.class, request -> add(node, request.delta()));
@@ -48,17 +46,10 @@ void main() {
 }
 
 AddOk add(Maelstrom.Node node, long delta) {
-    if (!node.waitUntil(() -> !isAdding, Maelstrom.REPLY_LIMIT_MILLIS)) {
-        throw new Maelstrom.RpcError(Maelstrom.Code.TIMEOUT, "earlier adds still wait for the store");
-    }
-    isAdding = true;
-    try {
-        long addId = node.random().nextLong();
-        node.seqKv().update(node.id(), Share.NONE, share -> share.plus(delta, addId));
-        return new AddOk();
-    } finally {
-        isAdding = false;
-    }
+    long addId = node.random().nextLong();
+    node.withLock("add", Maelstrom.REPLY_LIMIT_MILLIS, // if earlier adds take longer, the client has left
+            () -> node.seqKv().update(node.id(), Share.NONE, share -> share.plus(delta, addId)));
+    return new AddOk();
 }
 
 ReadOk read(Maelstrom.Node node) {

@@ -1,21 +1,16 @@
 import module java.base;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.annotation.*;
+import java.lang.reflect.Type;
+import tools.jackson.core.*;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.core.type.TypeReference;
 import tools.jackson.core.util.JsonGeneratorDelegate;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.MapperFeature;
-import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.*;
 import tools.jackson.databind.cfg.MapperConfig;
-import tools.jackson.databind.introspect.Annotated;
-import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.introspect.*;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.TreeBuildingGenerator;
+import tools.jackson.databind.node.*;
 
 /**
  * Everything a Maelstrom node needs besides its algorithm. A script says what it does with each type of message:
@@ -31,11 +26,11 @@ import tools.jackson.databind.node.TreeBuildingGenerator;
  *
  * <p><b>Messages are records.</b> {@code EchoOk} travels as type {@code echo_ok}, and its components as fields in
  * snake_case. The helper sets the fields {@code type}, {@code msg_id} and {@code in_reply_to}, and refuses a request
- * with a missing or wrong field.
+ * with a missing or wrong field. A field that may be missing is an {@link Optional}.
  *
- * <p><b>One thing at a time.</b> Handlers and timers never run at the same moment, so scripts need no locks. But while
- * one of them waits ({@link Node#rpc}, {@link Node#sleep}, a call of {@link Kv}), others run. So what a handler
- * read before a wait may be out of date afterwards, and a loop with a wait in it needs its own copy of a collection.
+ * <p><b>One thing at a time.</b> Handlers and timers never run at the same moment. But while one of them waits
+ * ({@link Node#rpc}, {@link Node#sleep}, a call of {@link Kv}), others run. So what a handler read before a wait may be
+ * out of date afterwards (see {@link Node#withLock}), and a loop with a wait in it needs its own copy of a collection.
  */
 public final class Maelstrom {
     public static final long RPC_TIMEOUT_MILLIS = 2_000;
@@ -91,26 +86,21 @@ public final class Maelstrom {
         String service();
 
         /** Throws {@link Code#KEY_DOES_NOT_EXIST} if nobody has written the key. */
-        default <T> T read(Object key, Class<T> type) {
-            node().checkStatic(type);
-            return decode(ask(new Read(key)).path("value"), type, IllegalStateException::new);
-        }
+        default <T> T read(Object key, Class<T> type) { return value(ask(new Read(key)).path("value"), type); }
 
         /** A new list of the key's elements, as in {@code readList("log", Long.class)}; empty if it has no value. */
-        default <T> List<T> readList(Object key, Class<T> elementType) {
-            return readOr(key, JSON.createArrayNode()).valueStream()
-                    .map(element -> decode(element, elementType, IllegalStateException::new))
-                    .collect(Collectors.toCollection(ArrayList::new));
+        default <T> List<T> readList(Object key, Class<T> element) {
+            return readAs(key, new ArrayList<>(), JSON.getTypeFactory().constructCollectionType(List.class, element));
         }
 
-        /**
-         * The value of a key, read as the class of {@code otherwise}; or that itself if nobody has written the key. The
-         * class does not tell the types in a list or map, so put these into a record, or use {@link #readList}.
-         */
-        default <T> T readOr(Object key, T otherwise) {
-            JsonNode answer = ask(new Read(key), Code.KEY_DOES_NOT_EXIST);
-            return answer == null ? otherwise : decodeLike(otherwise, answer.path("value"));
-        }
+        /** The key's value as the class of the default, or else the default. After null or a set, add the type. */
+        default <T> T readOr(Object key, T otherwise) { return readAs(key, otherwise, null); }
+
+        /** The key's value as this class; or the default, which may be null, if nobody has written the key. */
+        default <T> T readOr(Object key, T otherwise, Class<T> type) { return readAs(key, otherwise, plain(type)); }
+
+        /** The key's value or a default, as in {@code readOr(key, Set.of(), new TypeReference<Set<Long>>() {})}. */
+        default <T> T readOr(Object key, T other, TypeReference<T> type) { return readAs(key, other, type.getType()); }
 
         default void write(Object key, Object value) { ask(new Write(key, value)); }
 
@@ -122,18 +112,36 @@ public final class Maelstrom {
 
         /**
          * Changes a value by {@link #casOrCreate}, tries again if another change was faster, and returns the new value.
-         * If nobody has written the key, the change starts from {@code initial}, which it should not alter.
-         *
-         * <p>The change can happen twice: if you try again after a {@link Code#TIMEOUT}, or if the network doubles a
-         * request and the store's refusal of the second one arrives first. So twice must be the same as once, as when
-         * you put a value into a set. Keep that set in a record, which tells the type of its elements.
+         * If nobody has written the key, the change starts from {@code initial}, which it should not alter. The value
+         * is read as the class of {@code initial}: if that is null or a collection, use a form that takes the type.
+         * The change can happen twice: if you try again after a {@link Code#TIMEOUT}, or if the network doubles a
+         * request and the store's refusal of the second one arrives first. So twice must be the same as once.
          */
         default <T> T update(Object key, T initial, UnaryOperator<T> change) {
+            return swap(key, initial, change, json -> withoutTwins(initial, change.apply(valueLike(initial, json))));
+        }
+
+        /** {@link #update(Object, Object, UnaryOperator)} for a value of this class; {@code initial} may be null. */
+        default <T> T update(Object key, T initial, Class<T> type, UnaryOperator<T> change) {
+            return swap(key, initial, change, json -> change.apply(value(json, plain(type))));
+        }
+
+        /** {@link #update(Object, Object, UnaryOperator)} for a type like {@code new TypeReference<Set<Long>>() {}}. */
+        default <T> T update(Object key, T initial, TypeReference<T> type, UnaryOperator<T> change) {
+            return swap(key, initial, change, json -> change.apply(value(json, type.getType())));
+        }
+
+        private <T> T readAs(Object key, T otherwise, Type type) {
+            JsonNode answer = ask(new Read(key), Code.KEY_DOES_NOT_EXIST);
+            return answer == null ? otherwise : type == null ? valueLike(otherwise, answer.path("value"))
+                    : value(answer.path("value"), type);
+        }
+
+        private <T> T swap(Object key, T initial, UnaryOperator<T> change, Function<JsonNode, T> changeStored) {
             while (true) {
                 JsonNode answer = ask(new Read(key), Code.KEY_DOES_NOT_EXIST);
                 JsonNode from = answer == null ? tree(initial) : answer.path("value");
-                // A copy: decode() returns a JsonNode as it is, a change may alter it, and cas needs the old value.
-                T to = change.apply(answer == null ? initial : decodeLike(initial, from.deepCopy()));
+                T to = answer == null ? change.apply(initial) : changeStored.apply(from.deepCopy()); // it may alter it
                 if (ask(new Cas(key, from, to, true), Code.PRECONDITION_FAILED) != null) {
                     return to;
                 }
@@ -152,17 +160,45 @@ public final class Maelstrom {
             }
         }
 
-        @SuppressWarnings("unchecked")
-        private <T> T decodeLike(T example, JsonNode json) {
-            if (example == null || (example instanceof Collection<?> || example instanceof Map<?, ?>)
+        private <T> T value(JsonNode json, Type type) {
+            node().checkStatic(JSON.constructType(type).getRawClass());
+            return decode(json, type, IllegalStateException::new);
+        }
+
+        private <T> T valueLike(T example, JsonNode json) {
+            if (example == null || isGeneric(example.getClass())
                     && (json.valueStream().anyMatch(element -> element.isNumber() || element.isContainer())
                             || json.propertyNames().stream().anyMatch(name -> name.matches("-?\\d+")))) {
-                node().logMistake(Node.here(), "null, or a bare collection, does not tell the stored types. Use "
-                        + "readList, or a default such as 0L or a record: record Seen(Set<Long> values) {}");
+                node().logMistake(Node.here(), "null, or a bare collection, does not tell the stored types. Add the "
+                        + "type after it: Long.class, or new TypeReference<Set<Long>>() {}");
             }
-            return decode(json, (Class<T>) example.getClass(), IllegalStateException::new);
+            return example != null ? value(json, example.getClass())
+                    : JSON.readerFor(Object.class).with(DeserializationFeature.USE_LONG_FOR_INTS).readValue(json);
+        }
+
+        /** Without its type, a set may have got the Long 1 beside the Integer 1. Read back, it is then shorter. */
+        private <T> T withoutTwins(T example, T changed) {
+            if (example != null && isGeneric(example.getClass())) {
+                String json = JSON.writeValueAsString(changed);
+                if (JSON.writeValueAsString(value(JSON.readTree(json), example.getClass())).length() < json.length()) {
+                    throw new IllegalArgumentException(json + " has an item twice: give update the type");
+                }
+            }
+            return changed;
+        }
+
+        private static boolean isGeneric(Class<?> type) { return type.getTypeParameters().length > 0; }
+
+        private static Type plain(Class<?> type) {
+            if (isGeneric(type)) {
+                throw new IllegalArgumentException(type + " lacks its elements' type: use new TypeReference<…>() {}");
+            }
+            return type;
         }
     }
+
+    /** What {@link Node#after} and {@link Node#every} return. After {@code cancel()}, the action does not begin. */
+    public interface Timer { void cancel(); }
 
     /** One node of the cluster. Only its set-up, handlers and timers may call its methods. */
     public static final class Node implements MaelstromNames { // only released names: see the end of this file
@@ -176,10 +212,10 @@ public final class Maelstrom {
         public List<String> peers() { return nodes.stream().filter(node -> !node.equals(id)).toList(); }
 
         /**
-         * Answers each message of this type with what the handler returns: a record, or null for no answer. To answer
-         * with an error, the handler throws a new {@link RpcError}. Any other exception, checked or not, is logged, and
-         * answered with {@link Code#CRASH}; so is an RpcError from {@link #rpc}. A client's request has 3.3 s. Then the
-         * client gets a {@link Code#TIMEOUT} (one of lin-kv has left). The handler goes on, but its reply is dropped.
+         * Answers each request of this type, from a client or from {@link #rpc}, with what the handler returns: a
+         * record, or null for no answer. To answer with an error, throw a new {@link RpcError}. Any other exception is
+         * logged, and answered with {@link Code#CRASH}; so is an RpcError from {@link #rpc}. If the handler of a client
+         * still waits after 3.3 s, it goes on, but its reply is dropped: the client has timed out.
          */
         public <M> void on(Class<M> type, Handler<M> handler) { on(type, (message, _) -> handler.handle(message)); }
 
@@ -213,7 +249,7 @@ public final class Maelstrom {
             });
         }
 
-        /** Sends a record. The network may lose, delay, double or reorder it. */
+        /** Sends a record that gets no reply: see {@link #hear}. The network may lose, delay, double or reorder it. */
         public void send(String to, Object message) { sendBody(to, checkedBody(message)); }
 
         /** {@link #rpc(String, Object, Class, long)} with a time-out of 2 s. */
@@ -245,7 +281,7 @@ public final class Maelstrom {
             return decode(body, type, IllegalStateException::new); // a field is missing or wrong
         }
 
-        /** An {@link #rpc} for a client, who gets the reply, the other node's error, or a time-out before it leaves. */
+        /** Passes a client's request to another node. Returns its reply, or throws an error for the client to get. */
         public <R> R forward(String to, Object request, Class<R> type) {
             try {
                 return rpc(to, request, type, isOfLinKv(checkedBody(request)) ? 800 : RPC_TIMEOUT_MILLIS);
@@ -283,8 +319,7 @@ public final class Maelstrom {
          * things. If some fail, throws the first error in that order, once all have ended.
          */
         public <T, R> List<R> together(List<T> things, Function<T, R> task) {
-            List<CompletableFuture<R>> results = things.stream().map(thing -> // the executor makes each task a timer
-                    CompletableFuture.supplyAsync(() -> task.apply(thing), start -> after(0, start::run))).toList();
+            List<CompletableFuture<R>> results = fork(things, task, heldTickets.orElse(Set.of()));
             results.forEach(result -> await(result, Long.MAX_VALUE));
             try {
                 return results.stream().map(CompletableFuture::join).toList();
@@ -293,18 +328,67 @@ public final class Maelstrom {
             }
         }
 
-        /** Runs the action once. */
-        public void after(long millis, Action action) { plan(millis, action); }
+        /**
+         * Runs a task, such as an {@link #rpc}, for all things at once, and returns the results as soon as they
+         * are enough, or all tasks have ended: {@code gather(peers(), peer -> rpc(…), votes -> votes.size() >= 2)}.
+         * So check them: a task that throws has no result. Unless that is an {@link RpcError}, it is logged.
+         */
+        public <T, R> List<R> gather(List<T> things, Function<T, R> task, Predicate<List<R>> isEnough) {
+            List<R> results = new ArrayList<>();
+            Set<Object> held = new HashSet<>(heldTickets.orElse(Set.of()));
+            var ends = fork(things, task, held).stream().map(result -> result.thenAccept(results::add)).toList();
+            ends.forEach(end -> end.whenComplete((_, e) -> Optional.ofNullable(e).map(Throwable::getCause)
+                    .filter(cause -> !(cause instanceof RpcError)).ifPresent(cause -> logFailure("a task", cause))));
+            waitUntil(() -> isEnough.test(results) || ends.stream().allMatch(Future::isDone), Long.MAX_VALUE);
+            held.clear(); // slower tasks go on, and may now wait for this handler
+            return new ArrayList<>(results);
+        }
 
-        /** Runs the action again and again, and waits a period before each time. */
-        public void every(long periodMillis, Action action) {
-            after(Math.max(1, periodMillis), () -> {
-                try {
-                    action.perform();
-                } finally {
-                    every(periodMillis, action);
+        /**
+         * Runs a task that may wait, and returns its result. Until it ends, also with an exception, other handlers and
+         * timers of this node wait in withLock with an equal key, first come, first served. Other nodes do not wait.
+         * A handler that holds this lock already would wait for itself, and gets an IllegalStateException.
+         */
+        public <T> T withLock(Object key, Callable<T> task) { return withLock(key, Long.MAX_VALUE, task); }
+
+        /** {@link #withLock(Object, Callable)} for a task without a result. */
+        public void withLock(Object key, Action task) { withLock(key, Executors.callable(task)); }
+
+        /** {@link #withLock(Object, Callable)}, but throws {@link Code#TIMEOUT} if its turn does not come in time. */
+        public <T> T withLock(Object key, long timeoutMillis, Callable<T> task) {
+            Queue<Object> queue = lockQueues.computeIfAbsent(key, _ -> new LinkedList<>());
+            Set<Object> held = heldTickets.orElse(Set.of());
+            if (!queue.isEmpty() && held.contains(queue.peek())) {
+                throw new IllegalStateException("this handler holds the lock " + key + ", and would wait for itself");
+            }
+            Object ticket = new Object();
+            queue.add(ticket);
+            try {
+                if (!waitUntil(() -> queue.peek() == ticket, timeoutMillis)) {
+                    throw new RpcError(Code.TIMEOUT, "the lock " + key + " was not free for " + timeoutMillis + " ms");
                 }
-            });
+                Set<Object> more = Stream.concat(held.stream(), Stream.of(ticket)).collect(Collectors.toSet());
+                return ScopedValue.where(heldTickets, more).call(() -> call(task));
+            } finally {
+                queue.remove(ticket);
+                lockQueues.remove(key, List.of()); // if nobody else waits
+            }
+        }
+
+        /** {@link #withLock(Object, long, Callable)} for a task without a result. */
+        public void withLock(Object key, long millis, Action task) { withLock(key, millis, Executors.callable(task)); }
+
+        /** Runs the action once, after this time, unless the timer is cancelled before. */
+        public Timer after(long millis, Action action) {
+            Alarm alarm = plan(millis, action);
+            return () -> alarms.remove(alarm);
+        }
+
+        /** Runs the action again and again, until the timer is cancelled. It waits a period before each time. */
+        public Timer every(long periodMillis, Action action) {
+            AtomicBoolean isOn = new AtomicBoolean(true);
+            repeat(Math.max(1, periodMillis), action, isOn);
+            return () -> isOn.set(false);
         }
 
         /** Milliseconds of a clock that never goes back. Only differences mean anything. */
@@ -348,12 +432,14 @@ public final class Maelstrom {
         private final Set<String> mistakes = ConcurrentHashMap.newKeySet(); // logged already, by any thread
         private final Map<Long, CompletableFuture<JsonNode>> answers = new HashMap<>(); // by msg_id of our requests
         private long lastMsgId;
-        private record Timer(long dueNanos, long number, Action action) {}
-        private final SortedSet<Timer> timers = // the earliest first
-                new TreeSet<>(Comparator.comparingLong(Timer::dueNanos).thenComparingLong(Timer::number));
-        private long lastTimer;
+        private record Alarm(long dueNanos, long number, Action action) {}
+        private final SortedSet<Alarm> alarms = // the earliest first
+                new TreeSet<>(Comparator.comparingLong(Alarm::dueNanos).thenComparingLong(Alarm::number));
+        private long lastAlarm;
         private boolean isTimersTurn;
         private final Map<CompletableFuture<?>, BooleanSupplier> conditions = new LinkedHashMap<>(); // of waitUntil()
+        private final Map<Object, Queue<Object>> lockQueues = new HashMap<>(); // by key; the first ticket has the lock
+        private final ScopedValue<Set<Object>> heldTickets = ScopedValue.newInstance(); // by the running handler
         private volatile Thread awake; // all other threads of this node wait
 
         private Node(Host host, Setup setup) {
@@ -414,15 +500,15 @@ public final class Maelstrom {
                 return;
             }
             long limitNanos = arrivedNanos + TimeUnit.MILLISECONDS.toNanos(REPLY_LIMIT_MILLIS + 1);
-            Timer limit = new Timer(limitNanos, ++lastTimer, () -> {
+            Alarm limit = new Alarm(limitNanos, ++lastAlarm, () -> {
                 boolean isOnTime = host.nanoTime() - limitNanos < 500_000_000; // unless the node was paused or busy
                 if (isOnTime && isClient(request.src) && !request.isInit() && !isOfLinKv(request.body)) {
                     reply(request, body(new Error(Code.TIMEOUT.number, "the handler still waits after 3.3 s")));
                 }
             });
-            timers.add(limit);
+            alarms.add(limit);
             ObjectNode reply = handle(request);
-            timers.remove(limit);
+            alarms.remove(limit);
             if (reply != null && !isTooOld(request, arrivedNanos)) {
                 reply(request, reply);
             }
@@ -510,10 +596,10 @@ public final class Maelstrom {
                     return () -> each.getKey().complete(null);
                 }
             }
-            long dueNanos = timers.isEmpty() ? Long.MAX_VALUE : timers.getFirst().dueNanos;
+            long dueNanos = alarms.isEmpty() ? Long.MAX_VALUE : alarms.getFirst().dueNanos;
             isTimersTurn = !isTimersTurn;
             if (isTimersTurn && dueNanos <= host.nanoTime()) {
-                return timers.removeFirst().action;
+                return alarms.removeFirst().action;
             }
             String line = host.receive(dueNanos); // does not wait if a timer is due already
             return line == null ? () -> { } : () -> receive(line); // null: none came before a timer was due
@@ -525,12 +611,12 @@ public final class Maelstrom {
                 return;
             }
             Thread thread1 = Thread.currentThread();
-            Timer timeout = plan(timeoutMillis, () -> event.complete(null));
+            Alarm timeout = plan(timeoutMillis, () -> event.complete(null));
             // Whoever completes the event runs this, and so is no longer awake: its loop ends. Then join() returns.
             CompletableFuture<?> woken = event.handle((_, _) -> awake = thread1);
             Thread.startVirtualThread(this::loop); // thread 2
             woken.join();
-            timers.remove(timeout);
+            alarms.remove(timeout);
         }
 
         /** Asks the condition. Meanwhile no thread is awake, so checkThread() refuses one that sends or waits. */
@@ -543,12 +629,30 @@ public final class Maelstrom {
             }
         }
 
-        private Timer plan(long millis, Action action) {
+        private Alarm plan(long millis, Action action) {
             checkThread();
             long nanos = Math.clamp(TimeUnit.MILLISECONDS.toNanos(millis), 0, Long.MAX_VALUE / 2); // no overflow below
-            Timer timer = new Timer(host.nanoTime() + nanos, ++lastTimer, action);
-            timers.add(timer);
+            Alarm timer = new Alarm(host.nanoTime() + nanos, ++lastAlarm, action);
+            alarms.add(timer);
             return timer;
+        }
+
+        private void repeat(long periodMillis, Action action, AtomicBoolean isOn) {
+            plan(periodMillis, () -> {
+                if (isOn.get()) {
+                    try {
+                        action.perform();
+                    } finally {
+                        repeat(periodMillis, action, isOn);
+                    }
+                }
+            });
+        }
+
+        /** Makes each task a timer. The running handler waits for them, so they must not wait for its locks. */
+        private <T, R> List<CompletableFuture<R>> fork(List<T> things, Function<T, R> task, Set<Object> held) {
+            Executor timers = start -> plan(0, () -> ScopedValue.where(heldTickets, held).run(start));
+            return things.stream().map(each -> CompletableFuture.supplyAsync(() -> task.apply(each), timers)).toList();
         }
 
         // ==== How it works: mistakes in a script ====
@@ -584,6 +688,12 @@ public final class Maelstrom {
                 logMistake(place, "%s is sent as the type %s, but the client expects %s_ok. Reply with a record %sOk."
                         .formatted(reply.getClass().getSimpleName(), type, request.type(), nameOf(request.type())));
             }
+            // Nodes often pass a client's request on as it is. Its handler must reply, although they want no reply.
+            boolean isForClients = request.type().matches("broadcast|add|send|commit_offsets|txn|write|cas");
+            if (!request.body.hasNonNull("msg_id") && (!isForClients || handlers.containsKey(type))) {
+                logMistake(place, nameOf(type) + " is never sent, because node.send asks for no reply. Use node.rpc to "
+                        + "wait for one, or take the message with node.hear, and answer it with node.send.");
+            }
             return body(reply, (field, value) -> {
                 if (!field.equals("in_reply_to") || value.asLong(0) != request.body.path("msg_id").asLong(0)) {
                     logLostField(place, reply, field);
@@ -591,9 +701,7 @@ public final class Maelstrom {
             });
         }
 
-        private ObjectNode checkedBody(Object message) {
-            return body(message, (field, _) -> logLostField(here(), message, field));
-        }
+        private ObjectNode checkedBody(Object it) { return body(it, (field, _) -> logLostField(here(), it, field)); }
 
         private void logLostField(String place, Object message, String field) {
             logMistake(place, "the value of \"%s\" in %s is lost, because the helper sets that field. Rename the field."
@@ -692,11 +800,15 @@ public final class Maelstrom {
     /** Not final: a simulator gives each script a new one, so that no script inherits the caches of another. */
     static volatile JsonMapper JSON = JsonMapper.builder() // ignores fields that the record lacks
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-            .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES) // that is, components of the record
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
             .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS) // the text "5" is not the number 5
             .enable(JsonWriteFeature.ESCAPE_NON_ASCII) // whatever the encoding of stdout is
             .annotationIntrospector(new JacksonAnnotationIntrospector() {
+                @Override // a message must have each component of its record, unless that is an Optional
+                public Boolean hasRequiredMarker(MapperConfig<?> config, AnnotatedMember component) {
+                    return !component.getRawType().getName().startsWith(Optional.class.getName());
+                }
+
                 @Override // refuses a null in a list of records; otherwise a handler would stop there, half-way
                 public JsonSetter.Value findSetterInfo(MapperConfig<?> config, Annotated field) {
                     var element = field.getType().getContentType(); // null for what is no list or map
@@ -766,14 +878,15 @@ public final class Maelstrom {
     private static final Map<String, String> TYPES = new ConcurrentHashMap<>(); // saves the work for each message
 
     /** If the JSON does not fit, throws what {@code exception} makes of the reason. */
-    private static <T> T decode(JsonNode json, Class<T> type, Function<String, RuntimeException> exception) {
+    private static <T> T decode(JsonNode json, Type type, Function<String, RuntimeException> exception) {
         try {
-            return JSON.treeToValue(json, type);
+            return JSON.treeToValue(json, JSON.constructType(type));
         } catch (JacksonException e) {
             // Such as: not a valid Echo: "echo" is missing or wrong in {"type":"echo"}
             String field = e.getPath().isEmpty() ? ""
                     : "\"" + e.getPath().getFirst().getPropertyName() + "\" is missing or wrong in ";
-            throw exception.apply("not a valid %s: %s%.200s".formatted(type.getSimpleName(), field, json));
+            String name = JSON.constructType(type).getRawClass().getSimpleName();
+            throw exception.apply("not a valid %s: %s%.200s".formatted(name, field, json));
         }
     }
 
@@ -914,22 +1027,13 @@ class MaelstromKv implements Maelstrom.Kv {
 interface MaelstromNames {
     private Maelstrom.Node node() { return (Maelstrom.Node) this; }
 
-    default <M> void on(Class<M> type, Function<M, ?> handler) {
-        node().on(type, (Maelstrom.Handler<M>) handler::apply);
-    }
-
+    default <M> void on(Class<M> type, Function<M, ?> handler) { node().on(type, (M it) -> handler.apply(it)); }
     default <M> void on(Class<M> type, BiFunction<M, String, ?> handler) {
         node().on(type, (Maelstrom.HandlerFrom<M>) handler::apply);
     }
-
-    default <M> void hear(Class<M> type, BiConsumer<M, String> handler) {
-        node().hear(type, (Maelstrom.Listener<M>) handler::accept);
-    }
-
-    default void after(long millis, Runnable action) { node().after(millis, (Maelstrom.Action) action::run); }
-    default void every(long periodMillis, Runnable action) {
-        node().every(periodMillis, (Maelstrom.Action) action::run);
-    }
+    default <M> void hear(Class<M> type, BiConsumer<M, String> handler) { node().hear(type, handler::accept); }
+    default Maelstrom.Timer after(long millis, Runnable task) { return node().after(millis, task::run); }
+    default Maelstrom.Timer every(long periodMillis, Runnable task) { return node().every(periodMillis, task::run); }
 
     /** A message as it would travel, to be carried inside another one. Today a record can carry other records. */
     @Deprecated

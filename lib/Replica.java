@@ -63,8 +63,8 @@ public final class Replica<E> {
         /** What it must confirm, and when we began to wait for that. Later entries are sent, but not waited for yet. */
         private Map<String, Integer> awaited = Map.of();
         private long unconfirmedSince = NEVER;
-        /** When we heard news from it that we have not confirmed. */
-        private long unansweredSince = NEVER;
+        /** Will confirm the news that we have heard from it. */
+        private Maelstrom.Timer confirmation = () -> { };
         /** Until when it is a friend: treated as a neighbour, though it is none. */
         private long friendUntil;
     }
@@ -182,7 +182,7 @@ public final class Replica<E> {
         if (hasForgotten) {
             return;
         }
-        peers.get(name).unansweredSince = NEVER;
+        peers.get(name).confirmation.cancel();
         sender.accept(name, new Message<>(have, news, asks));
     }
 
@@ -261,13 +261,8 @@ public final class Replica<E> {
 
     /** Confirms a peer's news shortly before it would ask, unless we send it a message first, or it sends more news. */
     private void confirmSoon(String name) {
-        long now = node.now();
-        peers.get(name).unansweredSince = now;
-        node.after(patienceMillis - HEAD_START_MILLIS, () -> {
-            if (peers.get(name).unansweredSince == now) {
-                tell(name, false);
-            }
-        });
+        peers.get(name).confirmation.cancel();
+        peers.get(name).confirmation = node.after(patienceMillis - HEAD_START_MILLIS, () -> tell(name, false));
     }
 
     /** Once a second: asks neighbours that have not confirmed, and if one is unreachable, some others, too. */

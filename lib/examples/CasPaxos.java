@@ -71,18 +71,11 @@ final class CasPaxos {
         return new Maelstrom.RpcError(Maelstrom.Code.TEMPORARILY_UNAVAILABLE, "no majority, or others are quicker");
     }
 
-    /** Asks all nodes. Returns the copies as soon as a majority agrees to the ballot, or no more can. */
+    /** Asks all nodes. Returns the copies as soon as a majority agrees to the ballot, or all have had their time. */
     private List<Copy> ask(Object request, long ballot, Copy mine) {
-        List<Copy> answers = new ArrayList<>(List.of(mine));
-        node.peers().forEach(peer -> node.after(0, () -> {
-            try {
-                answers.add(node.rpc(peer, request, Copy.class, TIMEOUT_MILLIS));
-            } catch (Maelstrom.RpcError e) {
-                node.log(e.getMessage()); // the others may be enough
-            }
-        }));
-        node.waitUntil(() -> isMajority(answers, ballot) || answers.size() == node.nodes().size(), TIMEOUT_MILLIS);
-        return List.copyOf(answers);
+        return node.gather(node.nodes(),
+                each -> each.equals(node.id()) ? mine : node.rpc(each, request, Copy.class, TIMEOUT_MILLIS),
+                answers -> isMajority(answers, ballot));
     }
 
     private boolean isMajority(List<Copy> answers, long ballot) {

@@ -4,6 +4,8 @@
 //DEPS tools.jackson.core:jackson-databind:3.2.4
 //SOURCES ../Maelstrom.java
 
+import tools.jackson.core.type.TypeReference;
+
 // maelstrom test --bin lib/examples/stored_logs.java
 // test: -w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000
 //
@@ -38,23 +40,10 @@ record ListCommittedOffsets(List<String> keys) {}
 record ListCommittedOffsetsOk(Map<String, Long> offsets) {}
 
 record Entry(long id, Object msg) {} // the random id is the idempotency key
-record Segment(List<Entry> entries) {
-    static final Segment EMPTY = new Segment(List.of());
 
-    boolean isFull() {
-        return entries.size() == SEGMENT_SIZE;
-    }
-
-    /** Appends the entry, unless there is no room or it is here already. */
-    Segment with(Entry entry) {
-        return isFull() || entries.contains(entry) ? this
-                : new Segment(Stream.concat(entries.stream(), Stream.of(entry)).toList());
-    }
-}
-
+static final TypeReference<List<Entry>> SEGMENT = new TypeReference<>() {};
 static final int SEGMENT_SIZE = 32; // entries; more would make sends larger, and fewer would make polls slower
 static final int MAX_POLLED_SEGMENTS = 8; // per key; the client polls again for more
-static final long NOT_COMMITTED = -1;
 
 Maelstrom.Node node;
 Maelstrom.Kv store;
@@ -75,14 +64,20 @@ SendOk send(Send send) {
     Entry entry = new Entry(node.random().nextLong(), send.msg());
     while (true) {
         long tail = tails.getOrDefault(send.key(), 0L);
-        Segment stored = store.update(segmentKey(send.key(), tail), Segment.EMPTY, segment -> segment.with(entry));
-        if (stored.isFull()) {
+        List<Entry> stored = store.update(segmentKey(send.key(), tail), List.of(), SEGMENT, old -> with(old, entry));
+        if (stored.size() == SEGMENT_SIZE) {
             tails.merge(send.key(), tail + 1, Math::max); // another send may have got further meanwhile
         }
-        if (stored.entries().contains(entry)) {
-            return new SendOk(tail * SEGMENT_SIZE + stored.entries().indexOf(entry));
+        if (stored.contains(entry)) {
+            return new SendOk(tail * SEGMENT_SIZE + stored.indexOf(entry));
         }
     }
+}
+
+/** Appends the entry, unless there is no room or it is there already. */
+List<Entry> with(List<Entry> segment, Entry entry) {
+    return segment.size() == SEGMENT_SIZE || segment.contains(entry) ? segment
+            : Stream.concat(segment.stream(), Stream.of(entry)).toList();
 }
 
 PollOk poll(Poll poll) {
@@ -95,14 +90,14 @@ List<Object[]> read(String key, long from) {
     List<Object[]> found = new ArrayList<>();
     long first = Math.max(from, 0) / SEGMENT_SIZE;
     for (long index = first; index < first + MAX_POLLED_SEGMENTS; index++) {
-        Segment segment = store.readOr(segmentKey(key, index), Segment.EMPTY);
-        for (int i = 0; i < segment.entries().size(); i++) {
+        List<Entry> segment = store.readOr(segmentKey(key, index), List.of(), SEGMENT);
+        for (int i = 0; i < segment.size(); i++) {
             long offset = index * SEGMENT_SIZE + i;
             if (offset >= from) {
-                found.add(new Object[] {offset, segment.entries().get(i).msg()});
+                found.add(new Object[] {offset, segment.get(i).msg()});
             }
         }
-        if (!segment.isFull()) {
+        if (segment.size() < SEGMENT_SIZE) {
             break; // it may fill up at any moment, so reading the next one could skip messages
         }
     }
@@ -111,20 +106,20 @@ List<Object[]> read(String key, long from) {
 
 CommitOffsetsOk commit(CommitOffsets request) {
     inParallel(request.offsets().keySet(),
-            key -> store.update("committed/" + key, NOT_COMMITTED, old -> Math.max(old, request.offsets().get(key))));
+            key -> store.update("committed/" + key, 0L, old -> Math.max(old, request.offsets().get(key))));
     return new CommitOffsetsOk();
 }
 
 ListCommittedOffsetsOk listCommitted(ListCommittedOffsets request) {
-    Map<String, Long> offsets = inParallel(request.keys(), key -> store.readOr("committed/" + key, NOT_COMMITTED));
-    offsets.values().removeIf(offset -> offset == NOT_COMMITTED);
+    Map<String, Long> offsets = inParallel(request.keys(), key -> store.readOr("committed/" + key, null, Long.class));
+    offsets.values().removeIf(Objects::isNull);
     return new ListCommittedOffsetsOk(offsets);
 }
 
 /** Runs a task for each key, so that all wait for the store at the same time. Returns the results by key. */
 <T> Map<String, T> inParallel(Collection<String> keys, Function<String, T> task) {
     Map<String, T> results = new HashMap<>();
-    node.together(List.copyOf(keys), key -> Map.of(key, task.apply(key))).forEach(results::putAll);
+    node.together(List.copyOf(keys), key -> results.put(key, task.apply(key)));
     return results;
 }
 

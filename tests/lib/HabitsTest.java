@@ -32,6 +32,20 @@ class HabitsTest {
     }
 
     @Test
+    void aReplyToASentMessageIsAMistakeUnlessClientsNeedIt() {
+        record Broadcast() { }
+        record BroadcastOk() { }
+        HandHeldNode node = HandHeldNode.started(n -> {
+            n.on(Ping.class, _ -> new PingOk(null, 0));
+            n.on(Broadcast.class, _ -> new BroadcastOk());
+        });
+        Stream.of("ping", "ping", "broadcast").forEach(type -> node.receive("n1", "{'type': '" + type + "'}"));
+        assertLinesMatch(
+                Stream.of(".misuse. HabitsTest.java:\\d+: mistake: PingOk is never sent, .*node.rpc.*node.hear.*"),
+                node.logged().lines());
+    }
+
+    @Test
     void anInnerClassIsNamed() {
         assertMistakes(node -> node.on(Inner.class, _ -> null), "Inner is an inner class.*");
     }
@@ -74,7 +88,7 @@ class HabitsTest {
             HandHeldNode node = HandHeldNode.started(n -> n.hear(Ping.class, (_, _) -> call.accept(n.linKv())));
             node.receive("n1", PING);
             node.receive("lin-kv", "{'type': 'read_ok', 'in_reply_to': 1, 'value': [1, 2]}");
-            assertLinesMatch(Stream.of(".misuse. HabitsTest.java:\\d+: mistake: .* Use readList.*"),
+            assertLinesMatch(Stream.of(".misuse. HabitsTest.java:\\d+: mistake: .* Add the type after it.*"),
                     node.logged().lines().filter(line -> line.contains("mistake: ")));
         }
     }
