@@ -19,6 +19,19 @@ jobs:
           java-version: 25
       - run: command -v shellcheck || brew install shellcheck
       - run: .ci/run
+  # The manual says "JDK 25 or newer", and many people install the newest.
+  newest-jdk:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ">=27" # a range stands for its newest release
+          check-latest: true
+      - run: lib/bin/maelstrom version
+      - run: lib/bin/jbang tests/AllTests.java
   # Says on its own whether nodes in Go live in virtual time on a Mac, with either kind of processor.
   go-on-macos:
     strategy:

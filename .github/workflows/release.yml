@@ -55,7 +55,7 @@ jobs:
     with:
       release: ${{ github.ref_name }}
   publish:
-    needs: with-java
+    needs: [with-java, windows]
     runs-on: ubuntu-latest
     timeout-minutes: 5
     steps:

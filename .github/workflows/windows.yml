@@ -23,6 +23,7 @@ jobs:
       - run: lib\bin\maelstrom.cmd package --with-java --to package
       - run: Expand-Archive package\*.zip "$env:RUNNER_TEMP\my tools"
       - run: java tests\tools\Workshop.java (Resolve-Path "$env:RUNNER_TEMP\my tools\gossip-glomers-*").Path
+      - run: '& (Resolve-Path "$env:RUNNER_TEMP\my tools\gossip-glomers-*\lib\bin\maelstrom.cmd").Path prefetch'
       - run: jbang lib\bin\app.java challenge 1 echo.java
       - if: inputs.release
         shell: bash

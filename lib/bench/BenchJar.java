@@ -60,10 +60,15 @@ List<Path> libraries(Path lib, Path repository) throws IOException, InterruptedE
 
 /** The first library stands in for the script that JBang expects. With --fresh, it retries what failed before. */
 List<Path> resolveWithJBang(Path lib, List<Library> libraries) throws IOException, InterruptedException {
+    boolean isWindows = System.getProperty("os.name").startsWith("Windows");
+    if (isWindows && !hasJBangForWindows()) { // elsewhere, lib/bin/jbang fetches it
+        fail("on Windows, a clone needs JBang to download its libraries. Install JBang (https://www.jbang.dev), or "
+                + "take the zip of a release");
+    }
     System.err.println("maelstrom: downloading the bench's libraries with JBang");
     String coordinates = libraries.stream().map(Library::coordinates).collect(Collectors.joining(","));
-    List<String> command = new ArrayList<>(File.separatorChar == '/' ? List.of("sh", lib + "/bin/jbang")
-            : List.of("cmd", "/c", "jbang"));
+    List<String> command = new ArrayList<>(isWindows ? List.of("cmd", "/c", "jbang")
+            : List.of("sh", lib + "/bin/jbang"));
     command.addAll(List.of("--quiet", "--fresh", "info", "classpath", "--deps-only", "--deps", coordinates,
             libraries.getFirst().coordinates()));
     Process jbang = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
@@ -72,6 +77,12 @@ List<Path> resolveWithJBang(Path lib, List<Library> libraries) throws IOExceptio
         fail("cannot download the libraries. For proxies, mirrors and offline use, see lib/docs/install.md");
     }
     return Stream.of(classpath.split(File.pathSeparator)).map(Path::of).toList();
+}
+
+boolean hasJBangForWindows() {
+    String path = Objects.requireNonNullElse(System.getenv("PATH"), "").replace("\"", "");
+    return Stream.of(path.split(File.pathSeparator)).anyMatch(folder ->
+            Stream.of("jbang.exe", "jbang.cmd", "jbang.bat").anyMatch(name -> new File(folder, name).isFile()));
 }
 
 void fail(String message) {

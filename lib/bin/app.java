@@ -50,7 +50,7 @@ void main(String... words) throws IOException, InterruptedException {
 }
 
 /** If two first starts unpack the jar at once, one copy is left for the bench to remove. */
-Path unpack(Path jar, Path cache) throws IOException {
+Path unpack(Path jar, Path cache) throws IOException, InterruptedException {
     Path home = cache.resolve("installed-" + Integer.toUnsignedString(Arrays.hashCode(Files.readAllBytes(jar))));
     if (Files.notExists(home)) {
         Path work = Files.createTempDirectory(Files.createDirectories(cache), "installed-");
@@ -60,7 +60,14 @@ Path unpack(Path jar, Path cache) throws IOException {
                 copy.toFile().setExecutable(Files.isDirectory(copy) || copy.getParent().endsWith("bin"));
             }
         }
-        work.toFile().renameTo(home.toFile());
+        Instant deadline = Instant.now().plusSeconds(60); // on Windows, a virus scanner blocks new files for a while
+        while (!work.toFile().renameTo(home.toFile()) && Files.notExists(home)) {
+            if (Instant.now().isAfter(deadline)) {
+                System.err.println("maelstrom: cannot rename " + work + " to " + home);
+                System.exit(255);
+            }
+            Thread.sleep(50);
+        }
     }
     return home;
 }

@@ -68,14 +68,15 @@ find_proxy() {
   proxy="$proxy -Daether.connector.http.useSystemProperties=true" # for the library with which JBang downloads
 }
 
-# For a subshell that runs Maven or JBang. Sets `repository`, the local Maven repository. Each tool gets the properties
-# that the user gives to either, because they may name a proxy or a trust store.
+# For a subshell that runs Maven or JBang. Sets `repository`, the local Maven repository. JBANG_JAVA_OPTIONS then has
+# the properties that the user gives to either tool, because they may name a proxy or a trust store.
 prepare_downloads() {
   options="-XX:TieredStopAtLevel=1 $proxy"
   for option in ${MAVEN_OPTS:-} ${JBANG_JAVA_OPTIONS:-}; do
     case $option in -D*) options="$options $option" ;; esac
   done
-  export MAVEN_OPTS="$options" JBANG_JAVA_OPTIONS="$options"
+  unset MAVEN_OPTS
+  export JBANG_JAVA_OPTIONS="$options"
   [ -w "$HOME" ] || export JBANG_DIR="${JBANG_DIR:-$cache/jbang}" JBANG_REPO="${JBANG_REPO:-$cache/repository}"
   # shellcheck disable=SC2034 # the commands use it
   repository=${JBANG_REPO:-$HOME/.m2/repository}

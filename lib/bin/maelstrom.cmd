@@ -15,7 +15,12 @@ set bench_main="%bench_lib%\bench\launch\Launcher.java"
 if exist "%bench_lib%\bench\bench.jar" set bench_main=-cp "%bench_lib%\bench\bench.jar" bench.launch.Launcher
 for %%v in (JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do if defined %%v call :hide %%v
 "%bench_java%" -XX:TieredStopAtLevel=1 %bench_main% run "%bench_lib%" %*
-exit /b %errorlevel%
+set bench_status=%errorlevel%
+if %bench_status% equ 0 exit /b 0
+rem A Java that cannot start fails with 1, like a node. It cannot read a path with letters outside the code page.
+"%bench_java%" --dry-run %bench_main% >nul 2>&1 && exit /b %bench_status%
+echo maelstrom: Java cannot start the bench. The paths of both should have only ASCII letters, as in C:\glomers 1>&2
+exit /b 255
 
 rem Takes the JDK in the folder %1, if it is new enough. The last one wins.
 :try

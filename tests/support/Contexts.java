@@ -1,6 +1,5 @@
 import module java.base;
 import bench.base.Context;
-import bench.base.os.Platform;
 import bench.base.term.TerminalStream;
 import bench.cli.print.ActivityPrinter;
 import bench.program.Builder;
@@ -13,12 +12,6 @@ final class Contexts {
 
     /** The folder of the bench's jar, which has its libraries. Empty if JBang has built the bench into a tool. */
     static final Optional<Path> BUILD = build();
-
-    /** As the launcher chooses them. With these, a node in Java starts faster. */
-    private static final List<String> HUGE_PAGES = Platform.hasHugePages() ? List.of("-XX:+UseTransparentHugePages")
-            : List.of();
-    private static final List<String> IN_PLACE = Runtime.version().feature() == 25
-            ? List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0") : List.of();
 
     private Contexts() {
     }
@@ -68,7 +61,8 @@ final class Contexts {
                 .map(caches -> Path.of(caches, "gossip-glomers")).orElse(CACHE);
         return new Context(shell.folder(), shell.wholeEnvironment(), in, pipe(out), pipe(err),
                 new Context.Installation(Shell.home(), BUILD, cache,
-                        BUILD.map(build -> build.resolve("bench.aot")).filter(Files::exists), HUGE_PAGES, IN_PLACE),
+                        BUILD.map(build -> build.resolve("bench.aot")).filter(Files::exists), Shell.HUGE_PAGES,
+                        Shell.IN_PLACE),
                 processors, limits);
     }
 

@@ -31,6 +31,7 @@ void main(String[] args) throws IOException, InterruptedException {
                     Files.readAllLines(folder.resolve(store).resolve("history.edn")).hashCode()));
         }
     }
+    run(0, "echo", "soak", "1", "--runs", "10");
     run(0, "1 passed", "junit", "tests/BroadcastTest.java");
     run(0, "Engine: live", "test", "-w", "broadcast", "--bin", "jbang ." + File.separator + "broadcast.java",
             "--engine", "live", "--node-count", "2", "--time-limit", "3");
@@ -39,10 +40,14 @@ void main(String[] args) throws IOException, InterruptedException {
 
 void watch() throws IOException, InterruptedException {
     Process watch = start("watch");
+    CompletableFuture.delayedExecutor(3, TimeUnit.MINUTES).execute(() -> { // ends await if its text never comes
+        watch.descendants().forEach(ProcessHandle::destroy);
+        watch.destroy();
+    });
     String correct = Files.readString(home.resolve("echo.java"));
     await(watch, "does not pass");
     Files.writeString(folder.resolve("echo.java"), correct.replace("request.echo()", "7"));
-    await(watch, "from a run of");
+    await(watch, "got 7 back");
     await(watch, "does not pass");
     Files.writeString(folder.resolve("echo.java"), correct);
     await(watch, "Level 1 is passed");

@@ -108,8 +108,10 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
         return folder.resolve(typed);
     }
 
+    /** The file that a user means by this text. A leading {@code ~} is the home folder, which cmd does not expand. */
     public Path resolve(String typed) {
-        return folder.resolve(typed);
+        boolean isAtHome = (typed.replace(File.separatorChar, '/') + "/").startsWith("~/");
+        return folder.resolve(isAtHome ? System.getProperty("user.home") + typed.substring(1) : typed);
     }
 
     public Path absoluteFolder() {

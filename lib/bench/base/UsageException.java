@@ -1,7 +1,7 @@
 package bench.base;
 
 import module java.base;
-import bench.base.os.Platform;
+import bench.base.os.Capability;
 import bench.base.shell.Arguments;
 import bench.base.text.Misspelling;
 
@@ -46,8 +46,9 @@ public final class UsageException extends RuntimeException {
         }
     }
 
-    public static void refuseOnWindows(String what) {
-        Platform.refusalOnWindows(what).ifPresent(line -> {
+    /** Refuses something if this system lacks what it needs. */
+    public static void require(Capability needed, String what) {
+        needed.refusal(what).ifPresent(line -> {
             throw new UsageException(line);
         });
     }

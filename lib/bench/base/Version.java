@@ -3,7 +3,6 @@ package bench.base;
 /** The version of this project, and that of the files that it stores. */
 public final class Version {
 
-    /** {@code lib/docs/upgrading.md} has the commits of the earlier versions. */
     public static final String PROJECT = "6";
 
     /** What files and lines of JSON name as their {@value #FIELD}. Without one, they are of the oldest shape. */

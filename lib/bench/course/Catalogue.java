@@ -109,8 +109,8 @@ public final class Catalogue {
 
         /** The arguments at this level of what {@code --bin} names. In a command, the last word is the program. */
         public List<String> argsFor(Context context, String bin) throws IOException {
-            String file = Program.isCommand(bin, context) ? bin.substring(bin.lastIndexOf(' ') + 1) : bin;
-            return argsFor(context.home(), context.resolve(file));
+            List<String> words = Program.isCommand(bin, context) ? ShellWords.split(bin) : List.of();
+            return argsFor(context.home(), context.resolve(words.isEmpty() ? bin : words.getLast()));
         }
 
         /** The arguments of a program at this level. Those in the official command are meant for our script. */

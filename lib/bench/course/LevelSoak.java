@@ -2,6 +2,7 @@ package bench.course;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.os.Platform;
 import bench.base.shell.Arguments;
 import bench.course.Catalogue.Challenge;
 import bench.engine.EngineKind;
@@ -55,8 +56,9 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
 
     /** The test of the level, as every other command has it. */
     public TestSpec spec(Context context) throws IOException {
-        Path solution = context.absoluteFolder().relativize(context.home().toAbsolutePath().resolve(level.script()));
-        return level.benchSpec(context, bin.orElse(ShellWords.join(List.of(solution.toString()))),
+        String solution = Platform.relative(context.absoluteFolder(),
+                context.home().toAbsolutePath().resolve(level.script()));
+        return level.benchSpec(context, bin.orElse(ShellWords.join(List.of(solution))),
                 Long.parseLong(searchSeed.orElse(DEFAULT_SEED))).withEngine(EngineKind.SIM)
                 .with(TestSpec.Policy.STATELESS);
     }

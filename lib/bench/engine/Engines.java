@@ -3,7 +3,7 @@ package bench.engine;
 import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
-import bench.base.os.Platform;
+import bench.base.os.Capability;
 import bench.base.shell.Arguments;
 import bench.engine.Engine.Request;
 import bench.engine.jepsen.JepsenEngine;
@@ -43,7 +43,8 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
     public static Engines of(Context context, BuildMemo builds, Runnable beforeRealTime) {
         Cache cache = Cache.at(context.installation().cache(), context.activities()).with(builds);
         return new Engines(new Builder(context, cache, context.jbang()),
-                RealMaelstrom.find(context, cache).filter(_ -> !Platform.IS_WINDOWS), beforeRealTime);
+                RealMaelstrom.find(context, cache).filter(_ -> Capability.UPSTREAM_MAELSTROM.isAvailable()),
+                beforeRealTime);
     }
 
     /** These engines, with invariants that the simulator checks in every run. */
@@ -64,7 +65,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
     public Engine get(EngineKind kind) {
         return switch (kind) {
             case JEPSEN -> {
-                UsageException.refuseOnWindows("Upstream Maelstrom");
+                UsageException.require(Capability.UPSTREAM_MAELSTROM, "Upstream Maelstrom");
                 yield jepsen;
             }
             case LIVE -> live;
@@ -114,7 +115,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
             return request.options().nemesis().stream().filter(Faults.OF_CLOCKS::contains).findFirst()
                     .map(fault -> Arguments.invalid("--nemesis", fault,
                             "All processes share the clock of this machine; --engine sim gives each node its own"))
-                    .or(() -> Platform.refusalOnWindows("--nemesis pause with processes")
+                    .or(() -> Capability.PAUSING_PROCESSES.refusal("--nemesis pause with processes")
                             .filter(_ -> request.options().nemesis().contains("pause")));
         }
 

@@ -76,9 +76,10 @@ record BuildFolder(Path lib, Path folder) {
             throw new IOException("%s needs %d MB; set XDG_CACHE_HOME to a folder with more space"
                     .formatted(folder.getParent(), BUILD_MEGABYTES));
         }
-        Path work = Files.createDirectory(folder.resolveSibling("building-" + ProcessHandle.current().pid()));
         String repository = user.environment().getOrDefault("JBANG_REPO",
                 user.environment().getOrDefault("HOME", System.getProperty("user.home")) + "/.m2/repository");
+        Platform.requireEncodable(repository, "JBANG_REPO");
+        Path work = Files.createDirectory(folder.resolveSibling("building-" + ProcessHandle.current().pid()));
         try {
             Process compiler = user.java(Stream.of(user.collector(), List.of("-XX:TieredStopAtLevel=1",
                             lib.resolve("bench/BenchJar.java").toString(), lib.toString(), work.toString(),

@@ -42,7 +42,9 @@ public final class Launcher {
             user = hidden == null ? user : user.with(variable, hidden);
         }
         if (mode.equals("run")) {
-            BuildFolder build = BuildFolder.of(lib, Platform.cache(user.environment()));
+            Path cache = Platform.cache(user.environment());
+            Platform.requireEncodable(cache.toString(), "XDG_CACHE_HOME");
+            BuildFolder build = BuildFolder.of(lib, cache);
             return user.java(Stream.of(options(build, user, arguments), arguments)).inheritIO().start().waitFor();
         }
         BuildFolder build = new BuildFolder(lib, Path.of(arguments.getFirst()).toAbsolutePath());

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.io.LenientText;
+import bench.base.os.Capability;
 import bench.base.os.Platform;
 import bench.base.os.UserShell;
 import bench.base.shell.WslPaths;
@@ -163,7 +164,7 @@ public sealed interface Program {
             return jbang(args, context);
         }
         if (!command.endsWith(".java")) {
-            UsageException.refuseOnWindows(NO_SCRIPT);
+            UsageException.require(Capability.OTHER_LANGUAGES, NO_SCRIPT);
         }
         if (Path.of(command).endsWith("java")) {
             args.stream().filter(arg -> arg.endsWith(".java") && isFile(arg, context)
@@ -232,7 +233,7 @@ public sealed interface Program {
         if (file.toString().endsWith(".java")) {
             return script(file, args);
         }
-        UsageException.refuseOnWindows(NO_SCRIPT);
+        UsageException.require(Capability.OTHER_LANGUAGES, NO_SCRIPT);
         return GoSource.of(file, args).<Program>map(source -> source).orElseGet(() -> executable(file, args, context));
     }
 

@@ -21,7 +21,9 @@ public final class ShellWords {
     public static List<String> split(String owner, String text) {
         return ShellSplitter.split(text, c -> {
             if (c.matches("['\"]")) {
-                throw new BuildException(owner + ": a quote is not closed in " + text);
+                boolean isSplitByCmd = UserShell.CURRENT == UserShell.CMD && owner.equals(BIN) && text.startsWith("'");
+                throw new BuildException(owner + ": a quote is not closed in " + text
+                        + (isSplitByCmd ? ". cmd knows only double quotes, as in: --bin \"jbang echo.java\"" : ""));
             }
             throw new BuildException(!owner.equals(BIN) ? owner + ": " + c + " has no meaning among the options of a "
                     + "test; a comment begins with #" : owner + ": no shell runs this command, so " + c

@@ -45,6 +45,32 @@ class MachinesTest {
         assertEquals(host != null, options.contains("|*.corp.example|10.1.1.1|"), options);
     }
 
+    /** Its start script ends with eval. */
+    @Test
+    void maven4GetsTheHostsThatNeedNoProxy() throws IOException {
+        machine.program("bin/mvn", "eval exec \"bin/maven-jvm $MAVEN_OPTS\"");
+        machine.program("bin/maven-jvm", "echo \"$JAVA_TOOL_OPTIONS $*\" >options; exit 1");
+        machine.program("bin/curl", "exit 1");
+        shell.with("https_proxy", "proxy.example:3128").with("no_proxy", "mirror.example")
+                .with("MAVEN_OPTS", "-Down=1").with("JBANG_REPO", folder.resolve("repository"))
+                .with("XDG_CACHE_HOME", folder.resolve("cache")).run("", BareMachine.BIN.resolve("jbang"), "version");
+        String options = Files.readString(folder.resolve("options"));
+        assertTrue(options.contains("=localhost|127.*|mirror.example|") && options.contains(" -Down=1"), options);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Darwin, 255", "Linux, 137"})
+    void aJavaThatAMacKillsAtItsStartIsExplained(String system, int status) throws IOException {
+        machine.program("bin/uname", "echo " + system);
+        Path jdk = machine.jdk("jdk", 25);
+        machine.program("jdk/bin/java", "kill -9 $$");
+        Shell.Result result = shell.with("JAVA_HOME", jdk).with("XDG_CACHE_HOME", folder.resolve("cache"))
+                .run("", launcher(), "version");
+        assertEquals(status, result.status(), result.err());
+        assertEquals(system.equals("Darwin"), result.err().contains("xattr -dr com.apple.quarantine \"" + jdk + "\""),
+                result.err());
+    }
+
     /** That of a package without a bench. */
     private Path launcher() throws IOException {
         Path lib = folder.resolve("package/lib");
@@ -60,6 +86,7 @@ class MachinesTest {
         Path old = machine.jdk("old", 21);
         Path jdk = machine.jdk("jdk", 26);
         machine.program("jdk/bin/java", "echo \"$JAVA_HOME\"");
+        machine.program("bin/java", "exit 1"); // hides a new JDK on this machine's PATH
         assertEquals(old + "\n", shell.with("JAVA_HOME", old).with("JAVA_HOME_26_X64", jdk)
                 .with("XDG_CACHE_HOME", folder.resolve("cache")).run("", launcher(), "version").out());
     }

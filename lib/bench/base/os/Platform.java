@@ -2,7 +2,7 @@ package bench.base.os;
 
 import module java.base;
 
-/** What differs between operating systems, apart from the terminal. */
+/** What differs between operating systems, apart from the terminal and from each {@link Capability}. */
 public final class Platform {
 
     public static final boolean IS_WINDOWS = System.getProperty("os.name").startsWith("Windows");
@@ -13,17 +13,13 @@ public final class Platform {
 
     public static final File NULL_FILE = new File(IS_WINDOWS ? "NUL" : "/dev/null");
 
-    /** On Windows, a reader or a virus scanner can block a move for a moment. */
-    private static final int MOVE_ATTEMPTS = IS_WINDOWS ? 20 : 1;
+    /** On Windows, a virus scanner blocks the move of new files while it reads them. It gets a minute. */
+    private static final int MOVE_ATTEMPTS = IS_WINDOWS ? 1_200 : 1;
+    /** A target that exists gets a second, for a reader to close it. It may well be blocked for good. */
+    private static final int REPLACE_ATTEMPTS = 20;
     private static final long MOVE_PAUSE_NANOS = 50_000_000;
 
     private Platform() {
-    }
-
-    /** The line that refuses something on Windows; empty on other systems. */
-    public static Optional<String> refusalOnWindows(String what) {
-        return Optional.of(what + " does not work on Windows. Use WSL for it: see lib/docs/install.md")
-                .filter(_ -> IS_WINDOWS);
     }
 
     /** The names that the file of a command can have. */
@@ -59,6 +55,18 @@ public final class Platform {
         return !IS_WINDOWS || text.matches("(?:[A-Za-z]:)?[^\"*:<>?|]*") && !text.matches(".* (?:[/\\\\].*)?");
     }
 
+    /**
+     * Checks that a folder can be an argument of a JVM. On Windows, letters outside the system's code page get lost.
+     *
+     * @param variable the environment variable that chooses another folder
+     */
+    public static void requireEncodable(String folder, String variable) throws IOException {
+        if (IS_WINDOWS && !Charset.forName(System.getProperty("sun.jnu.encoding")).newEncoder().canEncode(folder)) {
+            throw new IOException(("Java cannot use %s, because this system's code page lacks some of its letters. Set "
+                    + "%s to a folder with an ASCII path, such as C:\\glomers\\cache").formatted(folder, variable));
+        }
+    }
+
     /** A path as every system reads it, in a jar, a link or a script. */
     public static String portable(Path path) {
         return path.toString().replace(File.separatorChar, '/');
@@ -84,8 +92,10 @@ public final class Platform {
         for (int attempt = 1; true; attempt++) {
             try {
                 return Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+            } catch (NoSuchFileException | AtomicMoveNotSupportedException e) {
+                throw e;
             } catch (FileSystemException e) {
-                if (attempt == MOVE_ATTEMPTS) {
+                if (attempt == MOVE_ATTEMPTS || attempt >= REPLACE_ATTEMPTS && Files.exists(to)) {
                     throw e;
                 }
                 LockSupport.parkNanos(MOVE_PAUSE_NANOS);

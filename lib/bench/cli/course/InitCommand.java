@@ -3,6 +3,7 @@ package bench.cli.course;
 import static bench.base.UsageException.require;
 
 import module java.base;
+import bench.base.os.Capability;
 import bench.base.os.Platform;
 import bench.base.os.UserShell;
 import bench.cli.Subcommand;
@@ -30,6 +31,9 @@ public final class InitCommand extends Subcommand {
     public Integer call() throws IOException {
         require(LANGUAGES.contains(language),
                 "--language " + language + ": there are starters in " + String.join(", ", LANGUAGES));
+        if (!language.equals("java")) {
+            require(Capability.OTHER_LANGUAGES, "--language " + language);
+        }
         if (Files.exists(folder)) {
             require(Files.isDirectory(folder), context().shown(folder) + " is a file, not a folder");
             require(!Files.isSameFile(folder, context().home()),

@@ -5,12 +5,14 @@ import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.io.AtomicFile;
 import bench.base.io.Resource;
+import bench.base.os.Capability;
 import bench.base.os.Platform;
 import bench.cli.Subcommand;
 import bench.cli.options.Completions;
 import bench.course.Catalogue;
 import bench.course.OwnTest;
 import bench.course.WorkloadPage;
+import bench.program.Program;
 import bench.program.ShellWords;
 import bench.run.storage.Store;
 import bench.workload.Workloads;
@@ -46,6 +48,9 @@ public final class NewCommand extends Subcommand {
         Path folder = file.toAbsolutePath().getParent();
         if (folder == null || !Files.isDirectory(folder)) {
             throw new UsageException("There is no folder " + folder);
+        }
+        if (!file.toString().endsWith(".java")) {
+            UsageException.require(Capability.OTHER_LANGUAGES, Program.NO_SCRIPT);
         }
         WorkloadPage page = page(context, file, workload);
         Path own = context.home().toRealPath().resolve(HELPER);

@@ -2,6 +2,7 @@ package bench.cli.help;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.os.Capability;
 import bench.base.term.TerminalStream;
 import bench.engine.jepsen.RealMaelstrom;
 import bench.node.go.GoPatchException;
@@ -29,13 +30,19 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
     public void print() {
         Optional<String> whyNoLibrary = whyNoLibrary();
         java(whyNoLibrary.isEmpty());
+        Capability.OTHER_LANGUAGES.refusal("testing them").ifPresentOrElse(
+                refusal -> limited("Other languages", refusal, "only JBang scripts can be nodes"),
+                () -> otherLanguages(whyNoLibrary));
+        upstream();
+    }
+
+    private void otherLanguages(Optional<String> whyNoLibrary) {
         go(whyNoLibrary.isEmpty());
         whyNoLibrary.ifPresentOrElse(
                 why -> limited("Other languages", "run in real time, because a program " + why,
                         WITHOUT_SIMULATOR),
                 () -> works("Other languages", "simulated with the preloaded library "
                         + new ShimBuild(context(), builder.cache()).library().origin()));
-        upstream();
     }
 
     private Optional<String> whyNoLibrary() {
@@ -54,7 +61,9 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
         } else if (hasLibrary) {
             works("Java", "scripts are simulated in one JVM, or as processes if they have threads of their own");
         } else {
-            limited("Java", "scripts are simulated in one JVM only, because there is no preloaded library (see below)",
+            String why = Capability.PRELOADED_LIBRARY.isAvailable() ? "there is no preloaded library (see below)"
+                    : "the preloaded library needs Linux";
+            limited("Java", "scripts are simulated in one JVM only, because " + why,
                     "a script with threads or waits of its own runs in real time");
         }
     }
@@ -86,7 +95,10 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
         String name = "Upstream Maelstrom";
         String loss = "tests run on the engines sim and live, and no verdict is upstream's own";
         Optional<String> needs = RealMaelstrom.needs(context());
-        if (maelstrom.isEmpty()) {
+        Optional<String> refusal = Capability.UPSTREAM_MAELSTROM.refusal("it");
+        if (refusal.isPresent()) {
+            limited(name, refusal.get(), loss);
+        } else if (maelstrom.isEmpty()) {
             limited(name, "not installed; maelstrom install fetches it" + needs.map("\n"::concat).orElse(""), loss);
         } else if (needs.isPresent()) {
             limited(name, maelstrom.get() + "\n" + needs.get(), loss);

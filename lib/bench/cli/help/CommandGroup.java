@@ -1,6 +1,7 @@
 package bench.cli.help;
 
 import module java.base;
+import bench.base.os.Capability;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine;
@@ -29,15 +30,31 @@ public enum CommandGroup {
     public static void install(CommandLine root) {
         root.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
         root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> help.subcommands().isEmpty()
-                ? "" : Stream.of(values()).map(group -> group.render(help)).collect(Collectors.joining()));
+                ? "" : Stream.of(values()).map(group -> group.render(help)).collect(Collectors.joining()) + refused());
+    }
+
+    private static boolean worksHere(String command) {
+        return Capability.refusalOfCommand(command).isEmpty();
+    }
+
+    /** A line with the commands that do not work on this system, if there are any. */
+    private static String refused() {
+        List<String> names = Stream.of(values()).flatMap(group -> group.commands.stream())
+                .filter(name -> !worksHere(name)).toList();
+        return names.isEmpty() ? ""
+                : "\nNot on this system (see lib/docs/install.md): " + String.join(", ", names) + "\n";
     }
 
     private String render(Help help) {
+        List<String> names = commands.stream().filter(CommandGroup::worksHere).toList();
+        if (names.isEmpty()) {
+            return "";
+        }
         Help.TextTable table = Help.TextTable.forColumns(help.colorScheme(),
                 new Help.Column(NAME_COLUMNS, 2, Help.Column.Overflow.SPAN),
                 new Help.Column(help.commandSpec().usageMessage().width() - NAME_COLUMNS, 0,
                         Help.Column.Overflow.WRAP));
-        for (String name : commands) {
+        for (String name : names) {
             table.addRowValues(name, help.subcommands().get(name).commandSpec().usageMessage().description()[0]);
         }
         return "\n" + title + ":\n" + table;

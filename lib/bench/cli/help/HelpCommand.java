@@ -3,6 +3,7 @@ package bench.cli.help;
 import module java.base;
 import bench.base.UsageException;
 import bench.base.io.Resource;
+import bench.base.os.Capability;
 import bench.base.text.Misspelling;
 import bench.cli.Subcommand;
 import bench.cli.course.Levels;
@@ -45,6 +46,7 @@ public final class HelpCommand extends Subcommand {
                     String.join(", ", Workloads.names()).replace(" txn-list", "\n              txn-list")));
         } else if (commands.containsKey(topic)) {
             commands.get(topic).usage(out);
+            Capability.refusalOfCommand(topic).ifPresent(out::println);
         } else if (PAGES.contains(topic)) {
             out.print(Resource.text("bench/cli/help/" + topic + ".txt"));
         } else if (WorkloadPage.of(topic).isPresent()) {

@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.Version;
 import bench.base.io.LenientText;
+import bench.base.os.Capability;
 import bench.base.os.CommandLauncher;
 import bench.base.os.ShutdownHook;
 import bench.base.shell.Arguments;
@@ -63,8 +64,6 @@ public final class Cli extends RootCommand {
             In that folder, work through the levels:     maelstrom watch
             All commands:                                maelstrom help""";
 
-    private static final Set<String> NEED_UNIX = Set.of("build", "compare", "install", "prefetch", "scorecard");
-
     @Spec
     private CommandSpec spec;
 
@@ -81,8 +80,9 @@ public final class Cli extends RootCommand {
     public static int run(Context context, CommandLauncher launcher, String... words) {
         String command = words.length > 0 ? words[0] : "";
         try {
-            if (NEED_UNIX.contains(command)) {
-                UsageException.refuseOnWindows("maelstrom " + command);
+            Optional<String> refusal = Capability.refusalOfCommand(command);
+            if (refusal.isPresent()) {
+                return fail(context, Status.REFUSED, refusal.get());
             }
             return new Cli(context, launcher).line(command)
                     .registerConverter(Path.class, context::resolve)
@@ -106,7 +106,8 @@ public final class Cli extends RootCommand {
 
     /** If there is a typographic character in the command, that is the reason for whatever else is wrong with it. */
     private static int refuse(Context context, String[] words, String why) {
-        return fail(context, Status.REFUSED, LenientText.mistyped(new Arguments(List.of(words)).options()).orElse(why));
+        return fail(context, Status.REFUSED, LenientText.mistyped(new Arguments(List.of(words)).options())
+                .orElse(why + Validation.lostCommas(words).map("\n"::concat).orElse("")));
     }
 
     private static int fail(Context context, Exception error) {
@@ -176,7 +177,8 @@ public final class Cli extends RootCommand {
                 .map(command -> command.resolveSibling("doc")).filter(Files::isDirectory).findFirst();
         if (pages.isEmpty()) {
             context.out().println("Maelstrom's documentation is at " + RealMaelstrom.DOCUMENTATION
-                    + ". For a local copy, run: maelstrom install");
+                    + (Capability.UPSTREAM_MAELSTROM.isAvailable() ? ". For a local copy, run: maelstrom install"
+                            : ""));
             return ExitCode.OK;
         }
         List<String> files;

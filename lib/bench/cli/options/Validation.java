@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.io.LenientText;
+import bench.base.os.Capability;
 import bench.base.os.UserShell;
 import bench.base.shell.Arguments;
 import bench.base.text.Misspelling;
@@ -21,7 +22,23 @@ public record Validation(CommandSpec spec, Context context) {
     /** Commands that only the real Maelstrom has, with what to type here instead. */
     private static final Map<String, String> ELSEWHERE = Map.of(
             "doc", "maelstrom docs shows upstream Maelstrom's documentation",
-            "demo", "maelstrom scorecard runs all challenges, and maelstrom test one of them");
+            "demo", Capability.SCORECARD.isAvailable()
+                    ? "maelstrom scorecard runs all challenges, and maelstrom test one of them"
+                    : "maelstrom challenge lists all challenges, and runs one of them");
+
+    /** An option that takes a list, and items with spaces between them. */
+    private static final Pattern LIST_WITH_SPACES = Pattern.compile(
+            "(--(?:nemesis|nodes|consistency-models|require|without)) (\\w[\\w-]*(?: \\w[\\w-]*)+)(?= -|$)");
+
+    /** Advice for a list whose commas PowerShell has removed. It does so after {@code jbang app install}. */
+    public static Optional<String> lostCommas(String... words) {
+        Matcher list = LIST_WITH_SPACES.matcher(String.join(" ", words));
+        if (UserShell.CURRENT != UserShell.POWERSHELL || !list.find()) {
+            return Optional.empty();
+        }
+        return Optional.of("PowerShell may remove the commas of a list, unless it is in quotes: %s '%s'"
+                .formatted(list.group(1), list.group(2).replace(' ', ',')));
+    }
 
     /**
      * What is said if {@code --bin} has options of the test in it, because its quote closes too late. An option that

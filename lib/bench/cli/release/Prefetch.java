@@ -2,6 +2,7 @@ package bench.cli.release;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.os.Capability;
 import bench.check.Status;
 import bench.course.Catalogue;
 import bench.course.ReferenceRun;
@@ -25,32 +26,38 @@ public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
     public List<Path> run() throws IOException {
         PrintStream out = builder.context().out();
         Path home = builder.context().home();
+        boolean hasJBang = Files.isRegularFile(builder.context().jbang());
+        if (!hasJBang) {
+            out.println("JBang is not on the PATH; only scripts with further //DEPS need it");
+        }
         List<Path> notBuilt = new ArrayList<>();
         try (DirectoryStream<Path> scripts = Files.newDirectoryStream(home, "*.java")) {
             for (Path script : scripts) {
                 out.println("building " + script.getFileName());
                 try {
-                    builder.launcher(builder.build(script));
-                    builder.prepare(script);
+                    builder.preparedCommand(builder.build(script));
+                    if (hasJBang) {
+                        builder.prepare(script);
+                    }
                 } catch (BuildException e) {
                     out.println(e.getMessage());
                     notBuilt.add(script);
                 }
             }
         }
-        if (builder.context().onPath("go").isPresent()) {
+        if (Capability.OTHER_LANGUAGES.isAvailable() && builder.context().onPath("go").isPresent()) {
             out.println("compiling Go's own library for virtual time");
             prepareGo(home);
             out.println("compiling it for the race detector");
             prepareRaceDetector(home);
         }
-        out.println("building the tests");
-        builder.prepare(home.resolve("tests/AllTests.java"));
-        out.println("fetching Maelstrom");
-        try {
-            maelstrom.install();
-        } catch (InstallException e) {
-            out.println(e.getMessage() + " (the engines sim and live do not need it)");
+        if (Capability.PROJECT_TESTS.isAvailable()) {
+            out.println("building the tests");
+            builder.prepare(home.resolve("tests/AllTests.java"));
+        }
+        if (Capability.UPSTREAM_MAELSTROM.isAvailable()) {
+            out.println("fetching Maelstrom");
+            fetchMaelstrom();
         }
         if (!notBuilt.isEmpty()) {
             out.println("Not built: " + notBuilt.stream().map(script -> script.getFileName().toString())
@@ -68,6 +75,14 @@ public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
         context.out().println(result.isValid() ? "This machine is ready, and needs no network from now on."
                 : "This machine is not ready: " + String.join("\n", result.story()));
         return result.ending();
+    }
+
+    private void fetchMaelstrom() {
+        try {
+            maelstrom.install();
+        } catch (InstallException e) {
+            builder.context().out().println(e.getMessage() + " (the engines sim and live do not need it)");
+        }
     }
 
     private void prepareGo(Path folder) {

@@ -1,7 +1,7 @@
 package bench.node.jvm;
 
 import module java.base;
-import bench.base.os.Platform;
+import bench.base.os.Capability;
 import bench.base.text.Printable;
 import bench.finding.Mistake;
 import bench.finding.Mistake.Type;
@@ -324,7 +324,7 @@ final class ScriptNode extends SimulatedNode {
                     Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
                 } catch (FileSystemException e) {
                     Files.delete(copy);
-                    log(Platform.refusalOnWindows("Closing " + file.getFileName() + " for a killed node")
+                    log(Capability.REPLACING_OPEN_FILES.refusal("Closing " + file.getFileName() + " for a killed node")
                             .orElseThrow(() -> e));
                 }
             }

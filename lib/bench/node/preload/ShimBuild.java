@@ -4,8 +4,8 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.base.io.Resource;
+import bench.base.os.Capability;
 import bench.base.os.Children;
-import bench.base.os.Platform;
 import bench.program.Cache;
 import bench.program.ElfFile;
 import bench.program.ExecDiagnostics;
@@ -62,7 +62,7 @@ public record ShimBuild(Context context, Cache cache) {
     }
 
     private Library firstThatWorks() throws IOException {
-        if (!Platform.IS_LINUX || !CROSS_COMPILERS.containsKey(processor())) {
+        if (!Capability.PRELOADED_LIBRARY.isAvailable() || !CROSS_COMPILERS.containsKey(processor())) {
             throw new NotSimulatableException("runs in virtual time only on Linux, on x64 and arm64");
         }
         Path folder = cache.place("libraries", "");
@@ -176,7 +176,7 @@ public record ShimBuild(Context context, Cache cache) {
     public List<String> pack(Path folder) throws IOException {
         List<String> packed = new ArrayList<>();
         for (String processor : new TreeSet<>(CROSS_COMPILERS.keySet())) {
-            List<Path> compilers = Platform.IS_LINUX ? compilers(processor) : List.of();
+            List<Path> compilers = Capability.PRELOADED_LIBRARY.isAvailable() ? compilers(processor) : List.of();
             if (!compilers.isEmpty()) {
                 Files.copy(compiled(compilers.getFirst()), folder.resolve(name(processor)));
                 packed.add(processor);

@@ -117,9 +117,9 @@ public record JBang(Context context, Path command) {
             Path errors = work.path().resolve("errors");
             Process process = Children.start(context.process(line).redirectError(errors.toFile()));
             process.getOutputStream().close();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String output = decode(process.getInputStream().readAllBytes());
             if (Children.await(process) != 0) {
-                throw new BuildException(reason(process.exitValue(), Files.readString(errors)));
+                throw new BuildException(reason(process.exitValue(), decode(Files.readAllBytes(errors))));
             }
             return output;
         } catch (IOException e) {
@@ -127,6 +127,15 @@ public record JBang(Context context, Path command) {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BuildException("interrupted while JBang ran");
+        }
+    }
+
+    /** A JVM prints in the system's encoding, on Windows a code page, unless the user's options ask for UTF-8. */
+    private static String decode(byte[] printed) {
+        try {
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(printed)).toString();
+        } catch (CharacterCodingException e) {
+            return new String(printed, Charset.forName(System.getProperty("native.encoding"), StandardCharsets.UTF_8));
         }
     }
 

@@ -3,6 +3,7 @@ package bench.program.java;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.LenientText;
+import bench.base.os.Platform;
 import bench.program.BuildException;
 import bench.program.Cache;
 
@@ -203,7 +204,7 @@ public final class Sources {
     public String key(Object... others) {
         List<Object> parts = new ArrayList<>(List.of(others));
         contents.forEach((file, bytes) -> {
-            parts.add(script.getParent().relativize(file));
+            parts.add(Platform.relative(script.getParent(), file));
             parts.add(bytes);
         });
         return Cache.key(parts);

@@ -38,11 +38,13 @@ public record Header(String type, String msgId, String inReplyTo, String code, S
     /** The index behind the name or the value that begins here. */
     private static int end(String body, int start) {
         boolean isQuoted = false;
-        for (int at = start, depth = 0; true; at++) {
+        boolean isEscaped = false;
+        int depth = 0;
+        for (int at = start; true; at++) {
             char next = body.charAt(at);
             if (isQuoted) {
-                at += next == '\\' ? 1 : 0;
-                isQuoted = next != '"';
+                isQuoted = isEscaped || next != '"';
+                isEscaped = !isEscaped && next == '\\';
             } else if (next == '"') {
                 isQuoted = true;
             } else if (next == '{' || next == '[') {

@@ -1,0 +1,30 @@
+# A workflow of GitHub Actions that splits a search into four parts. lib/docs/seeds.md has seeds.sh.
+on: workflow_dispatch
+jobs:
+  part:
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [1, 2, 3, 4]
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: 25}
+      - run: sh seeds.sh ${{ matrix.part }}/4 > part-${{ matrix.part }}.jsonl || true
+      - uses: actions/upload-artifact@v7
+        with:
+          name: part-${{ matrix.part }}
+          path: part-*.jsonl
+  sum:
+    needs: part
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: 25}
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: part-*
+          merge-multiple: true
+      - run: lib/bin/maelstrom seeds part-*.jsonl
