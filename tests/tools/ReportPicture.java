@@ -15,10 +15,8 @@ import org.openqa.selenium.chrome.ChromeDriver;
 
 static final Path PICTURE = Path.of("lib/docs/report.png");
 
-/** The network is cut into one node and the other four, and the first value is lost on its way to that one. */
-static final List<String> RUN = List.of("test", "-w", "broadcast", "--engine", "sim", "--node-count", "5",
-        "--rate", "5", "--time-limit", "10", "--latency", "50", "--nemesis", "partition", "--topology", "total",
-        "--seed", "8");
+/** The command that the README shows above the picture, with fixed seeds. */
+static final List<String> RUN = List.of("challenge", "3c", "--search-seed", "1");
 
 void main() throws Exception {
     Path home = Path.of("").toAbsolutePath();
@@ -28,14 +26,14 @@ void main() throws Exception {
     // In the folder of the run, so that the picture shows no path of this machine.
     Path script = Files.createSymbolicLink(folder.resolve("flooding.java"),
             home.resolve("lib/examples/flooding.java"));
-    command.addAll(List.of("--bin", script.toString()));
+    command.add(script.toString());
     new ProcessBuilder(command).directory(folder.toFile()).inheritIO().start().waitFor();
     ChromeDriver browser = Chromium.start();
     try {
         browser.manage().timeouts().implicitlyWait(Duration.ofSeconds(30));
         browser.get(folder.toRealPath().resolve("store/latest/report.html").toUri().toString());
         browser.findElement(By.cssSelector("#trace em:not(:empty)")).click(); // the dropped message
-        browser.manage().window().setSize(new Dimension(1280, 1150));
+        browser.manage().window().setSize(new Dimension(1280, 1090));
         browser.executeScript("page.diagram.draw()");
         Files.write(PICTURE, browser.getScreenshotAs(OutputType.BYTES));
     } finally {
