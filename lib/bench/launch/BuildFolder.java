@@ -107,7 +107,8 @@ record BuildFolder(Path lib, Path folder) {
         for (String kind : List.of("bench-", "installed-")) {
             for (Path old : siblings(kind).skip(KEPT_BUILDS).toList()) {
                 Path removed = old.resolveSibling("building-" + old.getFileName());
-                if (!running.contains(old.toString()) && old.toFile().renameTo(removed.toFile())) {
+                boolean isUsed = Pattern.compile(Pattern.quote(old.toString()) + "\\b").matcher(running).find();
+                if (!isUsed && old.toFile().renameTo(removed.toFile())) {
                     FileTree.delete(removed);
                 }
             }

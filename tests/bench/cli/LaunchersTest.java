@@ -85,7 +85,8 @@ class LaunchersTest {
             Path old = Files.createDirectory(ours.resolve("bench-" + i));
             Files.setLastModifiedTime(old, FileTime.fromMillis(i));
         }
-        Process soak = new ProcessBuilder("sh", "-c", "read line", ours + "/bench-1/bench.jar").start();
+        Process soak = new ProcessBuilder("sh", "-c", "read line", ours + "/bench-1/bench.jar",
+                ours + "/bench-25/bench.jar").start(); // which only begins like bench-2
         Path abandoned = Files.createDirectories(ours.resolve("building-1.999999999/jbang")); // no such process
         List<Shell.Result> runs = Background.atOnce(2, _ -> fresh.run("", maelstrom, "--help"));
         List<String> said = runs.stream().flatMap(run -> run.err().lines())
