@@ -28,7 +28,8 @@ void main(String... words) throws IOException, InterruptedException {
                 + "https://github.com/OWNER/gossip-glomers/releases/latest/download/maelstrom.jar");
         System.exit(255);
     }
-    String cache = isWindows ? System.getenv("LOCALAPPDATA") + "/gossip-glomers"
+    String cache = isWindows
+            ? System.getenv().getOrDefault("XDG_CACHE_HOME", System.getenv("LOCALAPPDATA")) + "/gossip-glomers"
             : new ProcessBuilder("sh", "-c", new String(common.readAllBytes()) + "find_cache && echo \"$cache\"")
                     .redirectError(ProcessBuilder.Redirect.INHERIT).start().inputReader().readLine();
     if (cache == null) {

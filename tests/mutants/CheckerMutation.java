@@ -13,7 +13,8 @@ final class CheckerMutation {
      * scripts, or that start processes, in which PIT has changed nothing.
      */
     private static final Map<String, List<Class<?>>> TESTS = Map.ofEntries(
-            Map.entry("Maelstrom", List.of(HelperTest.class, ConversationsTest.class)),
+            Map.entry("Maelstrom", List.of(HelperTest.class, ConversationsTest.class, HabitsTest.class,
+                    TypesTest.class, WaitingTest.class)),
             Map.entry("Replica", List.of(ReplicaTest.class)),
             Map.entry("Rhythm", List.of(RhythmTest.class)),
             Map.entry("bench.check",
