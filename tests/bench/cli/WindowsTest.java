@@ -101,7 +101,7 @@ class WindowsTest {
     @Test
     void theBenchRecommendsNothingThatItRefuses() throws IOException {
         List<String> printed = commands(java(), "version", "docs", "demo", "--help", "help install", "install",
-                "init glomers --language py", "new echo.py");
+                "init glomers --language py", "new echo.py", "help init");
         assertMatches("0: .*! Other languages +testing them " + REFUSAL + ".*! Upstream Maelstrom +it " + REFUSAL
                 + ".*", printed.getFirst());
         for (String text : printed.subList(0, 3)) {
@@ -113,6 +113,7 @@ class WindowsTest {
         assertFalse(help.contains("\n  scorecard ") || help.contains("Upstream Maelstrom:"), help);
         assertMatches("0: Usage.*" + REFUSAL + ".*", printed.get(4));
         printed.subList(5, 8).forEach(text -> assertMatches("254: .*" + REFUSAL + ".*", text));
+        assertMatches("0: .* starters: java\\. .*", printed.get(8));
         assertEquals(List.of(), FileTree.children(folder.resolve("work")).toList());
     }
 

@@ -20,17 +20,24 @@ public final class InitCommand extends Subcommand {
 
     private static final List<String> LANGUAGES = List.of("java", "go", "py", "js");
 
+    /** The languages whose nodes this system can test. */
+    static final class Offered extends ArrayList<String> {
+        Offered() {
+            super(Capability.OTHER_LANGUAGES.isAvailable() ? LANGUAGES : List.of("java"));
+        }
+    }
+
     @Parameters(paramLabel = "DIR", description = "The folder to create.")
     private Path folder;
 
-    @Option(names = "--language", paramLabel = "NAME",
-            description = "The language of the starters: java, go, py or js. Default: java.")
+    @Option(names = "--language", paramLabel = "NAME", completionCandidates = Offered.class,
+            description = "The language of the starters: ${COMPLETION-CANDIDATES}. Default: java.")
     private String language = "java";
 
     @Override
     public Integer call() throws IOException {
         require(LANGUAGES.contains(language),
-                "--language " + language + ": there are starters in " + String.join(", ", LANGUAGES));
+                "--language " + language + ": there are starters in " + String.join(", ", new Offered()));
         if (!language.equals("java")) {
             require(Capability.OTHER_LANGUAGES, "--language " + language);
         }

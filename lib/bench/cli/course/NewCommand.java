@@ -27,7 +27,8 @@ import picocli.CommandLine.Parameters;
         + "handler.")
 public final class NewCommand extends Subcommand {
 
-    @Parameters(paramLabel = "FILE", description = "The script to write: a name that ends with .java, .py, .js or .go.")
+    @Parameters(paramLabel = "FILE",
+            description = "The script to write, such as echo.java. Its extension is a language that init offers.")
     private Path file;
 
     @Option(names = {"-w", "--workload"}, paramLabel = "NAME",
