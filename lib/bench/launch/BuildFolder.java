@@ -42,7 +42,7 @@ record BuildFolder(Path lib, Path folder) {
                 lock.lock();
             }
             if (!isBuilt()) {
-                notes.accept("maelstrom: building the bench (once; it takes some seconds)");
+                notes.accept("maelstrom: building the bench (once; it can take a minute)");
                 build(user.forCache());
                 prune();
             }

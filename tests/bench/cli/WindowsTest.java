@@ -166,17 +166,41 @@ class WindowsTest {
         assertEquals(new Shell.Result(0, "José\nno José\n", ""), run(shell(), java(), "jbang", jbang));
     }
 
-    @Test
-    void aCacheFolderOutsideTheCodePageIsRefusedWithAWayOut() {
-        Shell.Result result = run(shell().with("XDG_CACHE_HOME", folder.resolve("Łukasz")), java(), "launch", "lib");
+    @ParameterizedTest
+    @CsvSource({"XDG_CACHE_HOME", "JBANG_REPO"})
+    void aFolderOutsideTheCodePageIsRefusedWithAWayOut(String variable) {
+        Shell.Result result = run(shell().with(variable, folder.resolve("Łukasz")), java(), "launch", "lib");
         assertEquals(255, result.status(), result.err());
-        assertMatches("maelstrom: Java cannot use .*Łukasz.* Set XDG_CACHE_HOME .*", result.err());
+        assertMatches(".*maelstrom: Java cannot use .*Łukasz.* Set " + variable + " .*", result.err());
     }
 
     @Test
     void aNewFolderWaitsForAVirusScanner() {
         assertEquals(new Shell.Result(0, "", ""), run(shell(), java(), "move", folder));
         assertTrue(Files.isDirectory(folder.resolve("ready/build")));
+    }
+
+    /** For longer than a second, a link to nowhere has the name that the unpacked jar is to get. */
+    @Test
+    void theCommandOfJBangAppInstallWaitsForAVirusScanner() throws IOException {
+        Path bin = Shell.home().resolve("lib/bin");
+        Path classes = folder.resolve("classes");
+        Path jar = folder.resolve("app.jar");
+        Files.copy(bin.resolve("common.sh"),
+                Shell.program(classes.resolve("home/lib/bin/maelstrom"), "echo started").resolveSibling("common.sh"));
+        runTool("javac", "-d", classes.toString(), bin.resolve("app.java").toString());
+        runTool("jar", "--create", "--file", jar.toString(), "-C", classes.toString(), ".");
+        assertEquals(new Shell.Result(0, "started\n", ""), run(shell(), Shell.SHORT_LIVED_JAVA, "-cp", jar, "app"));
+
+        Path unpacked = FileTree.children(folder.resolve("cache/gossip-glomers")).findAny().orElseThrow();
+        FileTree.delete(unpacked);
+        Files.createSymbolicLink(unpacked, folder.resolve("nowhere"));
+        CompletableFuture.delayedExecutor(1_500, TimeUnit.MILLISECONDS).execute(() -> unpacked.toFile().delete());
+        assertEquals(new Shell.Result(0, "started\n", ""), run(shell(), Shell.SHORT_LIVED_JAVA, "-cp", jar, "app"));
+    }
+
+    private static void runTool(String name, String... arguments) {
+        assertEquals(0, ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, arguments));
     }
 
     /** A zip file has a root of its own, like a drive. */
