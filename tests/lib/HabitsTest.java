@@ -46,14 +46,37 @@ class HabitsTest {
     }
 
     @Test
+    void aReplyToASentRequestIsAMistakeIfAHandlerWaitsForIt() {
+        record Add() { }
+        record AddOk() { }
+        HandHeldNode node = HandHeldNode.started(n -> {
+            n.on(Add.class, _ -> new AddOk());
+            n.hear(AddOk.class, (_, _) -> { });
+        });
+        node.receive("n1", "{'type': 'add'}");
+        assertLinesMatch(Stream.of(".*mistake: AddOk is never sent.*"), node.logged().lines());
+    }
+
+    @Test
     void anInnerClassIsNamed() {
         assertMistakes(node -> node.on(Inner.class, _ -> null), "Inner is an inner class.*");
+        assertMistakes(node -> node.on(Ping.class, ping -> node.rpc("n1", ping, Inner.class)), "Inner is an inner.*");
     }
 
     @Test
     void aReservedFieldIsAMistakeOnlyIfItsValueIsLost() {
         assertMistakes(node -> node.on(Ping.class, _ -> new PingOk("ping_ok", 1)));
         assertMistakes(node -> node.on(Ping.class, _ -> new PingOk("pong", 2)), ".*\"type\".*", ".*\"in_reply_to\".*");
+        assertMistakes(node -> node.send("n1", new PingOk(null, 1)), ".*\"in_reply_to\" in PingOk is lost.*");
+    }
+
+    @Test
+    void aHandlerWithoutAReplyIsNamedOnlyIfAClientWaits() {
+        HandHeldNode node = HandHeldNode.started(n -> n.on(Ping.class, _ -> null));
+        node.receive("n1", PING);
+        node.receive("c1", PING);
+        assertLinesMatch(Stream.of(".handler. HabitsTest.java:\\d+: the handler of Ping returned null.*"),
+                node.logged().lines());
     }
 
     @Test
@@ -91,6 +114,16 @@ class HabitsTest {
             assertLinesMatch(Stream.of(".misuse. HabitsTest.java:\\d+: mistake: .* Add the type after it.*"),
                     node.logged().lines().filter(line -> line.contains("mistake: ")));
         }
+    }
+
+    @Test
+    void aForwardedRequestGetsItsReply() {
+        record CountOk(int count) { }
+        HandHeldNode node = HandHeldNode.started(n -> n.on(Ping.class, ping -> n.forward("n1", ping, CountOk.class)));
+        node.receive("c1", PING);
+        node.sent();
+        node.receive("n1", "{'type': 'count_ok', 'in_reply_to': 1, 'count': 7}");
+        assertLinesMatch(List.of("c1 .*'count': 7.*"), node.sent());
     }
 
     @Test

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.core.type.TypeReference;
 
@@ -77,6 +78,28 @@ class TypesTest {
     }
 
     @Test
+    void anUpdateWithATypeReturnsTheNewValue() {
+        String stored = "{'type': 'cas_ok', 'in_reply_to': 2}";
+        call("7", store -> store.update("k", 0L, Long.class, old -> old + 1)).receive("lin-kv", stored);
+        call(null, store -> store.update("k", List.of(1L), new TypeReference<List<Long>>() { }, list -> list))
+                .receive("lin-kv", stored);
+        assertEquals(List.of(8L, List.of(1L)), results);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {'a': 1}     | true
+            {'a': ['b']} | true
+            {'7': 'b'}   | true
+            {'a': 'b'}   | false
+            {}           | false
+            """)
+    void aBareMapIsAMistakeUnlessItHoldsOnlyText(String stored, boolean isMistake) {
+        String logged = call(stored, store -> store.readOr("k", new HashMap<>())).logged();
+        assertEquals(isMistake, logged.contains("does not tell the stored types"), logged);
+    }
+
+    @Test
     void anItemThatWouldBeThereTwiceIsNotStored() {
         Map<String, Call> calls = Map.of(
                 "[{'a': 1}]", store -> store.update("k", new HashSet<Pair>(), changing(set -> set.add(new Pair(1)))),
@@ -97,6 +120,14 @@ class TypesTest {
         HandHeldNode node = call("[1]", store -> store.update("k", List.of(), List.class, list -> list));
         assertEquals(List.of(), node.sent());
         assertTrue(node.logged().contains("use new TypeReference"), node.logged());
+    }
+
+    @Test
+    void aHandlerIsOneOfJavasOwnFunctions() {
+        results.add(((Maelstrom.Handler<String>) text -> text + "!").apply("a"));
+        results.add(((Maelstrom.HandlerFrom<String>) String::concat).apply("b", "n1"));
+        ((Maelstrom.Listener<String>) (text, from) -> results.add(text + from)).accept("c", "n2");
+        assertEquals(List.of("a!", "bn1", "cn2"), results);
     }
 
     @Test
