@@ -222,7 +222,7 @@ class ReplicaTest {
 
     private void tellInTurn(Maelstrom.Node node) {
         replica = new Replica<>(node, 100, Gossip::new, (_, _) -> { });
-        node.hear(Gossip.class, (gossip, from) -> replica.hear(gossip.log(), from));
+        node.hear(Gossip.class, (gossip, from) -> hasNews = replica.hear(gossip.log(), from));
     }
 
     @Test
@@ -314,6 +314,7 @@ class ReplicaTest {
         mesh.receive("n1", message("'n1': 3", true));
         replica.refuseIfForgotten();
         mesh.receive("n1", message("'n1': 3", false, news));
+        assertFalse(hasNews);
         assertThrows(Maelstrom.RpcError.class, replica::refuseIfForgotten);
     }
 

@@ -29,10 +29,17 @@ final class TestTrial {
                 "-cp", classes + File.pathSeparator + System.getProperty("java.class.path"), "TestTrial", tests);
         Process process = Children.start(new ProcessBuilder(command).redirectError(Redirect.DISCARD));
         try (Stream<String> lines = process.inputReader().lines()) {
-            process.onExit().orTimeout(PATIENCE_MINUTES, TimeUnit.MINUTES)
-                    .exceptionally(_ -> process.destroyForcibly());
+            CompletableFuture<Process> end = process.onExit().orTimeout(PATIENCE_MINUTES, TimeUnit.MINUTES);
+            end.exceptionally(_ -> process.destroyForcibly());
             String last = lines.reduce("", (_, line) -> line);
-            return process.waitFor() == 0 ? Optional.empty() : Optional.of(last);
+            int status = process.waitFor();
+            if (end.isCompletedExceptionally()) {
+                return Optional.of(tests + ", which does not end");
+            }
+            if (status != 0 && last.isEmpty()) { // as after Ctrl-C, which must not be stored as a verdict
+                throw new IOException(tests + " ended with status " + status + ", and named no test");
+            }
+            return status == 0 ? Optional.empty() : Optional.of(last);
         } finally {
             Children.kill(process); // and nodes that the tests have started: those of a mutant may never end
         }

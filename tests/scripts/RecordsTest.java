@@ -63,6 +63,20 @@ class RecordsTest extends ScriptPromise {
         assertTrue(last.error().toString().contains("n1 was killed"), last::toString);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            kafka | {'type': 'poll', 'msg_id': 1, 'offsets': {'k': 0}}
+            kafka | {'type': 'list_committed_offsets', 'msg_id': 1, 'keys': ['k']}
+            txn   | {'type': 'txn', 'msg_id': 1, 'txn': [['r', 1, null]]}
+            """)
+    void aNodeThatHasForgottenItsEntriesRefusesReadsToo(String name, String request) {
+        HandHeldNode node = HandHeldNode.running(scripts.script(name)::run).initialized();
+        node.receive("n1", gossip("'n0': 1", false));
+        node.receive("c1", request);
+        String reply = node.sent().getLast();
+        assertTrue(reply.contains("n0 was killed"), reply);
+    }
+
     @Test
     void committedOffsetsAreListedAndOnlyGrow() {
         KafkaTest.assertCommittedOffsetsAreListedAndOnlyGrow(cluster("kafka").nodes(3));
