@@ -37,8 +37,8 @@ final class ExplanationTrial {
     private static final long SEED = 1;
     /** A whole search would spend most of the time on mutants that are correct. */
     private static final int RANDOMIZED_RUNS = 30;
-    /** The first row of a step, with its number and its time. */
-    private static final Pattern STEP = Pattern.compile("(?m)^[✗ ] +(\\d+) +\\d+\\.\\d+  ");
+    /** The first row of a step, with its number and its time. A row of a profile has more blanks behind those. */
+    private static final Pattern STEP = Pattern.compile("(?m)^[✗ ] +(\\d+) +\\d+\\.\\d+  \\S");
     private static final Pattern LISTED_LINE = Pattern.compile("(?m)^[ >]+(\\d+) \\| ");
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
