@@ -3,7 +3,7 @@ package bench.run;
 import module java.base;
 import bench.history.Event;
 import bench.history.Op;
-import bench.net.Body;
+import bench.net.Header;
 import bench.net.Message;
 import bench.net.nemesis.Fingerprint;
 import bench.net.nemesis.Fingerprint.Cause;
@@ -13,8 +13,6 @@ import bench.net.nemesis.Fingerprint.Cause;
  * of the message which its sender has received at the same moment, or else comes from a timer.
  */
 public final class Fingerprinter {
-    private static final Pattern MSG_ID = Pattern.compile("\"msg_id\":(\\d+)");
-    private static final Pattern IN_REPLY_TO = Pattern.compile("\"in_reply_to\":(\\d+)");
     /** Reading the clock takes a process a little virtual time, so its timers are not exact. */
     private static final long TIMER_PRECISION_NANOS = 1_000_000;
 
@@ -53,14 +51,17 @@ public final class Fingerprinter {
     }
 
     private Optional<Fingerprint> send(long nanos, Event.Send send) {
-        Cause cause = field(IN_REPLY_TO, send).map(id -> byRequest.get(List.of(send.dest(), send.src(), id)))
-                .orElseGet(() -> causeOfTurn(nanos, send.src()));
+        Header header = Header.of(send.body());
+        Cause cause = Objects.requireNonNullElseGet(byRequest.get(List.of(send.dest(), send.src(), header.inReplyTo())),
+                () -> causeOfTurn(nanos, send.src()));
         byMessage.put(send.id(), cause);
-        field(MSG_ID, send).ifPresent(id -> byRequest.put(List.of(send.src(), send.dest(), id), cause));
+        if (!header.msgId().isEmpty()) {
+            byRequest.put(List.of(send.src(), send.dest(), header.msgId()), cause);
+        }
         if (!Message.isBetweenServers(send.src(), send.dest())) {
             return Optional.empty();
         }
-        String type = Body.of(send.body()).type();
+        String type = header.type();
         int occurrence = counts.merge(new Fingerprint(send.src(), send.dest(), type, cause, 0), 1, Integer::sum);
         return Optional.of(new Fingerprint(send.src(), send.dest(), type, cause, occurrence));
     }
@@ -71,10 +72,5 @@ public final class Fingerprinter {
         }
         return turns.get(sender) instanceof Turn turn && turn.nanos == nanos ? turn.cause
                 : new Fingerprint.Timer(nanos - nanos % TIMER_PRECISION_NANOS);
-    }
-
-    private static Optional<String> field(Pattern name, Event.Send send) {
-        Matcher found = name.matcher(send.body());
-        return found.find() ? Optional.of(found.group(1)) : Optional.empty();
     }
 }

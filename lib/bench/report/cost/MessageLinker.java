@@ -4,6 +4,7 @@ import module java.base;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
+import bench.net.Header;
 import bench.net.Message;
 import bench.net.Service;
 import bench.report.cost.Sent.Content;

@@ -1,5 +1,7 @@
 package bench.report.cost;
 
+import bench.net.Header;
+
 /** A message, and what became of it. {@link MessageLinker} fills it in. */
 final class Sent {
     final long id;

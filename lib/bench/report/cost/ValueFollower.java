@@ -5,6 +5,7 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.format.Json;
+import bench.net.Header;
 import bench.net.Message;
 import bench.report.cost.Spread.Arrival;
 import bench.report.cost.Spread.Carrier;

@@ -5,10 +5,10 @@ import bench.base.text.Printable;
 import bench.base.text.Times;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.net.Header;
 import bench.net.Message;
 import bench.net.Service;
 import bench.node.NodeFailure;
-import bench.report.cost.Header;
 import bench.report.explain.Explanation;
 import bench.report.explain.Run;
 

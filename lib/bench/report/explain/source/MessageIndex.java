@@ -6,9 +6,9 @@ import bench.engine.replay.RecordedStacks;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.format.Json;
+import bench.net.Header;
 import bench.net.Message;
 import bench.net.Service;
-import bench.report.cost.Header;
 import bench.report.explain.source.SourceFiles.Line;
 import tools.jackson.databind.JsonNode;
 

@@ -1,4 +1,4 @@
-package bench.report.cost;
+package bench.net;
 
 import module java.base;
 import bench.history.format.Json;
@@ -63,11 +63,11 @@ public record Header(String type, String msgId, String inReplyTo, String code, S
         return json.contains("\\") ? Json.tree(json).asString() : json.substring(1, json.length() - 1);
     }
 
-    boolean isReply() {
+    public boolean isReply() {
         return !inReplyTo.isEmpty();
     }
 
-    boolean isError() {
+    public boolean isError() {
         return type.equals("error");
     }
 }
