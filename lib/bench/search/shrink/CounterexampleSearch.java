@@ -33,14 +33,26 @@ public final class CounterexampleSearch {
     private final BooleanSupplier isLate;
     /** The result of each test that has run; empty unless it fails as the large run does. */
     private final Map<TestOptions, Optional<Failure>> tried = new HashMap<>();
+    /** Each candidate that was the smallest at some time, the latest last. */
+    private final SequencedSet<TestOptions> smallestSoFar = new LinkedHashSet<>();
     private double spentShare;
 
     /** @param mishaps those that happened, with the numbers that the messages had in this run */
-    private record Failure(Evidence evidence, List<Mishap> mishaps) { }
+    private record Failure(RunResult run, Evidence evidence, List<Mishap> mishaps) { }
 
-    /** Is told about each candidate before it runs. */
+    /** Follows the progress of a search, on the thread that searches. */
     public interface Listener {
+        /** Is told about each candidate before it runs. */
         void trying(long operations, int run);
+
+        /**
+         * Is told about each new smallest candidate that fails. Its scenario can be stored, but only the result of
+         * {@link CounterexampleSearch#shrink} is known to fail in that form, too.
+         *
+         * @param run the failing run of the candidate
+         */
+        default void foundSmaller(ShrinkResult soFar, RunResult run) {
+        }
     }
 
     /** A search that ends at a moment in real time. */
@@ -79,12 +91,27 @@ public final class CounterexampleSearch {
             return Optional.empty();
         }
         TestOptions byCause = whole.withPlan(whole.plan().withMishaps(List.of()).withCausalMishaps(recorder.mishaps()));
-        TestOptions small = new Shrinker(candidate -> attempt(candidate).map(Failure::evidence), this::isOver).shrink(
-                staysFair ? Fairness.shrinkablePart(byCause) : byCause,
-                Evidence.of(whole, large.result(), large.result().cause(), recorder::timetable));
-        return attempt(small).map(failure -> numbered(completed(small), failure)).flatMap(scenario -> run(scenario)
-                .map(failure -> new ShrinkResult(whole, scenario, Math.max(0, failure.evidence.tries().size() - 1),
-                        tried.size())));
+        Shrinker shrinker = new Shrinker(candidate -> attempt(candidate).map(Failure::evidence), this::keep,
+                this::isOver);
+        smallestSoFar.addLast(shrinker.shrink(staysFair ? Fairness.shrinkablePart(byCause) : byCause,
+                Evidence.of(whole, large.result(), large.result().cause(), recorder::timetable)));
+        return smallestSoFar.reversed().stream().map(this::confirmed).flatMap(Optional::stream).findFirst();
+    }
+
+    private void keep(TestOptions smaller) {
+        Failure failure = attempt(smaller).orElseThrow(); // it has just failed, so it does not run again
+        smallestSoFar.addLast(smaller);
+        listener.foundSmaller(result(numbered(completed(smaller), failure), failure), failure.run);
+    }
+
+    /** Empty unless a candidate also fails in the form in which it is stored. */
+    private Optional<ShrinkResult> confirmed(TestOptions candidate) {
+        return attempt(candidate).map(failure -> numbered(completed(candidate), failure))
+                .flatMap(scenario -> run(scenario).map(failure -> result(scenario, failure)));
+    }
+
+    private ShrinkResult result(TestOptions scenario, Failure failure) {
+        return new ShrinkResult(whole, scenario, Math.max(0, failure.evidence.tries().size() - 1), tried.size());
     }
 
     /** A candidate that has failed, as a scenario that can be stored: with the numbers that its messages had. */
@@ -114,7 +141,7 @@ public final class CounterexampleSearch {
         RecordedRun run = RecordedRun.of(test, player, recorder);
         spentShare += budgetShare.applyAsDouble(run.result());
         boolean isSameBug = large.result().failsLike(run.result()) && symptoms.areKeptBy(Symptoms.of(run));
-        tried.put(test, !isSameBug ? Optional.empty() : Optional.of(new Failure(
+        tried.put(test, !isSameBug ? Optional.empty() : Optional.of(new Failure(run.result(),
                 Evidence.of(test, run.result(), large.result().cause(), recorder::timetable),
                 run.schedule().mishaps())));
         return tried.get(test);

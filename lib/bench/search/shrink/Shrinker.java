@@ -23,13 +23,19 @@ public final class Shrinker {
     private static final int OTHER_SEEDS = 40;
 
     private final Function<TestOptions, Optional<Evidence>> trial;
+    private final Consumer<TestOptions> onSmaller;
     private final BooleanSupplier isOver;
     private TestOptions smallest;
     private Evidence evidence;
 
-    /** @param trial runs a scenario; empty unless it still fails for the same reason */
-    public Shrinker(Function<TestOptions, Optional<Evidence>> trial, BooleanSupplier isOver) {
+    /**
+     * @param trial     runs a scenario; empty unless it still fails for the same reason
+     * @param onSmaller gets each scenario that fails and is the smallest so far
+     */
+    public Shrinker(Function<TestOptions, Optional<Evidence>> trial, Consumer<TestOptions> onSmaller,
+                    BooleanSupplier isOver) {
         this.trial = trial;
+        this.onSmaller = onSmaller;
         this.isOver = isOver;
     }
 
@@ -43,7 +49,7 @@ public final class Shrinker {
         }
         guess();
         if (!TestRun.hasFixedLatency(smallest) && operations(smallest) > FEW_OPERATIONS
-                && attempt(Reductions.keepingTo(evidence.timetable().get(), smallest))) {
+                && switchTo(Reductions.keepingTo(evidence.timetable().get(), smallest))) {
             attemptFirst(WitnessSlices.of(smallest, evidence));
         }
         minimize();
@@ -96,7 +102,7 @@ public final class Shrinker {
     private void detour(Supplier<TestOptions> other) {
         TestOptions before = smallest;
         Evidence ofBefore = evidence;
-        if (operations(before) > FEW_OPERATIONS && attempt(other.get())) {
+        if (operations(before) > FEW_OPERATIONS && switchTo(other.get())) {
             fewerOperations();
             if (operations(smallest) < operations(before)) {
                 minimize();
@@ -128,6 +134,15 @@ public final class Shrinker {
 
     /** Takes a candidate as the smallest so far, if it differs from that and fails. */
     private boolean attempt(TestOptions candidate) {
+        boolean fails = switchTo(candidate);
+        if (fails) {
+            onSmaller.accept(candidate);
+        }
+        return fails;
+    }
+
+    /** Goes on from another scenario, which need not be smaller, if it fails. */
+    private boolean switchTo(TestOptions candidate) {
         boolean lacksFinalRead = smallest.plan().endsWithFinalRead() && !candidate.plan().endsWithFinalRead();
         if (candidate.equals(smallest) || lacksFinalRead || isOver.getAsBoolean()) {
             return false;

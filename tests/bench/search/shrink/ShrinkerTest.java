@@ -1,4 +1,5 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -7,6 +8,7 @@ import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.TestOptions;
+import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.Evidence;
@@ -48,14 +50,59 @@ class ShrinkerTest {
     /** Leaving out any earlier operation gives the lost message another number. */
     @Test
     void aMishapFollowsItsMessageWhenOperationsBeforeItAreLeftOut() {
-        String work = IntStream.rangeClosed(1, 20).mapToObj(value -> "%d ms  n0 broadcast %1$d\n".formatted(10 * value))
-                .collect(Collectors.joining());
-        TestOptions small = shrink(Scripts.parse(Scripts.scenario("test -w broadcast --nodes n0,n1 --seed 1\n----\n"
-                        + work + "11 s  n1 read nil :final?\nlose n0 -> n1 #17")),
-                Specimen.compiled().player("broadcast_sent_once")).after();
+        TestOptions small = shrink(oneOfTwentyIsLost(), Specimen.compiled().player("broadcast_sent_once")).after();
         assertEquals(Arrays.asList(170L, null),
                 small.plan().calls().stream().map(call -> call.invocation().value()).toList());
         assertEquals(List.of(new Mishap.Loss("n0", "n1", 1)), small.plan().mishaps());
+    }
+
+    private static TestOptions oneOfTwentyIsLost() {
+        String work = IntStream.rangeClosed(1, 20).mapToObj(value -> "%d ms  n0 broadcast %1$d\n".formatted(10 * value))
+                .collect(Collectors.joining());
+        return Scripts.parse(Scripts.scenario("test -w broadcast --nodes n0,n1 --seed 1\n----\n" + work
+                + "11 s  n1 read nil :final?\nlose n0 -> n1 #17"));
+    }
+
+    @Test
+    void theListenerGetsEachSmallerFailureAsAScenarioThatCanBeStored() {
+        Player player = Specimen.compiled().player("broadcast_sent_once");
+        RecordedRun large = RecordedRun.of(oneOfTwentyIsLost(), player);
+        List<ShrinkResult> found = new ArrayList<>();
+        ShrinkResult result = CounterexampleSearch.withWork(large, player, new CounterexampleSearch.Listener() {
+            @Override
+            public void trying(long operations, int run) {
+            }
+
+            @Override
+            public void foundSmaller(ShrinkResult soFar, RunResult run) {
+                assertTrue(large.result().failsLike(run));
+                assertEquals(soFar.after().plan().calls().size(), run.operations());
+                found.add(soFar);
+            }
+        }, CostModel.IN_JVM).shrink().orElseThrow();
+        assertEquals(result.after(), found.getLast().after());
+        assertTrue(found.getFirst().runs() < result.runs());
+        for (ShrinkResult each : found) {
+            assertEquals(List.of(), each.after().plan().causalMishaps());
+            assertTrue(large.result().failsLike(player.play(each.after(), Journal.NOBODY)));
+        }
+    }
+
+    /** The last run of a search is the one with numbered messages. Here a correct node stands in for that run. */
+    @Test
+    void anEarlierCandidateIsKeptIfTheLastDoesNotFailAgain() {
+        Player buggy = Specimen.compiled().player("broadcast_sent_once");
+        Player correct = Specimen.compiled().player("gossip_everything");
+        ShrinkResult usual = shrink(oneOfTwentyIsLost(), buggy);
+        AtomicInteger current = new AtomicInteger();
+        Player flaky = new Player(buggy.nodes().madeBy(context ->
+                (current.get() == usual.runs() ? correct : buggy).nodes().create(context)), buggy.patience());
+        RecordedRun large = RecordedRun.of(oneOfTwentyIsLost(), buggy);
+        ShrinkResult earlier = CounterexampleSearch.withWork(large, flaky, (_, run) -> current.set(run),
+                CostModel.IN_JVM).shrink().orElseThrow();
+        assertNotEquals(usual.after(), earlier.after());
+        assertTrue(earlier.operationsAfter() < earlier.operationsBefore());
+        assertTrue(large.result().failsLike(buggy.play(earlier.after(), Journal.NOBODY)));
     }
 
     /** Otherwise the small scenario names a node that its test does not have, and cannot be repeated. */
@@ -66,7 +113,7 @@ class ShrinkerTest {
             candidate.plan().faults().forEach(change -> hit.addAll(change.target().nodes()));
             hit.removeAll(candidate.settings().nodes());
             return Optional.empty();
-        }, () -> !hit.isEmpty()).shrink(Scripts.parse(Scripts.scenario("""
+        }, _ -> { }, () -> !hit.isEmpty()).shrink(Scripts.parse(Scripts.scenario("""
                 test -w broadcast --nodes n0,n1,n2
                 ----
                 1 s  n0 broadcast 0
@@ -84,7 +131,7 @@ class ShrinkerTest {
         assertEquals(large, new Shrinker(candidate -> {
             tried.add(candidate);
             return Optional.empty();
-        }, () -> tried.size() >= 5).shrink(large, NO_PROOF));
+        }, _ -> { }, () -> tried.size() >= 5).shrink(large, NO_PROOF));
         assertEquals(5, tried.size());
     }
 }
