@@ -147,9 +147,8 @@ final class ExplanationTrial {
         }
         Build mutant = new Build(build.script(), jar, build.libraries(), build.mainClass(), build.options(),
                 build.jdk(), build.usesHelper());
-        return new TestPlan(plan.spec(), new Request(request.program(), request.executable(), request.isCommand(),
-                Optional.of(mutant), request.args(), request.options(), request.flags()), plan.steps(),
-                plan.fallbacks());
+        return plan.with(new Request(request.program(), request.executable(), request.isCommand(),
+                Optional.of(mutant), request.args(), request.options(), request.flags()));
     }
 
     private static Set<Integer> numbers(Pattern pattern, String screen) {

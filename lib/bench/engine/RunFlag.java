@@ -11,5 +11,7 @@ public enum RunFlag {
     /** Gives processes time to exit by themselves, because some write reports only then. */
     LET_NODES_END,
     /** The run is stored with a mark that lets {@code maelstrom watch} delete it later. */
-    DISPOSABLE
+    DISPOSABLE,
+    /** A program reads the result, which describes the whole run even if people are shown a shrunk one. */
+    JSON_RESULT
 }

@@ -60,6 +60,13 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
         return render(run, explainer, new Diagnosis(run, explainer).incidents(), program, context);
     }
 
+    /** Explains the violations of a run that is not stored. Without its journal, they have no trace. */
+    public static Explanations violations(RunResult run) {
+        RunExplainer explainer = new RunExplainer(run.history(), _ -> { });
+        return new Explanations(explainer.findings(run.cause().shownBy(run.verdicts())).stream()
+                .map(finding -> explainer.explain(finding, false)).toList());
+    }
+
     private static RunReport render(RunResult run, RunExplainer explainer, List<Finding> all, Supplier<Program> program,
                                     Context context) {
         List<Explanation> rendered = new ArrayList<>();

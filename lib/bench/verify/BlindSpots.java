@@ -4,6 +4,7 @@ import module java.base;
 import bench.check.Requirement;
 import bench.finding.Code;
 import bench.finding.Finding;
+import bench.report.RunReport;
 import bench.run.TestOptions;
 import bench.search.swarm.ChaosRuns;
 
@@ -16,7 +17,8 @@ final class BlindSpots {
     private BlindSpots() {
     }
 
-    static List<Finding> of(TestRuns runs, TestResult passed, SearchResult search, QuietCheck quiet) {
+    static List<Finding> of(TestRuns runs, TestState passed) {
+        SearchResult search = passed.search();
         TestSpec spec = runs.test.spec();
         TestOptions test = spec.options();
         List<Finding> found = new ArrayList<>();
@@ -28,14 +30,19 @@ final class BlindSpots {
         } else if (!search.showsBug() && search.swarm().get().valid() < FEW_RUNS && spec.randomizedRuns().isEmpty()) {
             found.add(Finding.of(Code.FEW_RUNS).with("runs", search.swarm().get().valid()));
         }
-        if (quiet.isIncomplete()) {
+        found.addAll(runs.test.omissions(Finding.Kind.UNCHECKED));
+        if (runs.test.has(Step.Kind.QUIET_RUN) && passed.quietRun().filter(BlindSpots::isComplete).isEmpty()) {
             found.add(Finding.of(Code.NO_QUIET_RUN));
         }
-        passed.run().ifPresent(run -> found.addAll(run.findings(Finding.Kind.UNCHECKED)));
+        passed.result().run().ifPresent(run -> found.addAll(run.findings(Finding.Kind.UNCHECKED)));
         if (ChaosRuns.needsConsensus(test) && test.required().contains(Requirement.NO_SERVICES)
                 && runs.engines.sim().invariants().isEmpty()) {
             found.add(Finding.of(Code.NO_INVARIANTS));
         }
         return found;
+    }
+
+    private static boolean isComplete(RunReport quiet) {
+        return quiet.run().failure().isEmpty() && !quiet.run().advice().containsKey(Requirement.LIVENESS.toString());
     }
 }

@@ -5,6 +5,7 @@ import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.ShrinkResult;
+import bench.verify.TestSpec.Policy;
 
 /**
  * A failing run, as small as a fixed amount of work could make it.
@@ -17,18 +18,21 @@ public record Counterexample(RunResult original, Optional<ShrinkResult> shrunk, 
     private static final int FEW_OPERATIONS = 5;
 
     static Counterexample of(RunResult run, CounterexampleSearch search) {
-        Optional<ShrinkResult> shrunk = canBeShrunk(run) ? search.shrink() : Optional.empty();
+        Optional<ShrinkResult> shrunk = search.shrink();
         return new Counterexample(run, shrunk,
                 search.isOver() && shrunk.stream().allMatch(result -> result.operationsAfter() > FEW_OPERATIONS));
     }
 
-    /**
-     * Each replay of a node that had to be stopped would take as long again. And a few operations exceed a limit on an
-     * average, too, and explain nothing.
-     */
-    static boolean canBeShrunk(RunResult run) {
-        return !run.wasStopped() && run.operations() > 0
-                && (!run.cause().isOnlyLimits() || !run.test().limits().haveAverages());
+    /** Whether a test shrinks this run of the simulator by itself. This is the only place that decides it. */
+    static boolean getsShrunk(TestSpec spec, RunResult run) {
+        // Somebody who names a run by its seed or its scenario gets to see that run, except at a level.
+        boolean isNamed = run.test().hasPlan() || spec.policy() == Policy.SEEDED && spec.level().isEmpty()
+                || spec.policy() == Policy.DEBUG || spec.shrinkTime().isPresent();
+        // The profile explains an exceeded limit. A few operations exceed one on an average, too, and explain nothing.
+        boolean needsProfile = run.cause().isOnlyLimits()
+                && (run.test().limits().haveAverages() || run.test().identity().equals(spec.options().identity()));
+        // Each replay of a node that had to be stopped would take as long again.
+        return run.ending().isFailure() && run.operations() > 0 && !isNamed && !needsProfile && !run.wasStopped();
     }
 
     /** The test that shows the failure. */

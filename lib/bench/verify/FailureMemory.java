@@ -7,8 +7,6 @@ import bench.base.io.AtomicFile;
 import bench.base.io.LenientText;
 import bench.base.shell.ShellQuoting;
 import bench.engine.Engine.Request;
-import bench.finding.Code;
-import bench.finding.Finding;
 import bench.program.ShellWords;
 import bench.run.TestOptions;
 import bench.scenario.CommandReader;
@@ -17,31 +15,49 @@ import bench.scenario.Scenario;
 import bench.search.shrink.Fairness;
 
 /**
- * The last failure of one program in one test, as two text files: the command of the run, and its shrunk scenario.
- * The next search replays them, so a bug that was seen once is seen until it is fixed.
+ * The failures of one program in one test that have not passed yet. Each has two text files: the command of the run,
+ * and its shrunk scenario. The first failure is {@code 3c.command}, a second one {@code 3c.2.command}, and so on.
  *
- * @param stem the path of both files, without their endings
+ * @param names    what the files of this test begin with. Earlier releases had several spellings
+ * @param recalled the failures that were there when the test began
  */
-public record FailureMemory(Context context, Path stem, Consumer<Finding> notes) {
+public record FailureMemory(Context context, Path folder, List<String> names, List<Entry> recalled) {
 
     private static final String FOLDER = ".maelstrom-failures";
+    private static final String COMMAND = ".command";
+    private static final String SCENARIO = ".scenario";
     private static final int LONGEST_NAME = 80;
 
-    /** What is remembered of a failure. Either file may have been deleted. */
-    record Failure(Optional<TestOptions> run, Optional<TestOptions> scenario) {
+    /**
+     * One failure. Either file may be missing.
+     *
+     * @param stem the path of both files, without their endings
+     */
+    public record Entry(Path stem, Optional<TestOptions> run, Optional<TestOptions> scenario) {
+
+        Path commandFile() {
+            return file(stem, COMMAND);
+        }
+
+        Path scenarioFile() {
+            return file(stem, SCENARIO);
+        }
+
+        boolean isOf(TestOptions test) {
+            return run.filter(own -> own.seed() == test.seed() && own.identity().equals(test.identity())).isPresent();
+        }
     }
 
-    static FailureMemory of(Context context, TestSpec spec, Request request, Consumer<Finding> notes) {
+    /** Reads the failures of a test. */
+    static FailureMemory recall(Context context, TestSpec spec, Request request) throws IOException {
         String program = request.isCommand() && request.build().isEmpty() ? spec.bin()
                 : context.shown(request.file()).toString();
         Path folder = context.resolve(FOLDER).resolve(folderName(program));
         String prefix = spec.level().orElse(request.options().workload());
-        List<FailureMemory> candidates = CommandWriter.spellings(request.options(), request.args())
+        List<String> names = CommandWriter.spellings(request.options(), request.args())
                 .map(test -> spec.level().isPresent() && request.args().isEmpty() ? prefix
-                        : "%s-%08x".formatted(prefix, test.hashCode()))
-                .map(name -> new FailureMemory(context, folder.resolve(name), notes)).toList();
-        return candidates.stream().filter(each -> Files.exists(each.commandFile()) || Files.exists(each.scenarioFile()))
-                .findFirst().orElse(candidates.getFirst());
+                        : "%s-%08x".formatted(prefix, test.hashCode())).distinct().toList();
+        return new FailureMemory(context, folder, names, new FailureMemory(context, folder, names, List.of()).read());
     }
 
     /** Whether a failure of any program at this level is remembered in a working directory. */
@@ -61,41 +77,52 @@ public record FailureMemory(Context context, Path stem, Consumer<Finding> notes)
                 : "%s-%08x".formatted(safe.substring(Math.max(0, safe.length() - LONGEST_NAME)), program.hashCode());
     }
 
-    Path folder() {
-        return stem.getParent();
+    private static Path file(Path stem, String ending) {
+        return stem.resolveSibling(stem.getFileName() + ending);
     }
 
-    Path commandFile() {
-        return stem.resolveSibling(stem.getFileName() + ".command");
+    /** The stems that have a file now, in the order of their numbers. */
+    private List<Path> stems() {
+        Pattern own = Pattern.compile(names.stream().map(Pattern::quote).collect(Collectors.joining("|", "((?:", ")"))
+                + "(?:\\.\\d+)?)(?:\\" + COMMAND + "|\\" + SCENARIO + ")");
+        return list(folder.toFile()).map(file -> own.matcher(file.getName())).filter(Matcher::matches)
+                .map(name -> name.group(1)).distinct()
+                .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
+                .map(folder::resolve).toList();
     }
 
-    Path scenarioFile() {
-        return stem.resolveSibling(stem.getFileName() + ".scenario");
+    private List<Entry> read() throws IOException {
+        List<Entry> entries = new ArrayList<>();
+        for (Path stem : stems()) {
+            entries.add(read(stem));
+        }
+        return List.copyOf(entries);
     }
 
-    /**
-     * Empty if no failure is remembered. A scenario that a correct node may fail, as earlier releases stored some, is
-     * left out, and so is forgotten with its run.
-     */
-    Optional<Failure> recall() throws IOException {
-        Optional<TestOptions> run = Files.exists(commandFile()) ? Optional.of(readRun()) : Optional.empty();
-        Optional<TestOptions> scenario = Files.exists(scenarioFile()) ? Optional.of(readScenario()) : Optional.empty();
-        Optional<TestOptions> fair = scenario
-                .filter(test -> Fairness.isFair(test, run.orElse(test).settings().nodes()));
-        return run.isEmpty() && scenario.isEmpty() ? Optional.empty() : Optional.of(new Failure(run, fair));
+    /** A scenario that a correct node may fail, as earlier releases stored some, is left out. */
+    private Entry read(Path stem) throws IOException {
+        Optional<TestOptions> run = readRun(file(stem, COMMAND));
+        return new Entry(stem, run, readScenario(file(stem, SCENARIO))
+                .filter(test -> Fairness.isFair(test, run.orElse(test).settings().nodes())));
     }
 
-    private TestOptions readRun() throws IOException {
-        String line = LenientText.read(commandFile()).lines().map(String::strip)
+    private Optional<TestOptions> readRun(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        String line = LenientText.read(file).lines().map(String::strip)
                 .filter(each -> !each.startsWith("#")).collect(Collectors.joining(" "));
-        return parse(commandFile(), ShellWords.split(context.shown(commandFile()).toString(), line));
+        return Optional.of(parse(file, ShellWords.split(context.shown(file).toString(), line)));
     }
 
-    private TestOptions readScenario() throws IOException {
-        Path shown = context.shown(scenarioFile());
-        String text = LenientText.read(scenarioFile());
-        TestOptions test = parse(scenarioFile(), Scenario.read(shown, text, null).command());
-        return test.withPlan(Scenario.read(shown, text, test).plan());
+    private Optional<TestOptions> readScenario(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        Path shown = context.shown(file);
+        String text = LenientText.read(file);
+        TestOptions test = parse(file, Scenario.read(shown, text, null).command());
+        return Optional.of(test.withPlan(Scenario.read(shown, text, test).plan()));
     }
 
     private TestOptions parse(Path file, List<String> words) {
@@ -109,32 +136,50 @@ public record FailureMemory(Context context, Path stem, Consumer<Finding> notes)
         }
     }
 
-    /** @param shrunk is kept if it has a plan */
-    void keep(TestOptions run, TestOptions shrunk, List<String> args) {
-        try {
-            Files.createDirectories(folder());
-            AtomicFile.write(commandFile(), "# This run failed. The bench replays it until it passes.\n"
-                    + ShellQuoting.command(CommandWriter.write(run, true, List.of(), List.of())) + "\n");
-            if (!shrunk.hasPlan()) {
-                Files.deleteIfExists(scenarioFile());
-            } else {
-                AtomicFile.write(scenarioFile(), new Scenario("", shrunk, args, "").write());
-            }
-        } catch (IOException e) {
-            notes.accept(Finding.of(Code.NOT_REMEMBERED).with("error", e));
+    /** The entry that a run has now. Another test in the same folder may have changed the files meanwhile. */
+    private Optional<Entry> find(TestOptions run) throws IOException {
+        return read().stream().filter(entry -> entry.isOf(run)).findFirst();
+    }
+
+    /** Adds a run under the first free name, unless it is there already. */
+    void keep(TestOptions run) throws IOException {
+        if (find(run).isPresent()) {
+            return;
+        }
+        List<Path> taken = stems();
+        Path stem = folder.resolve(names.getFirst());
+        for (int number = 2; taken.contains(stem); number++) {
+            stem = folder.resolve(names.getFirst() + "." + number);
+        }
+        Files.createDirectories(folder);
+        AtomicFile.write(file(stem, COMMAND), "# This run failed. The bench replays it until it passes.\n"
+                + ShellQuoting.command(CommandWriter.write(run, true, List.of(), List.of())) + "\n");
+    }
+
+    /** Gives a run that is remembered its scenario, or another one. */
+    void keepScenario(TestOptions run, TestOptions scenario, List<String> args) throws IOException {
+        Optional<Entry> entry = find(run);
+        if (entry.isPresent()) {
+            AtomicFile.write(entry.get().scenarioFile(), new Scenario("", scenario, args, "").write());
         }
     }
 
-    void forget() {
+    /** Forgets a run, unless it was there when the test began. */
+    void withdraw(TestOptions run) throws IOException {
+        Optional<Entry> entry = find(run);
+        if (entry.isPresent() && recalled.stream().noneMatch(earlier -> earlier.isOf(run))) {
+            forget(entry.get());
+        }
+    }
+
+    void forget(Entry entry) throws IOException {
+        Files.deleteIfExists(entry.commandFile());
+        Files.deleteIfExists(entry.scenarioFile());
         try {
-            Files.deleteIfExists(commandFile());
-            Files.deleteIfExists(scenarioFile());
-            Files.deleteIfExists(folder());
-            Files.deleteIfExists(folder().getParent());
+            Files.deleteIfExists(folder);
+            Files.deleteIfExists(folder.getParent());
         } catch (DirectoryNotEmptyException e) {
             // Other failures are remembered there.
-        } catch (IOException e) {
-            notes.accept(Finding.of(Code.NOT_FORGOTTEN).with("error", e));
         }
     }
 }

@@ -2,16 +2,9 @@ package bench.verify;
 
 import module java.base;
 import bench.base.Lazy;
-import bench.check.Status;
 import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
-import bench.finding.Code;
-import bench.finding.Detail;
-import bench.finding.Finding;
-import bench.run.TestOption;
-import bench.run.TestOptions;
-import bench.run.TestRun;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 import bench.search.SearchProgress;
@@ -20,187 +13,118 @@ import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
 import bench.verify.TestSpec.Policy;
+import bench.verify.TestState.After;
 
 /**
- * Looks for a failure that the official run may miss: in the remembered run, in a {@link SwarmSearch}, and for a Go
- * node with a {@link RaceCheck}.
+ * The steps that look for a failure that the official run may miss: in remembered runs, in a {@link SwarmSearch}, and
+ * for a Go node with a {@link RaceCheck}. Once a run has exceeded a limit, they look only for wrong answers.
  */
 final class FailureSearch {
 
     private final TestRuns runs;
-    private final TestSpec spec;
+    private final RememberedRuns remembered;
     private final SimEngine engine;
-    private final int cores;
-    private final Optional<FailureMemory> memory;
-    private final Optional<FailureMemory.Failure> remembered;
-
-    /** Whether the remembered run differs from the official one only in its seed, and so serves as that. */
-    private final boolean isOfficialRemembered;
     private final Request request;
+    private final int cores;
+    /** Each step goes on where the last one has ended. */
     private final Supplier<SwarmSearch> swarm;
+    private final Supplier<RaceCheck> races;
 
-    private SearchResult found;
-    private Optional<RaceCheck> races = Optional.empty();
-    /** The replay of the remembered run, if it still fails. */
-    private Optional<RecordedRun> replayed = Optional.empty();
-    private boolean hasFailedEarly;
-    /** Whether a replay of the remembered failure had no verdict. */
-    private boolean isUndecided;
+    /** Plays some of the randomized runs. */
+    private interface Part {
+        SwarmResult play(SimulationPool pool, SearchProgress progress) throws InterruptedException;
+    }
 
-    FailureSearch(TestRuns runs, int cores) throws IOException {
+    FailureSearch(TestRuns runs, RememberedRuns remembered, int cores) {
         this.runs = runs;
-        this.spec = runs.test.spec();
+        this.remembered = remembered;
         this.engine = runs.engines.sim();
+        this.request = runs.test.request();
         this.cores = cores;
-        this.memory = !runs.test.has(Step.Kind.REMEMBERED_RUN) ? Optional.empty()
-                : Optional.of(FailureMemory.of(runs.context, spec, runs.test.request(), runs::notice));
-        this.remembered = memory.isPresent() ? memory.get().recall() : Optional.empty();
-        Optional<TestOptions> like = remembered.flatMap(FailureMemory.Failure::run).filter(this::isLikeOfficial);
-        this.isOfficialRemembered = like.isPresent() && runs.test.steps().stream().map(Step::kind)
-                .dropWhile(kind -> kind != Step.Kind.REMEMBERED_RUN).anyMatch(Step.Kind.EARLY_RUNS::equals);
-        this.request = isOfficialRemembered ? runs.test.request().withSeed(like.get().seed()) : runs.test.request();
         this.swarm = new Lazy<>(() -> new SwarmSearch(request.options(),
                 RunsPerWorkload.of(request.options(), engine.player(request)), CostModel.of(engine, request)));
-        this.found = SearchResult.empty(seed(), 0);
+        this.races = new Lazy<>(() -> new RaceCheck(runs, request, runs.test.spec().policy() != Policy.QUICK));
     }
 
-    private boolean isLikeOfficial(TestOptions run) {
-        return run.identity().equals(spec.options().identity());
-    }
-
-    long seed() {
-        return request.options().seed();
-    }
-
-    long officialSeed() {
-        return isOfficialRemembered ? seed() : withRealPartition(request.options()).seed();
-    }
-
-    /** Skips the seeds whose run may lack a real partition: a test with requirements would have to repeat it. */
-    static TestOptions withRealPartition(TestOptions official) {
-        boolean needsOne = !official.required().isEmpty() && official.get(TestOption.NODE_COUNT) > 1;
-        TestOptions test = official;
-        while (needsOne && TestRun.beginsWithEmptyPartition(test)) {
-            test = test.withSeed(test.seed() + 1);
+    /** The first wrong answer ends the replays, and leads any exceeded limit. */
+    After replayRemembered(TestState state) {
+        SearchResult search = state.search();
+        Optional<RememberedRuns.Replay> leading = Optional.empty();
+        for (FailureMemory.Entry entry : remembered.others()) {
+            RememberedRuns.Replay replay = remembered.replay(entry);
+            if (replay.failure().isEmpty()) {
+                search = search.withRemembered(Optional.of(replay.finding()));
+            } else if (!replay.failure().get().result().cause().isOnlyLimits()) {
+                leading = Optional.of(replay);
+                break;
+            } else if (leading.isEmpty() && state.result().isValid()) {
+                leading = Optional.of(replay);
+            }
         }
-        return test;
-    }
-
-    void replayRemembered() {
-        if (!isOfficialRemembered) {
-            replayed = remembered.flatMap(FailureMemory.Failure::run).flatMap(this::replay);
-            replayed.ifPresent(_ -> engine.fallbacks(request).forEach(runs::notice));
+        if (leading.isEmpty()) {
+            return state.with(search).after(Outcome.PASSED);
         }
+        engine.fallbacks(request).forEach(runs::notice);
+        return state.with(search.withRemembered(Optional.of(leading.get().finding()))
+                .withFailure(leading.get().failure().orElseThrow())).after(Outcome.FOUND);
     }
 
-    void playEarlyRuns() throws InterruptedException {
-        if (!isOfficialRemembered && swarm.get().plan().earlyRuns() > 0) {
-            SearchResult early = randomizedRuns(true);
-            hasFailedEarly = early.hasWrongAnswer();
-            found = hasFailedEarly ? randomizedRuns(false) : SearchResult.empty(seed(), early.runs());
+    /** An exceeded limit waits for the official run, which comes next and measures it better. */
+    After playEarlyRuns(TestState state) throws InterruptedException {
+        if (swarm.get().plan().earlyRuns() == 0) {
+            return state.after(Outcome.PASSED);
         }
+        int count = runs.test.spec().randomizedRuns().orElse(swarm.get().plan().size());
+        SearchResult found = play(state, (pool, progress) -> swarm.get().playEarlyRuns(count, pool, progress));
+        return found.hasWrongAnswer() ? conclude(state, found)
+                : state.with(state.search().withRuns(found.runs())).after(Outcome.PASSED);
     }
 
-    void playAll() throws InterruptedException {
-        races = runs.test.step(Step.Kind.RACE_CHECK) // its build goes on beside the runs
-                .map(_ -> new RaceCheck(runs, request, spec.policy() != Policy.QUICK));
-        found = randomizedRuns(false);
-    }
-
-    void checkRaces() throws IOException, InterruptedException {
-        found = races.orElseThrow().addTo(found, cores);
-    }
-
-    boolean hasWrongAnswer() {
-        return found.hasWrongAnswer() || replayed.filter(run -> !run.result().cause().isOnlyLimits()).isPresent();
-    }
-
-    /**
-     * What leads: a wrong answer, then the official run's failure, then an exceeded limit in another run.
-     *
-     * @param toShrink the official run, if it has failed and can be shrunk
-     */
-    SearchResult conclude(TestResult official, Optional<RecordedRun> toShrink) {
-        if (!hasWrongAnswer() && !official.isValid()) {
-            SearchResult rest = afterFailure(official.run().orElseThrow());
-            return toShrink.map(rest::withFailure).orElse(rest);
-        } else if (replayed.isPresent() && !found.hasWrongAnswer()) {
-            return found.withoutFailure().withRemembered(stillFails(), replayed);
+    After playAll(TestState state) throws InterruptedException {
+        if (runs.test.has(Step.Kind.RACE_CHECK)) {
+            races.get(); // its build goes on beside the runs
         }
-        return found.showsBug() || remembered.isEmpty() ? found
-                : found.withRemembered(settleMemory(), Optional.empty());
+        boolean isOverLimits = !state.result().isValid();
+        SearchResult found = play(state, (pool, progress) -> swarm.get().play(runs.test.spec().randomizedRuns(),
+                isOverLimits ? SwarmSearch.Until.WRONG_ANSWER : SwarmSearch.Until.FAILURE, pool, progress));
+        return conclude(state, isOverLimits && !found.hasWrongAnswer() ? found.withoutFailure() : found);
     }
 
-    private SearchResult afterFailure(RunResult official) {
-        SearchResult rest = found.withoutFailure();
-        boolean fails = official.ending().isFailure() && !official.gaveUp();
-        if (isOfficialRemembered) {
-            return rest.withRemembered(fails ? stillFails() : undecided(), Optional.empty());
-        } else if (fails) {
-            memory.ifPresent(kept -> kept.keep(official.test(), official.test(), spec.args()));
-        }
-        return rest;
+    After checkRaces(TestState state) throws IOException, InterruptedException {
+        return conclude(state, races.get().addTo(state.search(), cores));
     }
 
-    /** Remembers a counterexample. Not so for stalls: an edit moves their lines. */
-    TestResult remember(Counterexample small, TestResult shown) {
-        TestResult result = shown;
-        if (hasFailedEarly) { // the official run includes this check
-            result = runs.confirmed(result);
-        }
-        if (small.test().stallAt().isEmpty() && !result.run().orElseThrow().gaveUp()) {
-            memory.ifPresent(kept -> kept.keep(small.original().test(), small.test(), spec.args()));
-        }
-        return result;
+    /** A failing run is explained later. Any other evidence becomes part of the verdict here. */
+    After summarize(TestState state) {
+        SearchResult search = state.search();
+        SearchResult reported = search.showsBug() || !state.result().isValid() ? search.withoutFixes() : search;
+        runs.listener.on(new TestEvent.Searched(reported));
+        return (search.failure().isPresent() ? state : state.with(state.result().and(reported.problems())))
+                .after(Outcome.PASSED);
     }
 
     /** Each call has a pool of its own, whose threads give their cores back when it ends. */
-    private SearchResult randomizedRuns(boolean onlyEarly) throws InterruptedException {
+    private SearchResult play(TestState state, Part part) throws InterruptedException {
         engine.fallbacks(request).forEach(runs::notice);
-        SwarmSearch search = swarm.get();
-        int count = spec.randomizedRuns().orElse(search.plan().size());
         SearchProgress progress = (done, _) -> runs.listener.on(new TestEvent.Searching(done));
-        progress.update(found.runs(), 0);
-        SwarmResult result;
+        progress.update(state.search().runs(), 0);
         try (SimulationPool pool = new SimulationPool(cores, () -> engine.player(request))) {
-            result = onlyEarly ? search.playEarlyRuns(count, pool, progress)
-                    : spec.randomizedRuns().isPresent() ? search.playUntil(count, pool, progress)
-                    : search.playPlan(pool, progress);
+            return state.search().withSwarm(part.play(pool, progress));
+        } finally {
+            runs.listener.on(new TestEvent.Idle());
         }
-        runs.listener.on(new TestEvent.Idle());
-        return new SearchResult(seed(), result.played(), Optional.of(result), Optional.empty(),
-                result.evidence().stream().toList(), Optional.empty(), result.failure().map(SwarmResult.Failure::run));
     }
 
-    /** Empty unless it fails. Once its bug is fixed, a short run may give the checkers too little to judge. */
-    private Optional<RecordedRun> replay(TestOptions test) {
-        RecordedRun recorded = RecordedRun.of(test, engine.player(request));
-        RunResult run = recorded.result().asVariant();
-        isUndecided |= run.gaveUp() || run.ending() == Status.UNKNOWN && !test.hasPlan() && !run.hasNothingToJudge();
-        return SwarmSearch.status(recorded.result(), request.options()).isFailure() ? Optional.of(recorded)
-                : Optional.empty();
-    }
-
-    /**
-     * Forgets a failure, unless a replay had no verdict, or its scenario still fails. The latter is only a warning: a
-     * scenario was shrunk to fit the old code, and may leave new code too little time.
-     */
-    private Finding settleMemory() {
-        if (remembered.flatMap(FailureMemory.Failure::scenario).flatMap(this::replay).isPresent()) {
-            return Finding.of(Code.REMEMBERED_SCENARIO_FAILS)
-                    .with(new Detail.Remembered(memory.orElseThrow().scenarioFile()));
-        } else if (isUndecided) {
-            return undecided();
+    /** A failing run counts, and is remembered, once it has failed alone. */
+    private After conclude(TestState state, SearchResult found) {
+        if (found.failure().isEmpty()) {
+            return state.with(found).after(found.showsBug() ? Outcome.FAILED : Outcome.PASSED);
         }
-        memory.orElseThrow().forget();
-        return Finding.of(Code.REMEMBERED_FAILURE_FIXED);
-    }
-
-    private Finding stillFails() {
-        return Finding.of(Code.REMEMBERED_RUN_FAILS).with(new Detail.Remembered(memory.orElseThrow().commandFile()));
-    }
-
-    private Finding undecided() {
-        return Finding.of(Code.REMEMBERED_RUN_UNDECIDED).with(new Detail.Remembered(memory.orElseThrow().folder()));
+        RunResult run = found.failure().map(RecordedRun::result).orElseThrow();
+        if (cores > 1 && !runs.failsAlone(run)) {
+            return state.after(Outcome.DISTURBED);
+        }
+        remembered.keep(run);
+        return state.with(found).after(Outcome.FOUND);
     }
 }

@@ -34,7 +34,7 @@ public final class Investigation {
     }
 
     private Player player() {
-        return runs.engines.sim().player(runs.test.request());
+        return runs.player(runs.test.request().options());
     }
 
     /** Replays the run, and records its schedule. */
@@ -44,7 +44,7 @@ public final class Investigation {
 
     /** The smallest scenario that fails as this run does, and that can be found in the test's time for shrinking. */
     public ShrinkResult shrink(RecordedRun large) {
-        Optional<ShrinkResult> result = CounterexampleSearch.until(large, player(), runs::showShrinking,
+        Optional<ShrinkResult> result = CounterexampleSearch.until(large, player(), runs.shrinkListener(),
                 Deadline.in(runs.test.spec().shrinkTime().orElse(DEFAULT_SHRINK_TIME))).shrink();
         runs.listener.on(new TestEvent.Idle());
         return result.orElseGet(() -> new ShrinkResult(large.scenario(), large.scenario(), 0, 0));

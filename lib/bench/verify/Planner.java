@@ -1,11 +1,13 @@
 package bench.verify;
 
+import static bench.verify.Step.Kind.EARLY_QUIET_RUN;
 import static bench.verify.Step.Kind.EARLY_RUNS;
 import static bench.verify.Step.Kind.OFFICIAL_RUN;
 import static bench.verify.Step.Kind.QUIET_RUN;
 import static bench.verify.Step.Kind.RACE_CHECK;
-import static bench.verify.Step.Kind.REMEMBERED_RUN;
+import static bench.verify.Step.Kind.REMEMBERED_RUNS;
 import static bench.verify.Step.Kind.SEARCH;
+import static bench.verify.Step.Kind.SUMMARY;
 
 import module java.base;
 import bench.base.UsageException;
@@ -20,13 +22,13 @@ import bench.finding.Finding;
 import bench.run.TestOptions;
 import bench.verify.TestSpec.Policy;
 
-/** Chooses the steps of a test, their engines, and whose verdict counts. */
+/** Chooses the steps of a test that passes, their engines, and whose verdict counts. */
 final class Planner {
 
     private final Engines engines;
     private final TestSpec spec;
     private final Request request;
-    private final List<Finding> fallbacks = new ArrayList<>();
+    private final List<Finding> omissions = new ArrayList<>();
 
     private Planner(Engines engines, TestSpec spec, Request request) {
         this.engines = engines;
@@ -38,7 +40,7 @@ final class Planner {
         Request request = Request.of(spec.bin(), engines.builder(), spec.args(), spec.options()).with(spec.flags());
         if (spec.policy() == Policy.DEBUG && !request.usesHelper()) {
             return new TestPlan(spec, request.forDebugger(), List.of(new Step(OFFICIAL_RUN, engines.debugged(), true)),
-                    List.of());
+                    List.of(), Optional.empty(), Optional.empty());
         }
         boolean hasDefault = spec.engine().isEmpty() && needsSimulator(spec);
         return new Planner(engines, hasDefault ? spec.withEngine(EngineKind.SIM) : spec, request).plan();
@@ -55,30 +57,63 @@ final class Planner {
         boolean searches = searches(official);
         // Upstream Maelstrom has the only say in a plain test, and where it was asked for by name.
         boolean decides = !searches || !official.isUpstream() || spec.isGraded() && spec.engine().isEmpty();
-        List<Step> steps = new ArrayList<>(searches ? searchSteps(decides) : List.of(official));
+        Optional<FailureMemory> memory = !searches || spec.policy() == Policy.STATELESS ? Optional.empty()
+                : Optional.of(FailureMemory.recall(engines.context(), spec, request));
+        Optional<FailureMemory.Entry> replayed = memory.filter(_ -> decides && spec.policy() != Policy.REPEAT)
+                .flatMap(this::likeOfficialRun);
+
+        List<Step> steps = new ArrayList<>(searches ? searchSteps(decides, replayed.isPresent()) : List.of(official));
         boolean hasRequirements = !spec.options().required().isEmpty();
         if ((searches || hasRequirements) && !isOneGivenRun() && spec.options().rate() > 0) {
-            Step quiet = new Step(QUIET_RUN, official.isUpstream() ? engines.quickest(request) : engine,
-                    decides && hasRequirements);
-            // A level begins with it, because its failures are the easiest to understand.
-            steps.add(spec.level().isPresent() ? 0 : steps.size(), quiet);
+            addQuietRun(steps, new Step(QUIET_RUN, official.isUpstream() ? engines.quickest(request) : engine,
+                    decides && hasRequirements));
         }
         if (searches && official.isUpstream()) {
             steps.add(official);
         }
-        return new TestPlan(spec, request, List.copyOf(steps), List.copyOf(fallbacks));
+        TestPlan plan = new TestPlan(spec, request, List.copyOf(steps), List.copyOf(omissions), memory, replayed);
+        return replayed.flatMap(FailureMemory.Entry::run).map(run -> plan.with(request.withSeed(run.seed())))
+                .orElse(plan);
+    }
+
+    private Optional<FailureMemory.Entry> likeOfficialRun(FailureMemory memory) {
+        return memory.recalled().stream().filter(entry ->
+                entry.run().map(TestOptions::identity).equals(Optional.of(spec.options().identity()))).findFirst();
     }
 
     /** The steps on the simulator. If they only warn, the official run is left to upstream Maelstrom. */
-    private List<Step> searchSteps(boolean decide) {
-        List<Step.Kind> kinds = new ArrayList<>(decide ? List.of(EARLY_RUNS, OFFICIAL_RUN, SEARCH) : List.of(SEARCH));
+    private List<Step> searchSteps(boolean decide, boolean isOfficialRemembered) {
+        List<Step.Kind> kinds = new ArrayList<>();
+        if (isOfficialRemembered) {
+            kinds.add(OFFICIAL_RUN);
+        }
+        if (spec.policy() != Policy.STATELESS && spec.policy() != Policy.REPEAT) {
+            kinds.add(REMEMBERED_RUNS);
+        }
+        if (decide && !isOfficialRemembered) {
+            kinds.addAll(List.of(EARLY_RUNS, OFFICIAL_RUN));
+        }
+        kinds.add(SEARCH);
         if (engines.sim().runtime(request) instanceof NodeRuntime.PatchedGo) {
             kinds.add(RACE_CHECK);
         }
-        if (spec.policy() != Policy.STATELESS) {
-            kinds.add(spec.policy() == Policy.REPEAT ? kinds.size() : 0, REMEMBERED_RUN);
+        if (spec.policy() == Policy.REPEAT) {
+            kinds.add(REMEMBERED_RUNS);
         }
+        kinds.add(SUMMARY);
         return kinds.stream().map(kind -> new Step(kind, engines.sim(), decide)).toList();
+    }
+
+    /** A level also begins with it, because its failures are the easiest to understand. */
+    private void addQuietRun(List<Step> steps, Step quiet) {
+        if (!spec.options().without().isEmpty()) { // the model sends every kind of request
+            omissions.add(Finding.of(Code.NO_QUIET_RUN));
+            return;
+        }
+        if (spec.level().isPresent()) {
+            steps.addFirst(quiet.then(EARLY_QUIET_RUN));
+        }
+        steps.add(quiet);
     }
 
     private static boolean needsSimulator(TestSpec spec) {
@@ -101,7 +136,7 @@ final class Planner {
             if (missing.isEmpty()) {
                 return engines.jepsen();
             }
-            fallbacks.add(Finding.of(Code.BENCH_ALONE).with("reason", missing.get()));
+            omissions.add(Finding.of(Code.BENCH_ALONE).with("reason", missing.get()));
         }
         return engines.quickest(request);
     }
@@ -113,7 +148,7 @@ final class Planner {
             return official.engine().isRepeatable();
         }
         Optional<String> whyNot = engines.sim().whyNotSimulated(request);
-        whyNot.ifPresent(why -> fallbacks.add(Finding.of(Code.UPSTREAM_ALONE).with("reason", why)));
+        whyNot.ifPresent(why -> omissions.add(Finding.of(Code.UPSTREAM_ALONE).with("reason", why)));
         return whyNot.isEmpty();
     }
 }

@@ -1,48 +1,46 @@
 package bench.verify;
 
 import module java.base;
-import bench.check.Requirement;
 import bench.check.Status;
-import bench.engine.Engine;
 import bench.engine.Engine.Request;
 import bench.report.RunReport;
 import bench.report.explain.Explanations;
 import bench.run.result.RunResult;
+import bench.verify.TestState.After;
 
-/** The quiet run of a test. It is stored only if it fails. */
-final class QuietCheck {
+/** The steps that make and judge the quiet run of a test. It is stored only if it fails. */
+record QuietCheck(TestRuns runs) {
 
-    private final TestRuns runs;
-    private final TestSpec spec;
-    private Optional<RunReport> trial = Optional.empty();
-
-    QuietCheck(TestRuns runs) {
-        this.runs = runs;
-        this.spec = runs.test.spec();
-    }
-
-    /** The failure of a level. A node that crashes is left to the official one, which has fallbacks. */
-    Optional<TestResult> beforeOtherRuns() throws IOException, InterruptedException {
-        RunResult run = trial().run();
-        if (run.ending() == Status.VALID && trial().findings().problems().isEmpty()) {
+    /** A crash or a warning counts only after the other runs, which have fallbacks and may say the same. */
+    After beforeOtherRuns(Step step, TestState state) throws IOException, InterruptedException {
+        RunReport trial = runs.unstored(step.engine(), request());
+        RunResult run = trial.run();
+        if (run.ending() == Status.VALID && trial.findings().problems().isEmpty()) {
             runs.listener.on(new TestEvent.ModelMatched(run.operations()));
         }
-        return run.ending() == Status.INVALID || run.isRunaway() ? failure() : Optional.empty();
+        TestState tried = state.withQuietRun(trial);
+        Optional<After> failure = run.ending() == Status.INVALID || run.isRunaway() ? failure(step, tried)
+                : Optional.empty();
+        return failure.orElse(tried.after(Outcome.PASSED));
     }
 
-    /** Adds what the quiet run says against a node that has passed all others. */
-    TestResult afterOtherRuns(TestResult others) throws IOException, InterruptedException {
-        if (!spec.options().without().isEmpty() || trial().run().gaveUp()) {
-            return others;
-        } else if (trial().run().ending().isFailure() && !spec.options().required().isEmpty()) {
-            Optional<TestResult> failure = failure();
-            if (failure.isPresent()) {
-                return failure.get();
-            }
+    /** Adds what the quiet run says against a node that has given no wrong answer in the others. */
+    After afterOtherRuns(Step step, TestState state) throws IOException, InterruptedException {
+        RunReport trial = state.quietRun().isPresent() ? state.quietRun().get()
+                : runs.unstored(step.engine(), request());
+        TestState tried = state.withQuietRun(trial);
+        if (trial.run().gaveUp()) {
+            return tried.after(Outcome.PASSED);
         }
+        boolean fails = trial.run().ending().isFailure() && !runs.test.spec().options().required().isEmpty();
+        Optional<After> failure = fails ? failure(step, tried) : Optional.empty();
+        return failure.orElseGet(() -> tried.with(withWarnings(state.result(), trial)).after(Outcome.PASSED));
+    }
+
+    private TestResult withWarnings(TestResult others, RunReport trial) {
         Set<String> known = others.findings().problems().stream().map(each -> each.finding().code())
                 .collect(Collectors.toSet());
-        Explanations warnings = new Explanations(trial().findings().asWarnings().ranked().stream()
+        Explanations warnings = new Explanations(trial.findings().asWarnings().ranked().stream()
                 .filter(each -> !known.contains(each.finding().code()))
                 .map(each -> each.withOperations(List.of()).withMessages(List.of())).toList());
         if (!warnings.ranked().isEmpty()) {
@@ -51,34 +49,13 @@ final class QuietCheck {
         return others.and(warnings);
     }
 
-    /** Whether the test should have had a quiet run, and none has come to its end. */
-    boolean isIncomplete() {
-        return runs.test.has(Step.Kind.QUIET_RUN) && trial.map(RunReport::run).filter(run -> run.failure().isEmpty()
-                && !run.advice().containsKey(Requirement.LIVENESS.toString())).isEmpty();
-    }
-
-    boolean isDue() {
-        return trial.isEmpty();
-    }
-
-    private Engine engine() {
-        return runs.test.step(Step.Kind.QUIET_RUN).orElseThrow().engine();
-    }
-
     private Request request() {
         return runs.test.request().withOptions(runs.test.quietRun());
     }
 
-    private RunReport trial() throws IOException, InterruptedException {
-        if (trial.isEmpty()) {
-            trial = Optional.of(runs.unstored(engine(), request()));
-        }
-        return trial.get();
-    }
-
     /** Makes the run again, and shows it. In real time, it counts only if it fails both times. */
-    private Optional<TestResult> failure() throws IOException, InterruptedException {
-        return Optional.of(runs.single(engine(), request()).withFiguresOf(runs.withoutRun()))
-                .filter(result -> !result.isValid());
+    private Optional<After> failure(Step step, TestState state) throws IOException, InterruptedException {
+        TestResult result = runs.single(step.engine(), request(), _ -> { }).withFiguresOf(runs.withoutRun());
+        return result.isValid() ? Optional.empty() : Optional.of(state.with(result).after(runs.outcomeOf(result)));
     }
 }

@@ -1,6 +1,7 @@
 package bench.verify;
 
 import module java.base;
+import bench.finding.Code;
 import bench.finding.Finding;
 import bench.finding.Finding.Severity;
 import bench.search.RecordedRun;
@@ -13,20 +14,35 @@ import bench.search.swarm.SwarmResult;
  * @param seed       decides the official run and the randomized runs
  * @param swarm      present if the randomized runs have come to a conclusion
  * @param evidence   what speaks against the node in these runs, and in those with the race detector
- * @param remembered what has become of a remembered failure
+ * @param remembered what has become of the remembered failures
  * @param failure    the run that shows a bug
  */
 public record SearchResult(long seed, int runs, Optional<SwarmResult> swarm, Optional<RaceResult> races,
-                           List<Finding> evidence, Optional<Finding> remembered, Optional<RecordedRun> failure) {
+                           List<Finding> evidence, List<Finding> remembered, Optional<RecordedRun> failure) {
 
     /** The result of a search that has found nothing so far. */
     public static SearchResult empty(long seed, int runs) {
-        return new SearchResult(seed, runs, Optional.empty(), Optional.empty(), List.of(), Optional.empty(),
-                Optional.empty());
+        return new SearchResult(seed, runs, Optional.empty(), Optional.empty(), List.of(), List.of(), Optional.empty());
     }
 
-    SearchResult withRemembered(Finding finding, Optional<RecordedRun> failingRun) {
-        return new SearchResult(seed, runs, swarm, races, evidence, Optional.of(finding), failingRun);
+    SearchResult withRuns(int count) {
+        return new SearchResult(seed, count, swarm, races, evidence, remembered, failure);
+    }
+
+    SearchResult withSwarm(SwarmResult result) {
+        return new SearchResult(seed, result.played(), Optional.of(result), races, result.evidence().stream().toList(),
+                remembered, result.failure().map(SwarmResult.Failure::run));
+    }
+
+    SearchResult withRemembered(Optional<Finding> more) {
+        return new SearchResult(seed, runs, swarm, races, evidence,
+                Stream.concat(remembered.stream(), more.stream()).distinct().toList(), failure);
+    }
+
+    /** Leaves out that a remembered failure is fixed, which would mislead beside another failure. */
+    SearchResult withoutFixes() {
+        return new SearchResult(seed, runs, swarm, races, evidence,
+                remembered.stream().filter(each -> !each.is(Code.REMEMBERED_FAILURE_FIXED)).toList(), failure);
     }
 
     SearchResult withFailure(RecordedRun run) {
@@ -39,7 +55,7 @@ public record SearchResult(long seed, int runs, Optional<SwarmResult> swarm, Opt
                 more.stream()).toList(), remembered, failingRun.or(rest::failure));
     }
 
-    /** Leaves out a failure that another one outranks. */
+    /** Leaves out a failure that has been shown, or that another one outranks. */
     SearchResult withoutFailure() {
         return new SearchResult(seed, runs, swarm, races, evidence.stream().filter(each -> !isError(each)).toList(),
                 remembered, Optional.empty());

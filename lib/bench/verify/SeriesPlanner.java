@@ -87,7 +87,7 @@ public final class SeriesPlanner {
     }
 
     private List<Run> checks() {
-        Run official = new Run(FailureSearch.withRealPartition(plan.spec().options()), Origin.REQUEST);
+        Run official = new Run(OfficialRun.withRealPartition(plan.spec().options()), Origin.REQUEST);
         return Stream.concat(quietRun(), Stream.of(official)).toList();
     }
 

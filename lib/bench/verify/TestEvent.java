@@ -5,6 +5,8 @@ import bench.finding.Finding;
 import bench.history.Event;
 import bench.report.RunReport;
 import bench.report.explain.Explanations;
+import bench.run.result.RunResult;
+import bench.search.shrink.ShrinkResult;
 
 /** How far a test has come, as a {@link TestListener} gets it. */
 public sealed interface TestEvent {
@@ -15,7 +17,7 @@ public sealed interface TestEvent {
     record RunBegan(Engine engine, Engine.Request request) implements TestEvent { }
 
     /** @param getsShrunk whether a {@link Shrunk} will follow, with the explanation */
-    record RunEnded(RunReport report, boolean getsShrunk) implements TestEvent { }
+    record RunEnded(Engine engine, RunReport report, boolean getsShrunk) implements TestEvent { }
 
     /** An event of an official run's journal, if the test has a flag that logs them. */
     record Recorded(long nanos, Event event) implements TestEvent { }
@@ -31,6 +33,12 @@ public sealed interface TestEvent {
     }
 
     record Searched(SearchResult result) implements TestEvent { }
+
+    /** A failing run will be shrunk. If the test remembers failures, it has remembered this one. */
+    record ShrinkingBegan(RunResult original) implements TestEvent { }
+
+    /** The smallest run so far that shows the failure. */
+    record FoundSmaller(ShrinkResult soFar, RunResult run) implements TestEvent { }
 
     /** @param isRace whether it fails only when goroutines stall */
     record Shrunk(Counterexample counterexample, RunReport replay, boolean isRace) implements TestEvent { }

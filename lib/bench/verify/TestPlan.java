@@ -8,11 +8,14 @@ import bench.run.TestOption;
 import bench.run.TestOptions;
 
 /**
- * A test whose node is built, with the steps that it takes, in order.
+ * A test whose node is built, with the steps that it takes if all of them pass.
  *
- * @param fallbacks why it has fewer steps than the bench prefers
+ * @param omissions             why it has fewer steps than the bench prefers
+ * @param memory                present if it replays and remembers failures
+ * @param rememberedOfficialRun a failure that differs from the official run only in its seed, and so serves as that
  */
-public record TestPlan(TestSpec spec, Request request, List<Step> steps, List<Finding> fallbacks) {
+public record TestPlan(TestSpec spec, Request request, List<Step> steps, List<Finding> omissions,
+                       Optional<FailureMemory> memory, Optional<FailureMemory.Entry> rememberedOfficialRun) {
 
     /** The quiet run is the same in every test, so its failure need not be remembered. */
     private static final long QUIET_SEED = 1;
@@ -36,6 +39,29 @@ public record TestPlan(TestSpec spec, Request request, List<Step> steps, List<Fi
         return steps.stream().filter(step -> step.kind() == Step.Kind.OFFICIAL_RUN).count() > 1;
     }
 
+    /** Whether a step makes runs of the search. The official run on the simulator does: it has the search's seed. */
+    boolean isPartOfSearch(Step step) {
+        return switch (step.kind()) {
+            case REMEMBERED_RUNS, EARLY_RUNS, SEARCH, RACE_CHECK -> true;
+            case OFFICIAL_RUN -> has(Step.Kind.SEARCH) && step.engine().isRepeatable();
+            default -> false;
+        };
+    }
+
+    /** Whether a failure in the search is only a warning, because upstream Maelstrom decides. */
+    boolean onlyWarnsOfSearch() {
+        return step(Step.Kind.SEARCH).filter(search -> !search.decides()).isPresent();
+    }
+
+    /** Decides the official run and the search. */
+    long seed() {
+        return request.options().seed();
+    }
+
+    List<Finding> omissions(Finding.Kind kind) {
+        return omissions.stream().filter(finding -> finding.kind() == kind).toList();
+    }
+
     TestOptions quietRun() {
         TestOptions test = spec.options().withoutFaults().withoutLimits().with(TestOption.QUIET_RUN, true);
         return test.withSeed(QUIET_SEED)
@@ -44,6 +70,11 @@ public record TestPlan(TestSpec spec, Request request, List<Step> steps, List<Fi
 
     /** The same steps for another run of the node. */
     public TestPlan withOptions(TestOptions options) {
-        return new TestPlan(spec.withOptions(options), request.withOptions(options), steps, fallbacks);
+        return with(request.withOptions(options));
+    }
+
+    /** The same steps for another request, such as one with another build of the node. */
+    public TestPlan with(Request other) {
+        return new TestPlan(spec.withOptions(other.options()), other, steps, omissions, memory, rememberedOfficialRun);
     }
 }

@@ -23,20 +23,22 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * How a program did in a test, for tables and for files that other tools read.
  *
- * @param test    a level such as 3c, or the options of a test
- * @param program what runs a node, as it is shown
- * @param engine  what judged it; empty if the test did not begin
- * @param time    how long it took, in real time
- * @param store   the folder of the run that decided the verdict
- * @param results what its {@code results.edn} says; nothing if there is none
- * @param figures those of the official run
- * @param search  the randomized runs, if the test has any
- * @param cases   how often each anomaly occurred, if the engine can tell
- * @param run     the run that decided the verdict, as long as it is in memory
+ * @param test     a level such as 3c, or the options of a test
+ * @param program  what runs a node, as it is shown
+ * @param engine   what judged it; empty if the test did not begin
+ * @param time     how long it took, in real time
+ * @param store    the folder of the run that decided the verdict
+ * @param results  what its {@code results.edn} says; nothing if there is none
+ * @param figures  those of the official run
+ * @param search   the randomized runs, if the test has any
+ * @param cases    how often each anomaly occurred, if the engine can tell
+ * @param run      the run that decided the verdict, as long as it is in memory
+ * @param wholeRun the result of the official or the quiet run, if that has failed and a shrunk run is shown instead
  */
 public record TestResult(String test, String program, String engine, Status ending, Explanations findings,
                          Duration time, Optional<Path> store, @JsonIgnore EdnMap results, Figures figures,
-                         Optional<Search> search, Map<String, Integer> cases, @JsonIgnore Optional<RunResult> run) {
+                         Optional<Search> search, Map<String, Integer> cases, @JsonIgnore Optional<RunResult> run,
+                         Optional<TestResult> wholeRun) {
 
     /** @param runs how many randomized runs have ended */
     public record Search(long seed, int runs) {
@@ -45,7 +47,7 @@ public record TestResult(String test, String program, String engine, Status endi
     /** That of a test without a run. */
     public TestResult(String test, String program, String engine, Status ending, Explanations findings, Duration time) {
         this(test, program, engine, ending, findings, time, Optional.empty(), EdnMap.NONE, Figures.NONE,
-                Optional.empty(), Map.of(), Optional.empty());
+                Optional.empty(), Map.of(), Optional.empty(), Optional.empty());
     }
 
     static TestResult of(TestSpec spec, Engine engine, RunReport report) {
@@ -53,41 +55,52 @@ public record TestResult(String test, String program, String engine, Status endi
         EdnMap results = report.results();
         return new TestResult(spec.name(), spec.bin(), engine.name(), run.ending(), report.findings(), Duration.ZERO,
                 run.store().map(Store::folder), results, Figures.of(results), Optional.empty(), run.cases(),
-                Optional.of(run));
+                Optional.of(run), Optional.empty());
     }
 
     /** Adds findings from outside its run. An error comes first, and fails the test. */
     TestResult and(List<Finding> more) {
         Explanations added = Explanations.of(more);
-        return added.errors().isEmpty() ? and(added) : with(Status.INVALID, added.and(findings), figures, run);
+        return added.errors().isEmpty() ? and(added) : ledBy(added).withEnding(Status.INVALID);
     }
 
     TestResult and(Explanations more) {
-        return with(ending, findings.and(more), figures, run);
+        return with(ending, findings.and(more), run, wholeRun.map(whole -> whole.and(more)));
+    }
+
+    /** Puts other findings before its own. */
+    TestResult ledBy(Explanations first) {
+        return with(ending, first.and(findings), run, wholeRun.map(whole -> whole.ledBy(first)));
     }
 
     public TestResult withEnding(Status other) {
-        return with(other, findings, figures, run);
+        return with(other, findings, run, wholeRun);
     }
 
     TestResult withFiguresOf(TestResult official) {
         return new TestResult(test, program, engine, ending, findings, time, store, results, official.figures, search,
-                official.cases.isEmpty() ? cases : official.cases, run);
+                official.cases.isEmpty() ? cases : official.cases, run, wholeRun);
+    }
+
+    /** This result of a shrunk run, as what is shown after a whole run has failed. */
+    TestResult after(TestResult whole) {
+        return with(ending, findings, run, Optional.of(whole));
     }
 
     /** Replaces a verdict that does not count. */
     TestResult brokenBy(NodeFailure failure, Finding why) {
-        return with(Status.BROKEN, Explanations.of(List.of(why)), figures, run.map(each -> each.brokenBy(failure)));
+        return with(Status.BROKEN, Explanations.of(List.of(why)), run.map(each -> each.brokenBy(failure)),
+                Optional.empty());
     }
 
-    private TestResult with(Status status, Explanations all, Figures metrics, Optional<RunResult> deciding) {
-        return new TestResult(test, program, engine, status, all, time, store, results, metrics, search, cases,
-                deciding);
+    private TestResult with(Status status, Explanations all, Optional<RunResult> deciding, Optional<TestResult> whole) {
+        return new TestResult(test, program, engine, status, all, time, store, results, figures, search, cases,
+                deciding, whole);
     }
 
     TestResult finished(Duration whole, Optional<Search> searched) {
         return new TestResult(test, program, engine, ending, findings, whole, store, results, figures, searched, cases,
-                run);
+                run, wholeRun);
     }
 
     /** The result of a test that has no run to show, and ended for this reason. */
@@ -115,13 +128,13 @@ public record TestResult(String test, String program, String engine, Status endi
     /** This result as that of another test, which need not run because it would end in the same way. */
     public TestResult as(String other) {
         return new TestResult(other, program, engine, ending, findings, Duration.ZERO, store, results, figures, search,
-                cases, Optional.empty());
+                cases, Optional.empty(), wholeRun);
     }
 
     /** This result with the names that a table gives to its test and its program. */
     public TestResult named(String otherTest, String otherProgram) {
         return new TestResult(otherTest, otherProgram, engine, ending, findings, time, store, results, figures, search,
-                cases, Optional.empty());
+                cases, Optional.empty(), wholeRun);
     }
 
     /** For another process of the same bench. The results of the checkers stay in the store. */
@@ -131,10 +144,13 @@ public record TestResult(String test, String program, String engine, Status endi
 
     /** Reads what {@link #toJson} has written. */
     public static TestResult fromJson(String json) {
-        TestResult read = JsonMapper.shared().readValue(json, TestResult.class);
-        EdnMap results = read.store.map(folder -> new StoredRun(folder).readableResults()).orElse(EdnMap.NONE);
-        return new TestResult(read.test, read.program, read.engine, read.ending, read.findings, read.time, read.store,
-                results, read.figures, read.search, read.cases, Optional.empty());
+        return JsonMapper.shared().readValue(json, TestResult.class).withStoredResults();
+    }
+
+    private TestResult withStoredResults() {
+        EdnMap stored = store.map(folder -> new StoredRun(folder).readableResults()).orElse(EdnMap.NONE);
+        return new TestResult(test, program, engine, ending, findings, time, store, stored, figures, search, cases,
+                Optional.empty(), wholeRun.map(TestResult::withStoredResults));
     }
 
     /** The page that shows the deciding run, if there is one. */
@@ -144,14 +160,33 @@ public record TestResult(String test, String program, String engine, Status endi
 
     /** For scripts. Figures that the test does not have are null. */
     public Map<Keyword, Object> toMap() {
+        return toMap(_ -> Map.of());
+    }
+
+    /**
+     * The fields describe the whole run, and a shrunk run that was shown in its place has a key of its own.
+     *
+     * @param details further fields for each of the two
+     */
+    public Map<Keyword, Object> toMap(Function<TestResult, Map<Keyword, Object>> details) {
+        TestResult whole = wholeRun.orElse(this);
         Map<Keyword, Object> map = Keyword.map("test", test, "program", program, "engine", engine.isEmpty() ? null
                 : engine,
                 "verdict", ending, "exit-status", ending.status(), "seconds", time.toMillis() / 1e3,
-                "story", story(), "msgs-per-op", figures.msgsPerOp(), "median-ms", figures.medianMillis(),
-                "max-ms", figures.maxMillis(), "ok-fraction", figures.okFraction(),
-                "store", store.map(Path::toString).orElse(null),
-                "findings", ExplanationFile.toMaps(findings.ranked()));
+                "msgs-per-op", figures.msgsPerOp(), "median-ms", figures.medianMillis(),
+                "max-ms", figures.maxMillis(), "ok-fraction", figures.okFraction());
         search.ifPresent(ran -> map.putAll(Keyword.map("search-seed", ran.seed(), "randomized-runs", ran.runs())));
+        whole.describeRun(details).forEach(map::putIfAbsent);
+        if (!whole.store.equals(store)) {
+            map.put(Keyword.of("shrunk"), describeRun(details));
+        }
+        return map;
+    }
+
+    private Map<Keyword, Object> describeRun(Function<TestResult, Map<Keyword, Object>> details) {
+        Map<Keyword, Object> map = Keyword.map("story", story(), "store", store.map(Path::toString).orElse(null),
+                "findings", ExplanationFile.toMaps(findings.ranked()));
+        details.apply(this).forEach(map::putIfAbsent);
         return map;
     }
 

@@ -5,10 +5,12 @@ import bench.base.Context;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.BackgroundTask;
 import bench.check.Status;
-import bench.engine.CostModel;
 import bench.engine.Engine;
 import bench.engine.Engine.Request;
+import bench.engine.EngineKind;
 import bench.engine.Engines;
+import bench.engine.RunFlag;
+import bench.engine.sim.Player;
 import bench.engine.sim.ProcessParityCheck;
 import bench.finding.Code;
 import bench.finding.Finding;
@@ -21,10 +23,9 @@ import bench.report.explain.source.CostSampler;
 import bench.report.explain.source.SourceLocator;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
-import bench.search.RecordedRun;
 import bench.search.shrink.CounterexampleSearch;
+import bench.search.shrink.ShrinkResult;
 import bench.search.why.RaceDiagnosis;
-import bench.verify.TestSpec.Policy;
 
 /** Makes, explains and stores the runs of a test that a user gets to see. */
 final class TestRuns {
@@ -41,9 +42,7 @@ final class TestRuns {
     private final Set<Finding> fallbacks = new LinkedHashSet<>();
     private final Queue<Finding> untilStarted = new ConcurrentLinkedQueue<>();
 
-    /** The last run that was shown, if its explanation waits until it has been shrunk. */
-    private Optional<RunResult> unshrunk = Optional.empty();
-    /** Writes the report of that run meanwhile. */
+    /** Writes the report of a whole run while that is being shrunk. */
     private Optional<BackgroundTask<Optional<Finding>>> unshrunkPage = Optional.empty();
 
     TestRuns(Engines engines, TestPlan test, TestListener listener) {
@@ -75,13 +74,17 @@ final class TestRuns {
         }
     }
 
-    /** Makes the official run as often as the test asks, until one is not valid. */
-    TestResult official(Step step, long seed) throws IOException, InterruptedException {
+    /**
+     * Makes the official run as often as the test asks, until one is not valid.
+     *
+     * @param checked gets each run as soon as it has its verdict
+     */
+    TestResult official(Step step, long seed, Consumer<RunResult> checked) throws IOException, InterruptedException {
         int count = test.isConfirmedUpstream() && step.engine().isRepeatable() ? 1 : test.spec().testCount();
         for (int ran = 1; true; ran++) {
             // With a search, the last run has its seed.
             int offset = test.spec().policy().searches() ? count - ran : ran - 1;
-            TestResult result = conclusive(step, seed + offset);
+            TestResult result = conclusive(step, seed + offset, checked);
             if (ran == count || !result.isValid()) {
                 return result;
             }
@@ -93,11 +96,12 @@ final class TestRuns {
      * Tries further seeds until a run has tested what its level is about, or has failed. A test without requirements
      * gets one run, as on upstream Maelstrom, and so does one whose simulated run was conclusive.
      */
-    private TestResult conclusive(Step step, long seed) throws IOException, InterruptedException {
+    private TestResult conclusive(Step step, long seed, Consumer<RunResult> checked)
+            throws IOException, InterruptedException {
         boolean getsOneRun = test.spec().options().required().isEmpty()
                 || step.isUpstream() && test.isConfirmedUpstream();
         for (int runs = 1; true; runs++) {
-            TestResult result = single(step.engine(), test.request().withSeed(seed + runs - 1));
+            TestResult result = single(step.engine(), test.request().withSeed(seed + runs - 1), checked);
             if (getsOneRun || result.ending().isFailure() || result.findings().with(Finding.Kind.UNTESTED).isEmpty()) {
                 return result;
             } else if (runs == MAX_INCONCLUSIVE_RUNS) {
@@ -133,18 +137,20 @@ final class TestRuns {
         }
     }
 
-    TestResult single(Engine engine, Request request) throws IOException, InterruptedException {
+    /** Makes and shows one run. The consumer gets it as soon as it has its verdict. */
+    TestResult single(Engine engine, Request request, Consumer<RunResult> checked)
+            throws IOException, InterruptedException {
         listener.on(new TestEvent.RunBegan(engine, request));
         announce(engine, request);
         if (!engine.isRepeatable() || !needsParityCheck()) {
-            return show(engine, run(engine, request, Journal.NOBODY));
+            return show(engine, run(engine, request, Journal.NOBODY), checked);
         }
         try (ProcessParityCheck parity = beginParityCheck(request)) {
             RunResult run = run(engine, request, request.options().isQuietRun() ? Journal.NOBODY : parity.journal());
             if (!test.has(Step.Kind.SEARCH) || run.failure().isPresent()) {
-                return show(engine, parity.confirm(run)).and(parity.gaps());
+                return show(engine, parity.confirm(run), checked).and(parity.gaps());
             }
-            return confirmed(show(engine, run), parity); // this verdict is not final, so it need not wait
+            return confirmed(show(engine, run, checked), parity); // this verdict is not final, so it need not wait
         }
     }
 
@@ -179,13 +185,16 @@ final class TestRuns {
         return run;
     }
 
-    private TestResult show(Engine engine, RunResult run) throws IOException {
-        unshrunk = Optional.of(run).filter(_ -> engine.isRepeatable() && getsShrunk(run));
-        boolean getsReplay = engine.isRepeatable() && unshrunk.isEmpty();
+    /** The explanation of a run that gets shrunk is not printed, so it has source lines only for a program to read. */
+    private TestResult show(Engine engine, RunResult run, Consumer<RunResult> checked) throws IOException {
+        checked.accept(run);
+        boolean getsShrunk = engine.isRepeatable() && Counterexample.getsShrunk(test.spec(), run);
+        boolean getsReplay = engine.isRepeatable() && (!getsShrunk || test.request().has(RunFlag.JSON_RESULT));
         RunReport report = (getsReplay ? explain(run) : explainWithoutReplay(run))
                 .atLevel(test.spec().level().filter(_ -> !run.test().isQuietRun())).storeResults();
-        listener.on(new TestEvent.RunEnded(report, unshrunk.isPresent()));
-        if (unshrunk.isPresent()) {
+        listener.on(new TestEvent.RunEnded(engine, report, getsShrunk));
+        if (getsShrunk) {
+            awaitPages();
             unshrunkPage = Optional.of(BackgroundTask.start(() -> report.storePage(context.installation())));
         } else {
             storePage(report); // last, so that the verdict does not wait for it
@@ -193,32 +202,38 @@ final class TestRuns {
         return TestResult.of(test.spec(), engine, report);
     }
 
-    /** Somebody who names a run by its seed or its scenario gets to see that run, except at a level. */
-    private boolean getsShrunk(RunResult run) {
-        TestSpec spec = test.spec();
-        boolean isNamed = run.test().hasPlan() || spec.policy() == Policy.SEEDED && spec.level().isEmpty();
-        return !isNamed && spec.policy() != Policy.DEBUG && spec.shrinkTime().isEmpty() && run.ending().isFailure()
-                && !run.cause().isOnlyLimits() && Counterexample.canBeShrunk(run);
+    /** The outcome of a step that has made and shown the run of this result. */
+    Outcome outcomeOf(TestResult shown) {
+        Outcome outcome = Outcome.of(shown);
+        return outcome == Outcome.FAILED && shown.ranOn(EngineKind.SIM)
+                && Counterexample.getsShrunk(test.spec(), shown.run().orElseThrow()) ? Outcome.FOUND : outcome;
     }
 
-    /** The run of this result, if it waits to be shrunk. Each run is returned only once. */
-    Optional<RecordedRun> takeUnshrunk(TestResult result) {
-        Optional<RunResult> run = unshrunk.filter(each -> each == result.run().orElse(null));
-        unshrunk = Optional.empty();
-        return run.map(each -> each.store().orElseThrow().recording().failure().isEmpty() ? RecordedRun.ofStored(each)
-                : RecordedRun.of(each.test(), engines.sim().player(test.request())));
+    /** What simulates a variant of the test, and stores nothing. */
+    Player player(TestOptions options) {
+        return engines.sim().player(test.request().withOptions(options));
     }
 
-    Counterexample shrink(RecordedRun run) {
-        Counterexample small = Counterexample.of(run.result(), CounterexampleSearch.withWork(run,
-                engines.sim().player(test.request().withOptions(run.test())), this::showShrinking,
-                CostModel.of(engines.sim(), test.request())));
-        listener.on(new TestEvent.Idle());
-        return small;
+    /** Whether a run that has failed beside others does so again while no other one goes on. */
+    boolean failsAlone(RunResult run) {
+        try (var _ = context.activities().begin("repeating the failing run")) {
+            return run.failsLike(player(run.test()).play(run.test(), Journal.NOBODY));
+        }
     }
 
-    void showShrinking(long operations, int candidates) {
-        listener.on(new TestEvent.Shrinking(operations, candidates));
+    /** Passes the progress of shrinking on to the listener. */
+    CounterexampleSearch.Listener shrinkListener() {
+        return new CounterexampleSearch.Listener() {
+            @Override
+            public void trying(long operations, int run) {
+                listener.on(new TestEvent.Shrinking(operations, run));
+            }
+
+            @Override
+            public void foundSmaller(ShrinkResult soFar, RunResult run) {
+                listener.on(new TestEvent.FoundSmaller(soFar, run));
+            }
+        };
     }
 
     /** Waits until all files of the runs that were shown are written. */

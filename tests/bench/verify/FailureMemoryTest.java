@@ -1,8 +1,15 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.course.Catalogue;
+import bench.engine.EngineKind;
+import bench.verify.TestEvent;
+import bench.verify.TestListener;
+import bench.verify.TestService;
+import bench.verify.TestSpec;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,6 +103,50 @@ class FailureMemoryTest {
         assertTrue(result.out().contains("had no verdict. It stays in .maelstrom-failures/node.py\n"), result.out());
         assertFalse(result.out().contains("is fixed"), result.out());
         assertTrue(Files.exists(command));
+    }
+
+    private List<String> names() throws IOException {
+        return remembered().stream().map(file -> file.getFileName().toString()).toList();
+    }
+
+    @Test
+    void aSearchAddsItsFailureToThoseThatHaveNeverPassed() throws IOException {
+        write("lib/examples/flooding.java");
+        run(1, "challenge 3c node.java --search-seed 1");
+        String first = Files.readString(remembered().getFirst());
+        run(1, "challenge 3c node.java --search-seed 7");
+        run(1, "challenge 3c node.java --search-seed 7");
+        assertEquals(List.of("3c.2.command", "3c.2.scenario", "3c.command", "3c.scenario"), names());
+        assertEquals(first, Files.readString(remembered().get(2)));
+
+        Files.delete(remembered().getLast());
+        Files.writeString(remembered().getLast(), "test -w broadcast --node-count 5 --time-limit 2 --seed 1\n");
+        assertTrue(run(1, "challenge 3c node.java").contains("still fails: .maelstrom-failures/node.java/3c.2."));
+        assertEquals(List.of("3c.2.command", "3c.2.scenario", "3c.command"), names(), "it has not been replayed");
+
+        write("broadcast.java");
+        assertEquals(2, run(0, "challenge 3c node.java --other-runs 1").split("failure is fixed").length);
+        assertFalse(Files.exists(folder.resolve(".maelstrom-failures")));
+    }
+
+    @Test
+    void aFailureIsRememberedBeforeItIsShrunkAndKeepsItsScenarioUntilThereIsANewOne() throws Exception {
+        write("lib/examples/flooding.java");
+        TestService service = new TestService(Contexts.in(folder));
+        TestSpec level = Catalogue.require("3c").spec("node.java").withEngine(EngineKind.SIM).withSeed(1);
+        TestListener cancelsShrinking = event -> {
+            if (event instanceof TestEvent.FoundSmaller) {
+                throw new CancellationException();
+            }
+        };
+        assertThrows(CancellationException.class, () -> service.run(level, cancelsShrinking));
+        assertEquals(List.of("3c.command"), names());
+
+        assertFalse(service.run(level, TestListener.NONE).isValid());
+        String scenario = Files.readString(remembered().getLast());
+        assertThrows(CancellationException.class, () -> service.run(level, cancelsShrinking));
+        assertEquals(List.of("3c.command", "3c.scenario"), names());
+        assertEquals(scenario, Files.readString(remembered().getLast()));
     }
 
     @Test

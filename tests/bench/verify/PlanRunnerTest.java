@@ -6,6 +6,7 @@ import module java.base;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** What follows a step that has failed, or that cannot run on its engine. */
 class PlanRunnerTest {
@@ -23,22 +24,113 @@ class PlanRunnerTest {
         return result;
     }
 
-    private String story() throws IOException {
-        return FakeNode.JSON.readTree(folder.resolve("out.json")).at("/story/0").asString();
+    private JsonNode json() {
+        return FakeNode.JSON.readTree(folder.resolve("out.json"));
+    }
+
+    private String story() {
+        return json().at("/story/0").asString();
+    }
+
+    private static void assertInOrder(String out, String... parts) {
+        assertTrue(out.matches(Stream.of(parts).map(Pattern::quote).collect(Collectors.joining(".*", "(?s).*", ".*"))),
+                out);
     }
 
     @Test
     void aWrongAnswerInTheSearchLeadsAnExceededLimit() throws IOException {
         String out = run(1, OVER_LIMIT + Shell.home().resolve("tests/broken/broadcast_throttled.java")).out();
-        assertTrue(out.contains("✗ Fix this before the limits"), out);
+        assertInOrder(out, "per operation; the limit is 0", "✗ Fix this before the limits", "Shrunk");
         assertFalse(story().contains("limit"), story());
+        assertFalse(json().at("/limits/valid?").asBoolean(true), "the fields are those of the official run");
+        assertFalse(json().at("/shrunk/workload/valid?").asBoolean(true));
     }
 
     @Test
     void withoutAWrongAnswerTheLimitLeads() throws IOException {
         String out = run(1, OVER_LIMIT + Shell.home().resolve("lib/examples/flooding.java")).out();
-        assertTrue(out.contains("no wrong answer in 20 randomized runs"), out);
+        assertInOrder(out, "per operation; the limit is 0", "what became of them",
+                "no wrong answer in 20 randomized runs");
         assertTrue(story().contains("limit"), story());
+    }
+
+    @Test
+    void aRememberedRunOverALimitIsShownAtOnceAndFailsTheLevel() throws IOException {
+        Files.writeString(folder.resolve("node.java"), Files.readString(Shell.home().resolve("broadcast.java"))
+                .replace("lib/", Shell.home() + "/lib/"));
+        Path command = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java")).resolve("3b.command");
+        Files.writeString(command, "test -w broadcast --node-count 5 --time-limit 5 --max-msgs-per-op 0 --seed 1");
+        String out = run(1, "challenge 3b node.java --engine sim --other-runs 2 --json out.json").out();
+        assertInOrder(out, "still fails", "what became of them", "Engine: sim", "no wrong answer in 2 randomized runs");
+        assertTrue(story().contains("limit") && Files.exists(command), story());
+    }
+
+    /** In one run of four, n0 is slow to gossip. So some seed passes the official run, but not its search. */
+    @Test
+    void aRandomizedRunOverALimitIsShownBeforeTheSearchGoesOn() throws IOException {
+        Files.writeString(folder.resolve("moody.java"), """
+                //JAVA 25+
+                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //SOURCES %s/lib/Maelstrom.java
+                //SOURCES %<s/tests/broken/Messages.java
+                void main() {
+                    Maelstrom.serve(node -> new Messages(node) {
+                        final long delayMillis = node.id().equals("n0") && node.random().nextInt(4) == 0 ? 1_000 : 0;
+
+                        @Override
+                        void accept(long message) {
+                            messages.add(message);
+                            node.after(delayMillis,
+                                    () -> node.peers().forEach(peer -> node.send(peer, new News(messages))));
+                        }
+                    });
+                }
+                """.formatted(Shell.home()));
+        String out = IntStream.rangeClosed(1, 20).mapToObj(seed -> MaelstromCommand.run(folder, ("test -w broadcast "
+                + "--node-count 2 --rate 10 --time-limit 5 --engine sim --max-latency 300 --other-runs 40 "
+                + "--bin moody.java --search-seed " + seed).split(" ")).out())
+                .filter(each -> each.contains("Passed the official run, but not the search")).findFirst().orElseThrow();
+        assertInOrder(out, "but not the search", "the limit is 300 ms", "no wrong answer in 40 randomized runs",
+                "Analysis invalid");
+    }
+
+    @Test
+    void theJsonOfAFailedOfficialRunDescribesThatRunAndHasAKeyForTheShrunkOne() throws IOException {
+        String node = Shell.home().resolve("lib/examples/flooding.java").toString();
+        run(1, "test -w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition --require "
+                + "liveness,safety --seed 1 --json out.json --bin " + node);
+        JsonNode named = json();
+        assertFalse(named.has("shrunk"));
+
+        run(1, "challenge 3c --seed 1 --json out.json --bin " + node);
+        JsonNode level = json();
+        for (String field : List.of("stats", "workload", "net", "msgs-per-op", "max-ms", "story", "findings")) {
+            assertEquals(named.get(field), level.get(field), field);
+        }
+        for (JsonNode run : List.of(level, level.get("shrunk"))) {
+            Path results = Path.of(run.get("store").asString(), "results.json");
+            assertEquals(FakeNode.JSON.readTree(results).get("stats"), run.get("stats"));
+        }
+        assertEquals(2, level.at("/shrunk/stats/count").asInt());
+        assertEquals("lost", level.at("/shrunk/findings/0/code").asString());
+    }
+
+    @Test
+    void seedsMakeNoQuietRunOfATestThatLeavesOutAnOperation() throws IOException {
+        Files.writeString(folder.resolve("node.java"), """
+                //JAVA 25+
+                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //SOURCES %s/lib/Maelstrom.java
+                record Write(long key, long value) {}
+                record WriteOk() {}
+                void main() {
+                    Maelstrom.serve(node -> node.on(Write.class, _ -> new WriteOk()));
+                }
+                """.formatted(Shell.home()));
+        String test = "test -w lin-kv --node-count 1 --concurrency 2n --time-limit 2 --rate 20 --without cas,read "
+                + "--require liveness --bin node.java ";
+        assertTrue(run(0, test + "--seeds 1..2").out().contains("2 valid"));
+        assertTrue(run(0, test + "--seed 1").out().matches("(?s).*Unchecked [^\n]*quiet run.*"));
     }
 
     @Tag("slow")

@@ -81,6 +81,8 @@ class TestServiceTest {
         assertFalse(read.isValid());
         assertEquals(result.toMap(), read.toMap());
         assertEquals(result.results().names(), read.results().names());
+        assertEquals(result.wholeRun().orElseThrow().results().names(),
+                read.wholeRun().orElseThrow().results().names());
     }
 
     @Test

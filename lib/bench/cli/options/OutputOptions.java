@@ -62,7 +62,8 @@ public final class OutputOptions {
 
     public Set<RunFlag> flags() {
         Map<RunFlag, Boolean> given = Map.of(RunFlag.LOG_STDERR, logStderr, RunFlag.LOG_NET_SEND, logNetSend,
-                RunFlag.LOG_NET_RECV, logNetRecv, RunFlag.LET_NODES_END, letNodesEnd);
+                RunFlag.LOG_NET_RECV, logNetRecv, RunFlag.LET_NODES_END, letNodesEnd,
+                RunFlag.JSON_RESULT, json != null);
         return given.keySet().stream().filter(given::get).collect(Collectors.toSet());
     }
 

@@ -16,14 +16,19 @@ public record JsonFile(Path file) {
 
     /** Replaces the file. If that fails, it is a note: no reason to lose a verdict. */
     public void write(TestResult result, PrintStream err) {
-        Map<Keyword, Object> all = result.toMap();
         try {
-            result.results().names().forEach(name -> all.putIfAbsent(Keyword.of(name), result.results().get(name)));
-            all.put(Keyword.of("profile"), result.store().flatMap(ProfileFile::readJson).orElse(null));
-            AtomicFile.write(file, Json.print(all) + "\n");
+            AtomicFile.write(file, Json.print(result.toMap(JsonFile::storedFields)) + "\n");
         } catch (IOException | RuntimeException e) {
             err.println("--json: the file could not be written: "
                     + (e instanceof IOException io ? Store.reason(io) : e.getMessage()));
         }
+    }
+
+    /** What the folder of a result's run has in {@code results.edn} and {@code profile.json}. */
+    private static Map<Keyword, Object> storedFields(TestResult result) {
+        Map<Keyword, Object> fields = new LinkedHashMap<>();
+        result.results().names().forEach(name -> fields.put(Keyword.of(name), result.results().get(name)));
+        fields.put(Keyword.of("profile"), result.store().flatMap(ProfileFile::readJson).orElse(null));
+        return fields;
     }
 }

@@ -19,8 +19,8 @@ public final class ProgressPrinter implements TestListener {
     private final TerminalStream out;
     private final StatusLine line;
     private OptionalLong nextLineNanos = OptionalLong.empty();
-    /** Stands in for the status line while no run of a search ends, and in a pipe. */
-    private Optional<WaitNotice> search = Optional.empty();
+    /** Stands in for the status line while no run ends, and in a pipe. */
+    private Optional<WaitNotice> notice = Optional.empty();
 
     public ProgressPrinter(Context context) {
         this.context = context;
@@ -33,8 +33,7 @@ public final class ProgressPrinter implements TestListener {
         switch (event) {
             case TestEvent.Running running -> running(running);
             case TestEvent.Searching(long runs) -> searching(Nouns.count(runs, "randomized run"));
-            case TestEvent.Shrinking(long operations, int runs) -> line.show(() ->
-                    "Shrinking: %s, %s".formatted(Nouns.count(operations, "operation"), Nouns.count(runs, "run")));
+            case TestEvent.Shrinking(long operations, int runs) -> shrinking(Nouns.count(operations, "operation"), runs);
             case TestEvent.Idle _ -> clear();
             default -> { }
         }
@@ -42,9 +41,18 @@ public final class ProgressPrinter implements TestListener {
 
     /** There is no total, because a node that sends much gets fewer runs than were planned. */
     private void searching(String runs) {
-        search = search.or(() -> Optional.of(WaitNotice.of(context.err(), "searching with randomized runs")));
-        search.get().postpone("searching with " + runs + " done");
-        line.show(() -> "Searching: " + runs + " done");
+        show("Searching: " + runs + " done", "searching after " + runs);
+    }
+
+    private void shrinking(String operations, int runs) {
+        show("Shrinking: %s, %s".formatted(operations, Nouns.count(runs, "run")),
+                "shrinking the failure in run %d with %s".formatted(runs, operations));
+    }
+
+    private void show(String status, String activity) {
+        notice = notice.or(() -> Optional.of(WaitNotice.of(context.err(), activity)));
+        notice.get().postpone(activity);
+        line.show(() -> status);
     }
 
     private void running(TestEvent.Running running) {
@@ -63,8 +71,8 @@ public final class ProgressPrinter implements TestListener {
     }
 
     void clear() {
-        search.ifPresent(WaitNotice::close);
-        search = Optional.empty();
+        notice.ifPresent(WaitNotice::close);
+        notice = Optional.empty();
         nextLineNanos = OptionalLong.empty();
         line.clear();
     }

@@ -4,7 +4,6 @@ import module java.base;
 import bench.base.Context;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
-import bench.check.Status;
 import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
@@ -22,27 +21,32 @@ import bench.verify.TestSpec;
 /** Prints what the search of a test has found. */
 record SearchPrinter(Context context, TestSpec spec) {
 
-    /** @param official how the official run has ended, if it came first. A search follows only if it is about limits */
-    void print(SearchResult result, Optional<Status> official) {
+    /** What a test has shown when its search reports. */
+    enum Standing {
+        BEFORE_OFFICIAL_RUN, PASSED_OFFICIAL_RUN, OVER_LIMITS
+    }
+
+    void print(SearchResult result, Standing standing) {
         TerminalStream out = context.out();
-        boolean isOverLimits = official.filter(ending -> ending != Status.VALID).isPresent();
+        boolean isOverLimits = standing == Standing.OVER_LIMITS;
         if (result.swarm().isPresent()) {
             out.println("Search      %s%s; --search-seed %d repeats it".formatted(
                     isOverLimits && !result.showsBug() ? "no wrong answer in " : "",
                     Nouns.count(result.runs(), "randomized run"), result.seed()));
             if (result.error().isPresent()) {
-                out.println(out.bad((official.isEmpty() ? "✗ Before the official run: "
-                        : isOverLimits ? "✗ Fix this before the limits: "
-                        : "✗ Passed the official run, but not the search: ")
-                        + FindingText.of(result.error().get()).label()));
+                out.println(out.bad(switch (standing) {
+                    case BEFORE_OFFICIAL_RUN -> "✗ Before the official run: ";
+                    case PASSED_OFFICIAL_RUN -> "✗ Passed the official run, but not the search: ";
+                    case OVER_LIMITS -> "✗ Fix this before the limits: ";
+                } + FindingText.of(result.error().get()).label()));
             } else if (!isOverLimits && !result.swarm().get().showsBug()) {
-                passed(result.swarm().get(), official.isPresent());
+                passed(result.swarm().get(), standing == Standing.PASSED_OFFICIAL_RUN);
             }
         }
         RacePrinter races = new RacePrinter(context);
         boolean areHarmful = result.error().filter(error -> error.is(Code.HARMFUL_RACE)).isPresent();
         result.races().ifPresent(areHarmful ? races::printHarmful : races::print);
-        result.remembered().ifPresent(this::remembered);
+        result.remembered().forEach(finding -> remembered(finding, result.showsBug() || isOverLimits));
     }
 
     private void passed(SwarmResult result, boolean afterOfficialRun) {
@@ -64,14 +68,15 @@ record SearchPrinter(Context context, TestSpec spec) {
         }
     }
 
-    private void remembered(Finding finding) {
+    private void remembered(Finding finding, boolean hasFailed) {
         TerminalStream out = context.out();
         String label = FindingText.of(finding).label();
         Optional<Path> file = finding.detail(Detail.Remembered.class).map(each -> context.shown(each.file()));
         if (finding.is(Code.REMEMBERED_RUN_FAILS)) {
             out.println(out.bad("✗ " + label + ": ") + file.orElseThrow());
         } else if (finding.is(Code.REMEMBERED_SCENARIO_FAILS)) {
-            out.println(out.doubtful("! Passed the official run, but may have a bug: " + label));
+            out.println(out.doubtful((hasFailed ? "! Also: " : "! Passed the official run, but may have a bug: ")
+                    + label));
             new CounterexamplePrinter(context).stored(file.orElseThrow(), spec.bin());
         } else if (finding.is(Code.REMEMBERED_RUN_UNDECIDED)) {
             out.println(out.doubtful("! Maybe not fixed: " + label) + ". It stays in " + file.orElseThrow());
@@ -80,20 +85,17 @@ record SearchPrinter(Context context, TestSpec spec) {
         }
     }
 
-    /** @param isVerdictPrinted whether the original run was shown */
+    /** @param isVerdictPrinted whether the verdict on the original run was printed */
     void print(TestEvent.Shrunk event, boolean isVerdictPrinted, LocalDateTime commandBegan) {
         CounterexamplePrinter printer = new CounterexamplePrinter(context);
         Counterexample small = event.counterexample();
         RunResult original = small.original();
         boolean isRepeated = small.isShownBy(event.replay().run());
-        if (small.shrunk().isPresent() && !isVerdictPrinted) {
-            context.out().println("\n" + new Summary(context).verdict(original.cause()));
-        }
         small.shrunk().ifPresent(printer::shrunk);
         if (!isRepeated) {
             printer.notRepeated(original.cause(), "different");
         }
-        if (small.shrunk().isPresent() || isVerdictPrinted) {
+        if (isVerdictPrinted) {
             new Summary(context).printCounterexample(event.replay());
         } else {
             new Summary(context).print(event.replay(), commandBegan, false);

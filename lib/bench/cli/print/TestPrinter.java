@@ -7,6 +7,7 @@ import bench.base.shell.Arguments;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.check.Status;
+import bench.cli.print.SearchPrinter.Standing;
 import bench.engine.Engine;
 import bench.engine.Engine.Request;
 import bench.engine.EngineKind;
@@ -42,14 +43,14 @@ public final class TestPrinter implements TestListener {
     private final TerminalStream out;
     private final String preface;
     private final ProgressPrinter progress;
+    private final InterruptPrinter interruption;
     /** Not the time of the last build, because a test that restarts is built again. */
     private final LocalDateTime began = LocalDateTime.now();
 
     private TestPlan test;
     private Journal journal = Journal.NOBODY;
     private int repetitions;
-    /** How the last official run has ended; empty before the first. */
-    private Optional<Status> official = Optional.empty();
+    private Standing standing = Standing.BEFORE_OFFICIAL_RUN;
     /** Present if no official run has begun since the search. */
     private Optional<SearchResult> search = Optional.empty();
     /** Whether the run that is being shrunk has been printed with its verdict. */
@@ -66,6 +67,7 @@ public final class TestPrinter implements TestListener {
         this.out = context.out();
         this.preface = preface;
         this.progress = new ProgressPrinter(context);
+        this.interruption = new InterruptPrinter(context);
     }
 
     /** Runs a test, and prints it up to its verdict. */
@@ -149,7 +151,7 @@ public final class TestPrinter implements TestListener {
     private synchronized void interrupt() {
         isInterrupted = true;
         progress.clear();
-        out.println("Interrupted. The nodes have been killed; there is no verdict.");
+        interruption.print();
     }
 
     @Override
@@ -157,39 +159,62 @@ public final class TestPrinter implements TestListener {
         if (isInterrupted) {
             return;
         }
+        interruption.on(event);
         switch (event) {
             case TestEvent.Recorded(long nanos, Event recorded) -> journal.record(nanos, recorded);
+            case TestEvent.Searching _ -> {
+                printFailure(); // one that only exceeds a limit does not wait for the search
+                progress.on(event);
+            }
             case TestEvent.Progress _ -> progress.on(event);
             case TestEvent.Built built -> built(built.plan());
             case TestEvent.RunBegan(Engine engine, Request request) -> runBegan(engine, request);
             case TestEvent.UpstreamOutput(byte[] bytes, boolean isError) ->
                     (isError ? context.err() : out).writeBytes(bytes);
-            case TestEvent.RunEnded(RunReport report, boolean getsShrunk) -> {
+            case TestEvent.RunEnded(_, RunReport report, boolean getsShrunk) -> {
                 new Summary(context).print(report, began, getsShrunk);
                 isVerdictPrinted = getsShrunk;
-                pending = Optional.of(report);
-                official = Optional.of(report.run().ending());
+                standing = standing == Standing.OVER_LIMITS ? standing : Standing.PASSED_OFFICIAL_RUN;
+                shown(report);
             }
             case TestEvent.ModelMatched(long requests) ->
                     out.println("Quiet run: the replies to " + Nouns.count(requests, "request") + " match the model");
             case TestEvent.Warned(Explanations warnings) -> new FindingPrinter(out).print(warnings);
             case TestEvent.Searched(SearchResult result) -> {
+                if (result.showsBug()) {
+                    printFailure(); // an exceeded limit, which this failure is about to replace
+                }
                 search = Optional.of(result);
-                new SearchPrinter(context, test.spec()).print(result, official);
+                new SearchPrinter(context, test.spec()).print(result, standing);
             }
+            case TestEvent.ShrinkingBegan(RunResult original) -> {
+                if (!isVerdictPrinted) {
+                    out.println("\n" + new Summary(context).verdict(original.cause()));
+                }
+                isVerdictPrinted = true;
+            }
+            case TestEvent.FoundSmaller _ -> { }
             case TestEvent.Shrunk shrunk -> {
                 new SearchPrinter(context, test.spec()).print(shrunk, isVerdictPrinted, began);
+                isVerdictPrinted = false;
                 isShrunk = true;
-                pending = Optional.of(shrunk.replay());
+                shown(shrunk.replay());
             }
             case TestEvent.Noticed(Finding finding) -> new FindingPrinter(out).printAlone(FindingText.of(finding));
             case TestEvent.Restart restart -> restart(restart);
         }
     }
 
+    private void shown(RunReport report) {
+        pending = Optional.of(report);
+        if (report.run().cause().isOnlyLimits()) {
+            standing = Standing.OVER_LIMITS;
+        }
+    }
+
     private void built(TestPlan built) {
         test = built;
-        official = Optional.empty();
+        standing = Standing.BEFORE_OFFICIAL_RUN;
         Request request = built.request();
         if (request.isLogged()) {
             journal = new JournalPrinter(out, request.has(RunFlag.LOG_STDERR), request.has(RunFlag.LOG_NET_SEND),
@@ -202,7 +227,7 @@ public final class TestPrinter implements TestListener {
         printFailure();
         if (search.isPresent() && test.step(Step.Kind.SEARCH).filter(Step::decides).isPresent()) {
             out.println();
-        } else if (search.filter(SearchResult::showsBug).isPresent()) {
+        } else if (search.filter(result -> result.showsBug() || standing == Standing.OVER_LIMITS).isPresent()) {
             out.println(out.doubtful(
                     "\n! Warning: the node fails in simulated runs. Upstream Maelstrom may still accept it.\n"));
         }

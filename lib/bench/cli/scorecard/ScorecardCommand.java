@@ -14,6 +14,7 @@ import bench.course.grade.GradeListener;
 import bench.course.grade.Grader;
 import bench.course.grade.Scorecard;
 import bench.engine.EngineKind;
+import bench.engine.RunFlag;
 import bench.history.format.Json;
 import bench.report.ClassroomTable;
 import bench.verify.TestResult;
@@ -60,8 +61,9 @@ public final class ScorecardCommand extends Subcommand {
         require(!csv || !json, "--csv and --json cannot be combined");
         require(!csv || !people.isEmpty(), "--csv needs one person's folder, or a folder with one for each person");
         Optional<EngineKind> kind = Optional.ofNullable(engine).map(EngineKind::named);
-        Grader grader = new Grader(context(), cli.launcher, test ->
-                new HuntOptions().configure(kind.map(test::withEngine).orElse(test), Optional.empty(), context()));
+        Set<RunFlag> flags = json && people.isEmpty() ? Set.of(RunFlag.JSON_RESULT) : Set.of();
+        Grader grader = new Grader(context(), cli.launcher, test -> new HuntOptions()
+                .configure(kind.map(test::withEngine).orElse(test).withFlags(flags), Optional.empty(), context()));
         List<TestResult> results = people.isEmpty() ? ofRepository(grader) : ofClass(grader, people);
         report.ifPresent(file -> file.write(results, context().err()));
         return results.stream().mapToInt(result -> result.ending().status()).max().orElseThrow();

@@ -35,6 +35,13 @@ public final class SwarmSearch {
     private int unjudged;
     private int givenUp;
 
+    /** What ends a search before its last run. */
+    public enum Until {
+        /** Any failure, also an exceeded limit. */
+        FAILURE,
+        WRONG_ANSWER
+    }
+
     /** @param run is kept only if it failed */
     private record Ended(Status status, boolean gaveUp, double millis, Optional<RecordedRun> run) {
     }
@@ -51,9 +58,16 @@ public final class SwarmSearch {
         return plan;
     }
 
-    /** Plays the rest of the plan, as far as its {@link WorkBudget} allows, or until a run has a wrong answer. */
-    public SwarmResult playPlan(SimulationPool pool, SearchProgress progress) throws InterruptedException {
-        return play(plan.size(), budget::allows, () -> false, pool, progress);
+    /**
+     * Goes on where the last call has ended.
+     *
+     * @param count how many runs may end in all, whatever they cost. Without it, the search goes through its plan, as
+     *              far as its {@link WorkBudget} allows
+     */
+    public SwarmResult play(OptionalInt count, Until until, SimulationPool pool, SearchProgress progress)
+            throws InterruptedException {
+        return play(count.orElse(plan.size()), count.isPresent() ? _ -> true : budget::allows,
+                () -> until == Until.FAILURE && soFar().failure().isPresent(), pool, progress);
     }
 
     /** Of this many runs of the plan, plays only those in which goroutines can stall. */
@@ -63,7 +77,7 @@ public final class SwarmSearch {
 
     /** Goes on until this many runs have ended in all, whatever they cost, or until one has a wrong answer. */
     public SwarmResult playUntil(int count, SimulationPool pool, SearchProgress progress) throws InterruptedException {
-        return play(count, _ -> true, () -> false, pool, progress);
+        return play(OptionalInt.of(count), Until.WRONG_ANSWER, pool, progress);
     }
 
     /**

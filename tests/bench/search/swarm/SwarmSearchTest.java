@@ -128,7 +128,8 @@ class SwarmSearchTest {
         for (int cores : List.of(1, 3)) {
             SwarmSearch search = new SwarmSearch(official, mix, CostModel.IN_JVM);
             try (SimulationPool pool = new SimulationPool(cores, () -> scripts.player("bulky"))) {
-                SwarmResult result = search.playPlan(pool, (_, _) -> { });
+                SwarmResult result = search.play(OptionalInt.empty(), SwarmSearch.Until.WRONG_ANSWER, pool,
+                        (_, _) -> { });
                 assertTrue(result.played() >= 10 && result.played() < search.plan().size() / 50, result::toString);
                 counts.add(result.played());
             }

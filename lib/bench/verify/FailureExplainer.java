@@ -1,0 +1,73 @@
+package bench.verify;
+
+import module java.base;
+import bench.engine.CostModel;
+import bench.finding.Code;
+import bench.finding.Finding;
+import bench.report.RunReport;
+import bench.run.result.RunResult;
+import bench.search.RecordedRun;
+import bench.search.shrink.CounterexampleSearch;
+import bench.verify.TestState.After;
+
+/** The steps that follow a failing run: they shrink it, explain it, and check that it counts. */
+record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
+
+    /** Explains the failure of the search, or else that of the last run that was shown. */
+    After explain(TestState state) throws IOException, InterruptedException {
+        Optional<RecordedRun> ofSearch = state.search().failure();
+        Counterexample small = shrink(ofSearch.orElseGet(() -> recorded(state.result().run().orElseThrow())));
+        remembered.keepScenario(small);
+        TestResult shown = show(small).withFiguresOf(state.result());
+        boolean followsWholeRun = !state.result().isValid() && !state.result().run().orElseThrow().test().hasPlan();
+        TestResult result = !followsWholeRun ? shown
+                : shown.after(ofSearch.isEmpty() ? state.result() : state.result().ledBy(shown.findings()));
+        Outcome outcome = Outcome.of(result);
+        return state.with(result).with(outcome == Outcome.OVER_LIMITS ? state.search().withoutFailure()
+                : state.search()).after(outcome);
+    }
+
+    /** A verdict on a script in this JVM does not count if the script behaves differently as a process. */
+    After checkParity(TestState state) {
+        TestResult result = runs.confirmed(state.result());
+        if (result.run().orElseThrow().gaveUp()) {
+            remembered.withdraw(state.search().failure().orElseThrow().result());
+        }
+        return state.with(result).after(Outcome.of(result));
+    }
+
+    /** A journal that is incomplete does not have the whole schedule. */
+    private RecordedRun recorded(RunResult stored) {
+        return stored.store().orElseThrow().recording().failure().isEmpty() ? RecordedRun.ofStored(stored)
+                : RecordedRun.of(stored.test(), runs.player(stored.test()));
+    }
+
+    private Counterexample shrink(RecordedRun run) {
+        if (!Counterexample.getsShrunk(runs.test.spec(), run.result())) {
+            return new Counterexample(run.result(), Optional.empty(), false);
+        }
+        runs.listener.on(new TestEvent.ShrinkingBegan(run.result()));
+        Counterexample small = Counterexample.of(run.result(), CounterexampleSearch.withWork(run,
+                runs.player(run.test()), runs.shrinkListener(), CostModel.of(runs.engines.sim(), runs.test.request())));
+        runs.listener.on(new TestEvent.Idle());
+        return small;
+    }
+
+    /** Stores and explains the run of a counterexample, and gives the verdict on it. */
+    private TestResult show(Counterexample small) throws IOException, InterruptedException {
+        RunReport report = runs.explain(replay(small)).asPartOf(small.original()).storeResults();
+        runs.listener.on(new TestEvent.Shrunk(small, report, runs.isRace(report)));
+        runs.storePage(report);
+        TestResult shown = runs.resultOf(report);
+        return !shown.isValid() ? shown
+                : shown.and(List.of(Finding.of(Code.VALID_REPLAY).with("cause", small.original().cause())));
+    }
+
+    private RunResult replay(Counterexample small) throws IOException, InterruptedException {
+        if (small.shrunk().isPresent() || small.original().store().isEmpty()) {
+            return runs.simulate(small.test());
+        }
+        runs.awaitPages();
+        return small.original();
+    }
+}
