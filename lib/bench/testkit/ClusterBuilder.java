@@ -65,7 +65,8 @@ public final class ClusterBuilder {
     public Cluster start() {
         NodeConsole.install();
         Context context = Context.ofProcess();
-        TestSpec spec = TestSpec.of(program, options.build()).withArgs(args).withEngine(EngineKind.SIM);
+        TestSpec spec = TestSpec.of(program, options.build()).withArgs(args).withEngine(EngineKind.SIM)
+                .with(TestSpec.Policy.ONCE);
         return new Cluster(loaded.map(nodes -> new ClusterRun(context, spec, nodes, Optional.empty(), invariants))
                 .orElseGet(() -> build(context, spec)));
     }
