@@ -7,7 +7,9 @@ import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.core.util.JsonGeneratorDelegate;
 import tools.jackson.databind.*;
+import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.deser.AbstractDeserializer;
 import tools.jackson.databind.introspect.*;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.*;
@@ -112,8 +114,8 @@ public final class Maelstrom {
 
         /**
          * Changes a value by {@link #casOrCreate}, tries again if another change was faster, and returns the new value.
-         * If nobody has written the key, the change starts from {@code initial}, which it should not alter. The value
-         * is read as the class of {@code initial}: if that is null or a collection, use a form that takes the type.
+         * If nobody has written the key, the change gets {@code initial} itself: pass a new one if the change alters
+         * it. The value is read as the class of {@code initial}: after null or a collection, add the type.
          * The change can happen twice: if you try again after a {@link Code#TIMEOUT}, or if the network doubles a
          * request and the store's refusal of the second one arrives first. So twice must be the same as once.
          */
@@ -166,25 +168,52 @@ public final class Maelstrom {
         }
 
         private <T> T valueLike(T example, JsonNode json) {
-            if (example == null || isGeneric(example.getClass())
-                    && (json.valueStream().anyMatch(element -> element.isNumber() || element.isContainer())
-                            || json.propertyNames().stream().anyMatch(name -> name.matches("-?\\d+")))) {
-                node().logMistake(Node.here(), "null, or a bare collection, does not tell the stored types. Add the "
-                        + "type after it: Long.class, or new TypeReference<Set<Long>>() {}");
+            if (example == null || needsElementTypes(example.getClass(), json)) {
+                node().logMistake(Node.here(), "null, an Optional or a bare collection does not tell the stored types. "
+                        + "Add the type after it: Long.class, or new TypeReference<Set<Long>>() {}");
             }
             return example != null ? value(json, example.getClass())
                     : JSON.readerFor(Object.class).with(DeserializationFeature.USE_LONG_FOR_INTS).readValue(json);
         }
 
-        /** Without its type, a set may have got the Long 1 beside the Integer 1. Read back, it is then shorter. */
+        /** Whether Jackson would guess a type in this value: Integer for a Long, Map for a record, String for a key. */
+        private static boolean needsElementTypes(Class<?> type, JsonNode json) {
+            if (!isGeneric(type)) {
+                return false;
+            }
+            boolean isWrapper = JSON.constructType(type).isReferenceType(); // an Optional is stored as its element
+            Stream<JsonNode> elements = isWrapper ? Stream.of(json) : json.valueStream();
+            return json.isNumber() || elements.anyMatch(element -> element.isNumber() || element.isContainer())
+                    || json.propertyNames().stream().anyMatch(name -> name.matches("-?\\d+"));
+        }
+
+        /** Without its type, a set may have got the Long 1 beside the Integer 1. Read back, it then has fewer items. */
         private <T> T withoutTwins(T example, T changed) {
-            if (example != null && isGeneric(example.getClass())) {
-                String json = JSON.writeValueAsString(changed);
-                if (JSON.writeValueAsString(value(JSON.readTree(json), example.getClass())).length() < json.length()) {
-                    throw new IllegalArgumentException(json + " has an item twice: give update the type");
-                }
+            if (example == null || changed == null || !isGeneric(example.getClass())) {
+                return changed;
+            }
+            String json = JSON.writeValueAsString(changed);
+            JsonNode exact = JSON.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS) // rounds no two into one
+                    .with(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES).readTree(json);
+            Class<?> type = switch (changed) { // Jackson cannot make every class of collection
+                case Set<?> _ -> Set.class;
+                case Collection<?> _, Map<?, ?> _ -> Object.class;
+                default -> example.getClass().isInstance(changed) ? example.getClass() : Object.class;
+            };
+            if (countTokens(JSON.writeValueAsString(value(exact, type))) < countTokens(json)) {
+                throw new IllegalArgumentException(json + " has an item twice: give update the type");
             }
             return changed;
+        }
+
+        private static int countTokens(String json) {
+            try (JsonParser parser = JSON.createParser(json)) {
+                int count = 0;
+                while (parser.nextToken() != null) {
+                    count++;
+                }
+                return count;
+            }
         }
 
         private static boolean isGeneric(Class<?> type) { return type.getTypeParameters().length > 0; }
@@ -256,7 +285,8 @@ public final class Maelstrom {
         public <R> R rpc(String to, Object record, Class<R> type) { return rpc(to, record, type, RPC_TIMEOUT_MILLIS); }
 
         /**
-         * Sends a record, waits for the reply, and reads it as this type: a record, or {@link JsonNode}. All waits
+         * Sends a record, waits for the reply, and reads it as this type: a record, or {@link JsonNode}. If there are
+         * several possible replies, pass a sealed interface of their records: the reply's type chooses one. All waits
          * for one client's request have 3.3 s together: see {@link #on}. A client of lin-kv may give up after 1 s.
          *
          * @throws RpcError if the reply is an error, or with {@link Code#TIMEOUT} if none comes in time: then the
@@ -278,7 +308,8 @@ public final class Maelstrom {
             if (body.path("type").asString("").equals("error")) {
                 throw new RemoteRpcError(body.path("code").asInt(-1), body.path("text").asString(""), 0);
             }
-            return decode(body, type, IllegalStateException::new); // a field is missing or wrong
+            checkReplyType(to, body, type);
+            return decode(body, replyClass(body, type), IllegalStateException::new); // a field is missing or wrong
         }
 
         /** Passes a client's request to another node. Returns its reply, or throws an error for the client to get. */
@@ -316,14 +347,18 @@ public final class Maelstrom {
 
         /**
          * Runs a task, such as an {@link #rpc}, for all things at once, and returns the results in the order of the
-         * things. If some fail, throws the first error in that order, once all have ended.
+         * things. If some fail, throws the first error in that order, once all have ended. A failed assert is also
+         * logged at once, so that neither an earlier error nor an endless task hides it.
          */
         public <T, R> List<R> together(List<T> things, Function<T, R> task) {
-            List<CompletableFuture<R>> results = fork(things, task, heldTickets.orElse(Set.of()));
+            List<CompletableFuture<R>> results = fork(things, task, heldTickets());
             results.forEach(result -> await(result, Long.MAX_VALUE));
             try {
                 return results.stream().map(CompletableFuture::join).toList();
             } catch (CompletionException e) { // join() has wrapped the error
+                if (e.getCause() instanceof java.lang.Error error) {
+                    throw error;
+                }
                 throw e.getCause() instanceof RuntimeException failure ? failure : e;
             }
         }
@@ -334,19 +369,33 @@ public final class Maelstrom {
          * So check them: a task that throws has no result. Unless that is an {@link RpcError}, it is logged.
          */
         public <T, R> List<R> gather(List<T> things, Function<T, R> task, Predicate<List<R>> isEnough) {
+            // Slow tasks go on after gather has returned. From then on, they may wait for the locks of this handler.
+            AtomicBoolean isWaiting = new AtomicBoolean(true);
+            Predicate<Ticket> isHeld = heldTickets();
+            List<CompletableFuture<R>> tasks = fork(things, task, ticket -> isWaiting.get() && isHeld.test(ticket));
+
             List<R> results = new ArrayList<>();
-            Set<Object> held = new HashSet<>(heldTickets.orElse(Set.of()));
-            var ends = fork(things, task, held).stream().map(result -> result.thenAccept(results::add)).toList();
-            ends.forEach(end -> end.whenComplete((_, e) -> Optional.ofNullable(e).map(Throwable::getCause)
-                    .filter(cause -> !(cause instanceof RpcError)).ifPresent(cause -> logFailure("a task", cause))));
-            waitUntil(() -> isEnough.test(results) || ends.stream().allMatch(Future::isDone), Long.MAX_VALUE);
-            held.clear(); // slower tasks go on, and may now wait for this handler
+            for (CompletableFuture<R> each : tasks) {
+                each.whenComplete((result, failure) -> {
+                    if (failure == null) {
+                        results.add(result);
+                    } else if (!(failure.getCause() instanceof RpcError)) { // the future has wrapped the error
+                        logFailure("a task", Objects.requireNonNullElse(failure.getCause(), failure));
+                    }
+                });
+            }
+            try {
+                waitUntil(() -> isEnough.test(results) || tasks.stream().allMatch(Future::isDone), Long.MAX_VALUE);
+            } finally {
+                isWaiting.set(false);
+            }
             return new ArrayList<>(results);
         }
 
         /**
          * Runs a task that may wait, and returns its result. Until it ends, also with an exception, other handlers and
-         * timers of this node wait in withLock with an equal key, first come, first served. Other nodes do not wait.
+         * timers of this node wait in withLock with the same key, first come, first served. Other nodes do not wait.
+         * The same key is the same object, even if it has changed, or one that is equal to it at the later call.
          * A handler that holds this lock already would wait for itself, and gets an IllegalStateException.
          */
         public <T> T withLock(Object key, Callable<T> task) { return withLock(key, Long.MAX_VALUE, task); }
@@ -356,22 +405,25 @@ public final class Maelstrom {
 
         /** {@link #withLock(Object, Callable)}, but throws {@link Code#TIMEOUT} if its turn does not come in time. */
         public <T> T withLock(Object key, long timeoutMillis, Callable<T> task) {
-            Queue<Object> queue = lockQueues.computeIfAbsent(key, _ -> new LinkedList<>());
-            Set<Object> held = heldTickets.orElse(Set.of());
-            if (!queue.isEmpty() && held.contains(queue.peek())) {
-                throw new IllegalStateException("this handler holds the lock " + key + ", and would wait for itself");
-            }
-            Object ticket = new Object();
-            queue.add(ticket);
+            checkThread();
+            Predicate<Ticket> isHeld = heldTickets();
+            Ticket ticket = locks.enter(key);
             try {
-                if (!waitUntil(() -> queue.peek() == ticket, timeoutMillis)) {
-                    throw new RpcError(Code.TIMEOUT, "the lock " + key + " was not free for " + timeoutMillis + " ms");
+                if (!ticket.hasTurn()) {
+                    checkSharedLock(ticket);
+                    if (heldTickets.isBound() && locks.waitsFor(ticket, isHeld)) {
+                        throw new IllegalStateException(
+                                "this handler holds the lock " + key + ", and would wait for itself");
+                    }
+                    if (!waitUntil(ticket::hasTurn, timeoutMillis)) {
+                        throw new RpcError(Code.TIMEOUT,
+                                "the lock " + key + " was not free for " + timeoutMillis + " ms");
+                    }
                 }
-                Set<Object> more = Stream.concat(held.stream(), Stream.of(ticket)).collect(Collectors.toSet());
-                return ScopedValue.where(heldTickets, more).call(() -> call(task));
+                return ScopedValue.where(heldTickets, isHeld.or(held -> held == ticket)).call(() -> call(task));
             } finally {
-                queue.remove(ticket);
-                lockQueues.remove(key, List.of()); // if nobody else waits
+                locks.leave(ticket);
+                checkSharedLock(ticket); // a key may have changed by now
             }
         }
 
@@ -432,14 +484,17 @@ public final class Maelstrom {
         private final Set<String> mistakes = ConcurrentHashMap.newKeySet(); // logged already, by any thread
         private final Map<Long, CompletableFuture<JsonNode>> answers = new HashMap<>(); // by msg_id of our requests
         private long lastMsgId;
+        private final Map<Class<?>, Map<String, Class<?>>> replyRecords = new HashMap<>(); // by their interface
+        private final Set<List<Object>> misreadReplies = new HashSet<>(); // expected class and type, checked already
+        private final Set<Throwable> loggedErrors = Collections.newSetFromMap(new WeakHashMap<>());
         private record Alarm(long dueNanos, long number, Action action) {}
         private final SortedSet<Alarm> alarms = // the earliest first
                 new TreeSet<>(Comparator.comparingLong(Alarm::dueNanos).thenComparingLong(Alarm::number));
         private long lastAlarm;
         private boolean isTimersTurn;
         private final Map<CompletableFuture<?>, BooleanSupplier> conditions = new LinkedHashMap<>(); // of waitUntil()
-        private final Map<Object, Queue<Object>> lockQueues = new HashMap<>(); // by key; the first ticket has the lock
-        private final ScopedValue<Set<Object>> heldTickets = ScopedValue.newInstance(); // by the running handler
+        private final LockTable locks = new LockTable();
+        private final ScopedValue<Predicate<Ticket>> heldTickets = ScopedValue.newInstance(); // by the running handler
         private volatile Thread awake; // all other threads of this node wait
 
         private Node(Host host, Setup setup) {
@@ -556,6 +611,23 @@ public final class Maelstrom {
             }
         }
 
+        /** The record of a sealed interface that the reply's type names. Any other class is itself. */
+        private Class<?> replyClass(JsonNode reply, Class<?> expected) {
+            if (!expected.isInterface()) {
+                return expected;
+            }
+            Map<String, Class<?>> records = replyRecords.computeIfAbsent(expected, Maelstrom::recordsByType);
+            if (records.isEmpty()) {
+                return expected;
+            }
+            Class<?> chosen = records.get(reply.path("type").asString(""));
+            if (chosen == null) {
+                throw new IllegalStateException("not a valid %s: the type is none of %s in %.200s"
+                        .formatted(expected.getSimpleName(), records.keySet(), reply));
+            }
+            return chosen;
+        }
+
         private void sendBody(String to, ObjectNode body) {
             checkThread();
             ObjectNode message = JSON.createObjectNode().put("src", id).put("dest", Objects.requireNonNull(to));
@@ -650,10 +722,23 @@ public final class Maelstrom {
         }
 
         /** Makes each task a timer. The running handler waits for them, so they must not wait for its locks. */
-        private <T, R> List<CompletableFuture<R>> fork(List<T> things, Function<T, R> task, Set<Object> held) {
-            Executor timers = start -> plan(0, () -> ScopedValue.where(heldTickets, held).run(start));
-            return things.stream().map(each -> CompletableFuture.supplyAsync(() -> task.apply(each), timers)).toList();
+        private <T, R> List<CompletableFuture<R>> fork(List<T> things, Function<T, R> task, Predicate<Ticket> isHeld) {
+            Executor timers = start -> plan(0, () -> ScopedValue.where(heldTickets, isHeld).run(start));
+            return things.stream().map(each -> CompletableFuture.supplyAsync(() -> runTask(task, each), timers))
+                    .toList();
         }
+
+        private <T, R> R runTask(Function<T, R> task, T thing) {
+            try {
+                return task.apply(thing);
+            } catch (java.lang.Error e) { // such as a failed assert
+                logFailure("a task", e);
+                throw e;
+            }
+        }
+
+        /** Tells which locks are held by the running handler, or by one that waits for the running task. */
+        private Predicate<Ticket> heldTickets() { return heldTickets.orElse(_ -> false); }
 
         // ==== How it works: mistakes in a script ====
         // The bench reads the [code] in front of a logged line, so the sentence behind it is free to change.
@@ -681,6 +766,34 @@ public final class Maelstrom {
                             .formatted(nameOf(other), other, type, nameOf(type))));
         }
 
+        /**
+         * Another node runs the same script, so its reply is one of the script's records. That of a service is not,
+         * and a record with a field "type" is meant to take any reply.
+         */
+        private void checkReplyType(String from, JsonNode reply, Class<?> expected) {
+            String type = reply.path("type").asString("");
+            if (!expected.isRecord() || type.equals(typeOf(expected)) || !nodes.contains(from)) {
+                return;
+            }
+            if (misreadReplies.add(List.of(expected, type))
+                    && Stream.of(expected.getRecordComponents()).noneMatch(field -> field.getName().equals("type"))) {
+                logMistake(here(), ("the reply %s is read as %s, which is another record. Ask for the record that is "
+                        + "sent, or for a sealed interface of all replies, and switch over the result.")
+                        .formatted(nameOf(type), expected.getSimpleName()));
+            }
+        }
+
+        /** Equal keys share a lock by accident if they are empty collections, or if they do not stay equal. */
+        private void checkSharedLock(Ticket ticket) {
+            Object key = ticket.queue.key;
+            boolean isEmpty = key instanceof Collection<?> items && items.isEmpty()
+                    || key instanceof Map<?, ?> map && map.isEmpty();
+            if (ticket.equalQueues.stream().anyMatch(other -> isEmpty || !key.equals(other.key))) {
+                logMistake(here(), "this " + key.getClass().getSimpleName() + " shares its lock with another object, "
+                        + "because the two were equal. Give each lock a name, as in node.withLock(\"log\", ...).");
+            }
+        }
+
         private ObjectNode checkedReply(Message request, Object reply) {
             String place = places.get(request.type());
             String type = typeOf(reply.getClass());
@@ -688,17 +801,28 @@ public final class Maelstrom {
                 logMistake(place, "%s is sent as the type %s, but the client expects %s_ok. Reply with a record %sOk."
                         .formatted(reply.getClass().getSimpleName(), type, request.type(), nameOf(request.type())));
             }
-            // Nodes often pass a client's request on as it is. Its handler must reply, although they want no reply.
-            boolean isForClients = request.type().matches("broadcast|add|send|commit_offsets|txn|write|cas");
-            if (!request.body.hasNonNull("msg_id") && (!isForClients || handlers.containsKey(type))) {
-                logMistake(place, nameOf(type) + " is never sent, because node.send asks for no reply. Use node.rpc to "
-                        + "wait for one, or take the message with node.hear, and answer it with node.send.");
+            if (!request.body.hasNonNull("msg_id")) {
+                checkUnsentReply(request, type);
             }
             return body(reply, (field, value) -> {
                 if (!field.equals("in_reply_to") || value.asLong(0) != request.body.path("msg_id").asLong(0)) {
                     logLostField(place, reply, field);
                 }
             });
+        }
+
+        private void checkUnsentReply(Message request, String replyType) {
+            String place = places.get(request.type());
+            // Nodes often pass a client's request on as it is. Its handler must reply, although they want no reply.
+            boolean isForClients = request.type().matches("broadcast|add|send|commit_offsets|txn|write|cas");
+            if (isClient(request.src)) {
+                logMistake(place, nameOf(replyType) + " is never sent, because the client's request has no msg_id. "
+                        + "Add one to its body, such as \"msg_id\": 1.");
+            } else if (!isForClients || handlers.containsKey(replyType)) {
+                logMistake(place, nameOf(replyType) + " is never sent, because node.send asks for no reply. Use "
+                        + "node.rpc to wait for one, or take the message with node.hear, and answer it with "
+                        + "node.send.");
+            }
         }
 
         private ObjectNode checkedBody(Object it) { return body(it, (field, _) -> logLostField(here(), it, field)); }
@@ -717,6 +841,9 @@ public final class Maelstrom {
 
         /** Logs where in the script something failed, and why. */
         private void logFailure(String what, Throwable e) {
+            if (e instanceof java.lang.Error && !loggedErrors.add(e)) { // together() has logged it, and thrown it again
+                return;
+            }
             String code = (e.getCause() instanceof RemoteRpcError ? e.getCause() : e) instanceof RemoteRpcError error
                     ? "uncaught-error " + error.number() + " " + error.waitedMillis
                     : "exception " + e.getClass().getSimpleName();
@@ -735,6 +862,103 @@ public final class Maelstrom {
                     .filter(frame -> !frame.getClassName().matches("Maelstrom(Kv|Names)?(\\$.*)?")) // nor ours
                     .map(frame -> frame.getFileName() + ":" + frame.getLineNumber() + ": ")
                     .findFirst().orElse("");
+        }
+    }
+
+    // ==== The locks of withLock ====
+
+    /** The calls of withLock with one key that have not ended, the earliest first. */
+    private static final class LockQueue {
+        private final Object key;
+        private final Queue<Ticket> tickets = new LinkedList<>();
+
+        private LockQueue(Object key) { this.key = key; }
+    }
+
+    /**
+     * One call of withLock. It waits for the earlier calls in the queue of its key, and in the queues of other objects
+     * that were equal to its key at the call.
+     */
+    private record Ticket(long number, LockQueue queue, List<LockQueue> equalQueues) {
+        private boolean hasTurn() {
+            return queue.tickets.peek() == this && equalQueues.stream().noneMatch(this::hasEarlierTicket);
+        }
+
+        private boolean hasEarlierTicket(LockQueue other) {
+            return !other.tickets.isEmpty() && other.tickets.peek().number < number;
+        }
+    }
+
+    /**
+     * The queues of a node's locks; a queue is dropped with its last ticket. A hash table loses a key that changes. So
+     * each object that may change has a queue of its own, and those are searched one by one.
+     */
+    private static final class LockTable {
+        private final Map<Object, LockQueue> byConstantKey = new HashMap<>();
+        private final Set<LockQueue> ofMutableKeys = new LinkedHashSet<>();
+        private final SequencedMap<Long, Ticket> tickets = new LinkedHashMap<>(); // of all queues, by number
+        private long lastNumber;
+
+        private Ticket enter(Object key) {
+            boolean isConstant = isValue(key) || isEqualOnlyToItself(key);
+            LockQueue queue = isConstant ? byConstantKey.computeIfAbsent(key, LockQueue::new) : queueOfMutable(key);
+            // A mutable key is not hashed either: that takes ever longer for a list that grows.
+            Stream<LockQueue> others = isConstant ? ofMutableKeys.stream()
+                    : Stream.concat(ofMutableKeys.stream(), byConstantKey.values().stream());
+            Ticket ticket = new Ticket(++lastNumber, queue,
+                    others.filter(other -> other != queue && Objects.equals(key, other.key)).toList());
+            queue.tickets.add(ticket);
+            tickets.put(ticket.number, ticket);
+            return ticket;
+        }
+
+        private LockQueue queueOfMutable(Object key) {
+            LockQueue queue = ofMutableKeys.stream().filter(each -> each.key == key).findAny()
+                    .orElseGet(() -> new LockQueue(key));
+            ofMutableKeys.add(queue);
+            return queue;
+        }
+
+        private void leave(Ticket ticket) {
+            tickets.remove(ticket.number);
+            LockQueue queue = ticket.queue;
+            queue.tickets.remove(ticket);
+            if (queue.tickets.isEmpty() && !ofMutableKeys.remove(queue)) {
+                byConstantKey.remove(queue.key);
+            }
+        }
+
+        /** Whether the newest ticket waits for a held one, itself or through others that wait ahead of it. */
+        private boolean waitsFor(Ticket newest, Predicate<Ticket> isHeld) {
+            Set<LockQueue> awaited = new HashSet<>(Set.of(newest.queue));
+            for (Ticket ticket : tickets.sequencedValues().reversed()) {
+                if (awaited.contains(ticket.queue)) {
+                    if (isHeld.test(ticket)) {
+                        return true;
+                    }
+                    awaited.addAll(ticket.equalQueues);
+                }
+            }
+            return false;
+        }
+
+        /** Whether this is known never to change: a text, a number, an enum, or a record or List.of of such values. */
+        private static boolean isValue(Object key) {
+            return switch (key) {
+                case null -> true;
+                case Constable _, BigInteger _, BigDecimal _, UUID _, ValueNode _ -> true;
+                case Collection<?> items -> items.getClass().getNestHost() == List.of().getClass().getNestHost()
+                        && items.stream().allMatch(LockTable::isValue);
+                case Record _ -> Stream.of(key.getClass().getDeclaredFields())
+                        .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                        .allMatch(field -> field.trySetAccessible() && isValue(call(() -> field.get(key))));
+                default -> false;
+            };
+        }
+
+        private static boolean isEqualOnlyToItself(Object key) {
+            return call(() -> key.getClass().getMethod("equals", Object.class).getDeclaringClass() == Object.class
+                    && key.getClass().getMethod("hashCode").getDeclaringClass() == Object.class);
         }
     }
 
@@ -877,17 +1101,51 @@ public final class Maelstrom {
     }
     private static final Map<String, String> TYPES = new ConcurrentHashMap<>(); // saves the work for each message
 
+    /** The records of a sealed interface, by their types. Empty if annotations tell Jackson how to read it. */
+    private static Map<String, Class<?>> recordsByType(Class<?> type) {
+        var reader = JSON._deserializationContext().findRootValueDeserializer(JSON.constructType(type));
+        if (!type.isSealed() || !(reader instanceof AbstractDeserializer)) {
+            return Map.of();
+        }
+        Map<String, Class<?>> records = new TreeMap<>();
+        for (Class<?> record : implementations(type).distinct().toList()) {
+            if (records.put(typeOf(record), record) != null) {
+                throw new IllegalArgumentException("%s has two records named %s, which a reply cannot tell apart"
+                        .formatted(type.getSimpleName(), record.getSimpleName()));
+            }
+        }
+        return records;
+    }
+
+    private static Stream<Class<?>> implementations(Class<?> type) {
+        return type.isSealed() ? Stream.of(type.getPermittedSubclasses()).flatMap(Maelstrom::implementations)
+                : Stream.of(type);
+    }
+
     /** If the JSON does not fit, throws what {@code exception} makes of the reason. */
     private static <T> T decode(JsonNode json, Type type, Function<String, RuntimeException> exception) {
         try {
             return JSON.treeToValue(json, JSON.constructType(type));
         } catch (JacksonException e) {
-            // Such as: not a valid Echo: "echo" is missing or wrong in {"type":"echo"}
-            String field = e.getPath().isEmpty() ? ""
-                    : "\"" + e.getPath().getFirst().getPropertyName() + "\" is missing or wrong in ";
-            String name = JSON.constructType(type).getRawClass().getSimpleName();
-            throw exception.apply("not a valid %s: %s%.200s".formatted(name, field, json));
+            throw exception.apply(mismatch(json, JSON.constructType(type), e.getPath()));
         }
+    }
+
+    /** Such as {@code not a valid Echo: "echo" is missing or wrong in {}}. Of a collection, it names the element. */
+    private static String mismatch(JsonNode json, JavaType type, List<JacksonException.Reference> path) {
+        if (type.isReferenceType()) {
+            return mismatch(json, type.getReferencedType(), path);
+        }
+        String name = type.getRawClass().getSimpleName();
+        if (path.isEmpty()) {
+            return "not a valid %s: %.200s".formatted(name, json);
+        }
+        String field = path.getFirst().getPropertyName(); // null in a list
+        if (type.isContainerType()) {
+            JsonNode element = field == null ? json.path(path.getFirst().getIndex()) : json.path(field);
+            return mismatch(element, type.getContentType(), path.subList(1, path.size()));
+        }
+        return "not a valid %s: \"%s\" is missing or wrong in %.200s".formatted(name, field, json);
     }
 
     // ==== Where a node runs ====

@@ -168,6 +168,26 @@ class DocsTest {
         assertEquals(0, challenge(folder, "3c").status(), "the line that mends it");
     }
 
+    @Test
+    void theExamplesOfTheHelpersPageWork() throws IOException {
+        List<String> examples = JAVA.matcher(Files.readString(MANUAL.resolve("helper.md"))).results()
+                .map(block -> block.group(1)).sorted(Comparator.comparing(code -> !code.startsWith("import"))).toList();
+        Scripts script = Scripts.compile("examples", String.join("", examples) + """
+                void main() {
+                    Maelstrom.serve(node -> {
+                        node.on(Ballot.class, ballot -> ballot.term() > 1 ? new Granted() : new Denied(1));
+                        node.after(0, () -> node.log(List.of(add(node, 1), add(node, 2), add(node, 1),
+                                votesForMe(node, "n0", 1), votesForMe(node, "n0", 2)).toString()));
+                    });
+                }
+                """, WORKPLACE.folder());
+        List<String> log = new ArrayList<>();
+        script.run("examples", List.of("-w", "echo", "--node-count", "1", "--time-limit", "1"), 1,
+                (_, line) -> log.add(line));
+        assertEquals(List.of("[[1], [1, 2], [1, 2], false, true]"),
+                log.stream().filter(line -> !line.startsWith("[error-reply c")).toList()); // it has no echo handler
+    }
+
     private static Shell.Result challenge(Path folder, String level) {
         return MaelstromCommand.run(folder, "challenge", level, "my_broadcast.java", "--engine", "sim", "--seed", "1");
     }

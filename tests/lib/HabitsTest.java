@@ -58,6 +58,20 @@ class HabitsTest {
     }
 
     @Test
+    void aClientWithoutAMsgIdIsToldToAddOne() {
+        record Broadcast() { }
+        record BroadcastOk() { }
+        HandHeldNode node = HandHeldNode.started(n -> {
+            n.on(Ping.class, _ -> new PingOk(null, 0));
+            n.on(Broadcast.class, _ -> new BroadcastOk());
+        });
+        Stream.of("ping", "ping", "broadcast").forEach(type -> node.receive("c1", "{'type': '" + type + "'}"));
+        assertLinesMatch(Stream.of("PingOk", "BroadcastOk")
+                .map(".*mistake: %s is never sent, because the client's request has no msg_id. Add .*"::formatted),
+                node.logged().lines());
+    }
+
+    @Test
     void anInnerClassIsNamed() {
         assertMistakes(node -> node.on(Inner.class, _ -> null), "Inner is an inner class.*");
         assertMistakes(node -> node.on(Ping.class, ping -> node.rpc("n1", ping, Inner.class)), "Inner is an inner.*");

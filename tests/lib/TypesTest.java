@@ -115,6 +115,63 @@ class TypesTest {
         });
     }
 
+    static Stream<Object> valuesWithoutTwins() {
+        BigDecimal price = new BigDecimal("1.50");
+        return Stream.of(Map.of("tea", price), Map.of("a", List.of(Map.of("b", price), Map.of("b", price))),
+                Set.of(price, 1.0f, 0.1f, 1e21, new BigDecimal("1.000E+30"), new BigDecimal("0E-10"), 1),
+                Set.of(new BigDecimal("0.10000000000000000001"), new BigDecimal("0.10000000000000000002")),
+                List.of(1, 1L), new TreeMap<>(Map.of(1, price)).keySet(), new Box<>(Set.of(price)), "no collection");
+    }
+
+    @ParameterizedTest
+    @MethodSource("valuesWithoutTwins")
+    void anUntypedUpdateStoresAnyValueWithoutTwins(Object value) {
+        Map<String, Object> initials = Map.of("{}", Map.of(), "[]", Set.of(), "{'set': []}", new Box<>(Set.of()));
+        initials.forEach((stored, initial) -> {
+            HandHeldNode node = call(stored, store -> store.update("k", initial, _ -> value));
+            assertLinesMatch(List.of("lin-kv .'type': 'cas'.*"), node.sent(), node.logged());
+        });
+    }
+
+    @Test
+    void aNumberThatIsWrittenShorterHidesNoTwin() {
+        HandHeldNode node = call("[1]", store -> store.update("k", new HashSet<Object>(),
+                changing(set -> set.addAll(List.of(1L, new BigDecimal("1E+6"))))));
+        assertEquals(List.of(), node.sent());
+        assertTrue(node.logged().contains("has an item twice"), node.logged());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            2          | true
+            {'a': 'b'} | true
+            ['a']      | true
+            'a'        | false
+            true       | false
+            """)
+    void anOptionalIsAMistakeUnlessItsElementTellsItsType(String stored, boolean isMistake) {
+        String logged = call(stored, store -> store.readOr("k", Optional.empty())).logged();
+        assertEquals(isMistake, logged.contains("does not tell the stored types"), logged);
+    }
+
+    static Stream<Arguments> wrongElements() {
+        return Stream.of(
+                arguments("[{'a': 1}, 2]", "Pair: 2", (Call) store -> store.readList("k", Pair.class)),
+                arguments("[{'b': 1}]", "Pair: \"a\" is missing or wrong in {\"b\":1}",
+                        (Call) store -> store.readList("k", Pair.class)),
+                arguments("7", "List: 7", (Call) store -> store.readList("k", Pair.class)),
+                arguments("[1, 'b']", "long: \"b\"", (Call) store -> store.read("k", long[].class)),
+                arguments("{'a': [1, 'b']}", "Long: \"b\"", (Call) store -> store.readOr("k", Optional.empty(),
+                        new TypeReference<Optional<Map<String, Set<Long>>>>() { })));
+    }
+
+    @ParameterizedTest
+    @MethodSource("wrongElements")
+    void aWrongElementIsNamedWithItsType(String stored, String expected, Call read) {
+        String logged = call(stored, read).logged();
+        assertTrue(logged.contains("not a valid " + expected + "\n"), logged);
+    }
+
     @Test
     void theClassOfACollectionIsNotItsType() {
         HandHeldNode node = call("[1]", store -> store.update("k", List.of(), List.class, list -> list));

@@ -9,6 +9,8 @@ import bench.testkit.RequestFailedException;
 import bench.testkit.SentMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The faults, errors and repeatability of a cluster that a test controls. */
 class TestKitTest extends ScriptPromise {
@@ -70,6 +72,24 @@ class TestKitTest extends ScriptPromise {
         cluster.advance(Duration.ofSeconds(1));
         String failure = assertThrows(AssertionError.class, cluster::close).getMessage();
         assertTrue(failure.contains("broken") && failure.contains("asserting.java:"), failure);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "node.withLock(1, () -> check(1))",
+        "node.together(List.of(0, 1), this::check)",
+        "node.together(List.of(0, 1), n -> n == 0 ? 1 / n : check(n))",
+        "node.together(List.of(0, 1), n -> n == 0 ? node.waitUntil(() -> false, 9_000) : check(n))",
+        "node.gather(List.of(0, 1), n -> { node.sleep(100 * n); return check(n); }, some -> !some.isEmpty())"})
+    void aFailedAssertionOfATaskFailsTheTest(String call, @TempDir Path folder) throws IOException {
+        Scripts script = Scripts.compile("asserting", """
+                int check(int number) { assert number == 0 : "broken"; return number; }
+                void main() { Maelstrom.serve(node -> node.after(10, () -> %s)); }
+                """.formatted(call), folder);
+        var cluster = Cluster.of(folder.resolve("asserting.java"), script.script("asserting")).start();
+        cluster.advance(Duration.ofSeconds(1));
+        String failure = assertThrows(AssertionError.class, cluster::close).getMessage();
+        assertTrue(failure.contains("broken") && failure.contains("asserting.java:1"), failure);
     }
 
     @Test
