@@ -14,7 +14,8 @@ final class CheckerMutation {
      */
     private static final Map<String, List<Class<?>>> TESTS = Map.ofEntries(
             Map.entry("Maelstrom", List.of(HelperTest.class, ConversationsTest.class, HabitsTest.class,
-                    TypesTest.class, WaitingTest.class)),
+                    TypesTest.class, WaitingTest.class, LockKeysTest.class, RepliesTest.class,
+                    RandomProgramsTest.class)),
             Map.entry("Replica", List.of(ReplicaTest.class)),
             Map.entry("Rhythm", List.of(RhythmTest.class)),
             Map.entry("bench.check",
