@@ -785,10 +785,13 @@ public final class Maelstrom {
 
         /** Equal keys share a lock by accident if they are empty collections, or if they do not stay equal. */
         private void checkSharedLock(Ticket ticket) {
+            if (ticket.equalQueues.isEmpty()) {
+                return;
+            }
             Object key = ticket.queue.key;
             boolean isEmpty = key instanceof Collection<?> items && items.isEmpty()
                     || key instanceof Map<?, ?> map && map.isEmpty();
-            if (ticket.equalQueues.stream().anyMatch(other -> isEmpty || !key.equals(other.key))) {
+            if (isEmpty || ticket.equalQueues.stream().anyMatch(other -> !key.equals(other.key))) {
                 logMistake(here(), "this " + key.getClass().getSimpleName() + " shares its lock with another object, "
                         + "because the two were equal. Give each lock a name, as in node.withLock(\"log\", ...).");
             }
@@ -880,12 +883,22 @@ public final class Maelstrom {
      * that were equal to its key at the call.
      */
     private record Ticket(long number, LockQueue queue, List<LockQueue> equalQueues) {
-        private boolean hasTurn() {
-            return queue.tickets.peek() == this && equalQueues.stream().noneMatch(this::hasEarlierTicket);
+        private void noteIfEqual(LockQueue other) {
+            if (other != queue && Objects.equals(queue.key, other.key)) {
+                equalQueues.add(other);
+            }
         }
 
-        private boolean hasEarlierTicket(LockQueue other) {
-            return !other.tickets.isEmpty() && other.tickets.peek().number < number;
+        private boolean hasTurn() {
+            if (queue.tickets.peek() != this) {
+                return false;
+            }
+            for (LockQueue other : equalQueues) {
+                if (!other.tickets.isEmpty() && other.tickets.peek().number < number) {
+                    return false;
+                }
+            }
+            return true;
         }
     }
 
@@ -902,11 +915,11 @@ public final class Maelstrom {
         private Ticket enter(Object key) {
             boolean isConstant = isValue(key) || isEqualOnlyToItself(key);
             LockQueue queue = isConstant ? byConstantKey.computeIfAbsent(key, LockQueue::new) : queueOfMutable(key);
-            // A mutable key is not hashed either: that takes ever longer for a list that grows.
-            Stream<LockQueue> others = isConstant ? ofMutableKeys.stream()
-                    : Stream.concat(ofMutableKeys.stream(), byConstantKey.values().stream());
-            Ticket ticket = new Ticket(++lastNumber, queue,
-                    others.filter(other -> other != queue && Objects.equals(key, other.key)).toList());
+            Ticket ticket = new Ticket(++lastNumber, queue, new ArrayList<>());
+            ofMutableKeys.forEach(ticket::noteIfEqual);
+            if (!isConstant) { // no look-up, because the hash of a list that grows takes ever longer
+                byConstantKey.values().forEach(ticket::noteIfEqual);
+            }
             queue.tickets.add(ticket);
             tickets.put(ticket.number, ticket);
             return ticket;

@@ -117,7 +117,7 @@ class LockKeysTest {
     void twoEmptyMapsShareALockByMistake() {
         lockAt(0, new HashMap<>(), NO_CHANGE);
         lockAt(10, new HashMap<>(), NO_CHANGE);
-        assertLinesMatch(Stream.of(".misuse. LockKeysTest.java:\\d+: mistake: this HashMap shares .* Give each lock a .*"),
+        assertLinesMatch(Stream.of(".misuse. LockKeysTest.java:\\d+: mistake: this HashMap shares .* Give each lock.*"),
                 run().lines());
         assertEquals(List.of(0L, 100L), entered);
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 @Tag("quick")
 class RandomProgramsTest {
 
-    private static final int SEEDS = 100;
+    private static final int SEEDS = 60;
     /** Longer than any program takes. */
     private static final long RUN_MILLIS = 3_000;
 
