@@ -61,6 +61,36 @@ class InterruptTest {
         }
     }
 
+    /** The node answers wrongly, and holds up the shrinker when that tries it alone. */
+    @Test
+    void aFailureThatIsBeingShrunkIsPrintedAndRemembered() throws Exception {
+        Python.assumeSimulated();
+        Files.writeString(folder.resolve("node.py"), Python.ECHO.replace("    print(", """
+                    if len(body.get("node_ids", "two")) == 1 and os.path.exists(".maelstrom-failures"):
+                        open("shrinking", "w").close()
+                        while True: pass
+                    body["echo"] = "no"
+                    print(\
+                """).replace("json, sys", "json, os, sys"));
+        try (Terminal terminal = Terminal.open(folder, 200, 60)) {
+            terminal.type("./maelstrom test -w echo --node-count 2 --time-limit 5 --engine sim --search-seed 3 "
+                    + "--bin 'python3 node.py'");
+            terminal.await("Whole run");
+            while (Files.notExists(folder.resolve("shrinking"))) {
+                Thread.sleep(20);
+            }
+            terminal.press("C-c");
+            terminal.type("echo ended with $?");
+            String screen = terminal.await("ended with 130");
+            assertTrue(screen.matches("(?s).*a run had already failed.*Shrunk +operations \\d+ to 1,.*✗ .*\"no\".*"
+                    + "Repeat +maelstrom test -w echo .*--seed 3 .*"), screen);
+        }
+        try (Stream<Path> files = Files.walk(folder.resolve(".maelstrom-failures"))) {
+            assertEquals(List.of("command"), files.filter(Files::isRegularFile)
+                    .map(file -> file.toString().replaceFirst(".*\\.", "")).toList());
+        }
+    }
+
     @Test
     void aSoakPrintsWhatItHasFound() throws Exception {
         try (Terminal terminal = Terminal.open(folder)) {
