@@ -127,6 +127,11 @@ record Specimen(Path file, List<String> options, String crime) {
         }
     }
 
+    /** The script in {@code tests/good} that a broken one names after {@code // twin:}: the same without the bug. */
+    Optional<String> twin() {
+        return Optional.of(header(file, "twin")).filter(name -> !name.isEmpty());
+    }
+
     String name() {
         return file.getFileName().toString().replace(".java", "");
     }

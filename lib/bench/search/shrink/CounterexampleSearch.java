@@ -3,7 +3,7 @@ package bench.search.shrink;
 import module java.base;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
-import bench.net.nemesis.Fates.Mishap;
+import bench.history.Journal;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.result.RunResult;
@@ -11,9 +11,9 @@ import bench.search.Deadline;
 import bench.search.RecordedRun;
 
 /**
- * Finds a small scenario that fails like a given run, within a budget. {@link Shrinker} proposes the candidates,
- * {@link Fairness} completes each to a test that a correct node passes, and {@link Symptoms} says whether it still
- * shows the same bug.
+ * Finds a small scenario that fails like a given run, within a budget. {@link Shrinker} and then
+ * {@link NodeRemover} propose the candidates, {@link Fairness} completes each to a test that a correct node passes, and
+ * {@link Symptoms} says whether it still shows the same bug.
  */
 public final class CounterexampleSearch {
     /** However slow the nodes are, this many candidates are tried. */
@@ -36,9 +36,6 @@ public final class CounterexampleSearch {
     /** Each candidate that was the smallest at some time, the latest last. */
     private final SequencedSet<TestOptions> smallestSoFar = new LinkedHashSet<>();
     private double spentShare;
-
-    /** @param mishaps those that happened, with the numbers that the messages had in this run */
-    private record Failure(RunResult run, Evidence evidence, List<Mishap> mishaps) { }
 
     /** Follows the progress of a search, on the thread that searches. */
     public interface Listener {
@@ -93,15 +90,19 @@ public final class CounterexampleSearch {
         TestOptions byCause = whole.withPlan(whole.plan().withMishaps(List.of()).withCausalMishaps(recorder.mishaps()));
         Shrinker shrinker = new Shrinker(candidate -> attempt(candidate).map(Failure::evidence), this::keep,
                 this::isOver);
-        smallestSoFar.addLast(shrinker.shrink(staysFair ? Fairness.shrinkablePart(byCause) : byCause,
-                Evidence.of(whole, large.result(), large.result().cause(), recorder::timetable)));
+        TestOptions small = shrinker.shrink(staysFair ? Fairness.shrinkablePart(byCause) : byCause,
+                Evidence.of(whole, large.result(), large.result().cause(), recorder::timetable));
+        smallestSoFar.addLast(small);
+        if (!Shrinker.keepsAllRequests(whole)) {
+            new NodeRemover(small, this::attempt, this::keep, this::isOver).removeIdleNodes();
+        }
         return smallestSoFar.reversed().stream().map(this::confirmed).flatMap(Optional::stream).findFirst();
     }
 
     private void keep(TestOptions smaller) {
         Failure failure = attempt(smaller).orElseThrow(); // it has just failed, so it does not run again
         smallestSoFar.addLast(smaller);
-        listener.foundSmaller(result(numbered(completed(smaller), failure), failure), failure.run);
+        listener.foundSmaller(result(numbered(completed(smaller), failure), failure), failure.run());
     }
 
     /** Empty unless a candidate also fails in the form in which it is stored. */
@@ -111,12 +112,12 @@ public final class CounterexampleSearch {
     }
 
     private ShrinkResult result(TestOptions scenario, Failure failure) {
-        return new ShrinkResult(whole, scenario, Math.max(0, failure.evidence.tries().size() - 1), tried.size());
+        return new ShrinkResult(whole, scenario, Math.max(0, failure.evidence().tries().size() - 1), tried.size());
     }
 
     /** A candidate that has failed, as a scenario that can be stored: with the numbers that its messages had. */
     private static TestOptions numbered(TestOptions candidate, Failure failure) {
-        return candidate.withPlan(candidate.plan().withCausalMishaps(List.of()).withMishaps(failure.mishaps));
+        return candidate.withPlan(candidate.plan().withCausalMishaps(List.of()).withMishaps(failure.mishaps()));
     }
 
     /** Whether the budget is used up. */
@@ -138,12 +139,13 @@ public final class CounterexampleSearch {
 
     private Optional<Failure> play(TestOptions test, MishapRecorder recorder) {
         listener.trying(test.plan().calls().size(), tried.size() + 1);
-        RecordedRun run = RecordedRun.of(test, player, recorder);
+        RoleRecorder roles = new RoleRecorder(test.settings().nodes());
+        RecordedRun run = RecordedRun.of(test, player, Journal.all(List.of(recorder, roles)));
         spentShare += budgetShare.applyAsDouble(run.result());
         boolean isSameBug = large.result().failsLike(run.result()) && symptoms.areKeptBy(Symptoms.of(run));
         tried.put(test, !isSameBug ? Optional.empty() : Optional.of(new Failure(run.result(),
                 Evidence.of(test, run.result(), large.result().cause(), recorder::timetable),
-                run.schedule().mishaps())));
+                run.schedule().mishaps(), roles.roles())));
         return tried.get(test);
     }
 }

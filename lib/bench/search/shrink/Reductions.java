@@ -65,6 +65,18 @@ final class Reductions {
         return scenario.withPlan(scenario.plan().withCausalMishaps(mishaps));
     }
 
+    static TestOptions withoutFaults(TestOptions scenario, List<List<Plan.FaultChange>> dropped) {
+        return withFaults(scenario, without(faults(scenario.plan()), dropped));
+    }
+
+    static TestOptions withoutMishaps(TestOptions scenario, List<CausalMishap> dropped) {
+        return withMishaps(scenario, without(scenario.plan().causalMishaps(), dropped));
+    }
+
+    private static <T> List<T> without(List<T> all, List<T> dropped) {
+        return all.stream().filter(Predicate.not(new HashSet<>(dropped)::contains)).toList();
+    }
+
     /** Lets each operation begin when it reached its node, and each message arrive when it did. Final reads stay. */
     static TestOptions keepingTo(Timetable timetable, TestOptions scenario) {
         List<Plan.Call> calls = new ArrayList<>(scenario.plan().calls());
@@ -77,10 +89,15 @@ final class Reductions {
                 _ -> true);
     }
 
-    /** Leaves out a node with its operations, its faults and the mishaps of its messages. */
+    /** The nodes that have operations, in the order of the nodes. */
+    static List<String> askedNodes(TestOptions scenario) {
+        Set<String> asked = scenario.plan().calls().stream().map(Plan.Call::node).collect(Collectors.toSet());
+        return scenario.settings().nodes().stream().filter(asked::contains).toList();
+    }
+
+    /** Leaves out a node that has no operations, with its faults and the mishaps of its messages. */
     static TestOptions withoutNode(TestOptions scenario, String node) {
-        List<Plan.Call> calls = scenario.plan().calls();
-        Plan plan = withCalls(scenario, index -> !calls.get(index).node().equals(node)).plan();
+        Plan plan = scenario.plan();
         List<String> nodes = scenario.settings().nodes().stream().filter(each -> !each.equals(node)).toList();
         return scenario.withNodes(nodes).withPlan(plan
                 .withFaults(plan.faults().stream().flatMap(change -> withoutNode(change, node)).toList())
@@ -96,14 +113,14 @@ final class Reductions {
         return change.target().nodes().contains(node) ? Stream.empty() : Stream.of(change);
     }
 
-    /** Leaves out a node, and gives its operations to another one. */
-    static TestOptions merged(TestOptions scenario, String node, String heir) {
+    /** Gives the operations of a node, and the mishaps of its messages, to another one. */
+    static TestOptions moved(TestOptions scenario, String node, String heir) {
         Plan plan = scenario.plan();
         List<Plan.Call> calls = plan.calls().stream().map(call -> !call.node().equals(node) ? call
                 : new Plan.Call(call.nanos(), heir, call.worker(), call.invocation())).toList();
         List<CausalMishap> mishaps = plan.causalMishaps().stream()
                 .map(mishap -> mishap.with(mishap.message().renamed(name -> name.equals(node) ? heir : name))).toList();
-        return withoutNode(scenario.withPlan(plan.withCalls(calls).withCausalMishaps(mishaps)), node);
+        return scenario.withPlan(plan.withCalls(calls).withCausalMishaps(mishaps));
     }
 
     /** Lets a node take the last final read. The scenario stays as it is if it has no such read, or no such node. */

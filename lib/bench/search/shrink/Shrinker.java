@@ -1,15 +1,14 @@
 package bench.search.shrink;
 
 import module java.base;
-import bench.run.Plan;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 
 /**
- * Makes a failing scenario smaller while it still fails: fewer operations, nodes, faults and mishaps, and less time.
- * It begins with {@link WitnessSlices}, and then leaves out groups of steps, large groups first (Zeller's delta
- * debugging). It stops when nothing more can be left out, or when its budget is used up.
+ * Makes a failing scenario smaller while it still fails: fewer operations, faults and mishaps, and less time. It begins
+ * with {@link WitnessSlices}, and goes on with {@link DeltaDebugging}. It stops when nothing more can be left out, or
+ * when its budget is used up. All nodes stay, so each candidate is a test that the corrected program has to pass.
  */
 public final class Shrinker {
     /** The pauses between two steps to try, shortest first. */
@@ -43,7 +42,7 @@ public final class Shrinker {
     public TestOptions shrink(TestOptions failing, Evidence ofFailing) {
         smallest = failing;
         evidence = ofFailing;
-        if (failing.hasOwnRequests() && !failing.isQuietRun()) { // its expected replies depend on all of its requests
+        if (keepsAllRequests(failing)) {
             fewerFaults();
             return smallest;
         }
@@ -62,6 +61,11 @@ public final class Shrinker {
         return smallest;
     }
 
+    /** Whether somebody wrote down the expected replies, which depend on all requests and nodes. */
+    static boolean keepsAllRequests(TestOptions scenario) {
+        return scenario.hasOwnRequests() && !scenario.isQuietRun();
+    }
+
     /** A failure that depends on random draws, as on a stale read, shows sooner in small slices with other seeds. */
     private void guess() {
         List<TestOptions> slices = WitnessSlices.of(smallest, evidence).toList();
@@ -76,7 +80,7 @@ public final class Shrinker {
         for (TestOptions before = null; !smallest.equals(before) && !isOver.getAsBoolean();) {
             before = smallest;
             fewerOperations();
-            fewerNodes();
+            fewerAskedNodes();
             fewerFaults();
             fewerParts();
             attempt(smallest.reset(TestOption.STRESS));
@@ -161,16 +165,7 @@ public final class Shrinker {
 
     /** Leaves out ever smaller groups of the things that the smallest scenario has at the moment. */
     private <T> void deltaDebug(Supplier<List<T>> things, Function<List<T>, TestOptions> without) {
-        for (int size = things.get().size(); size >= 1; size = size == 1 ? 0 : Math.ceilDiv(size, 2)) {
-            List<T> all = things.get();
-            for (int from = 0; from < all.size() && !isOver.getAsBoolean();) {
-                if (attempt(without.apply(all.subList(from, Math.min(all.size(), from + size))))) {
-                    all = things.get();
-                } else {
-                    from += size;
-                }
-            }
-        }
+        DeltaDebugging.reduce(things, group -> attempt(without.apply(group)), isOver);
     }
 
     /** The proof is mostly needed, so it stays out of the groups. The tries of a quiet run's request all stay. */
@@ -190,26 +185,19 @@ public final class Shrinker {
         return Reductions.withCalls(smallest, call -> !calls.contains(call));
     }
 
-    /** A node without operations is the most likely to be dispensable, and the first node is often a leader. */
-    private void fewerNodes() {
-        for (String node : smallest.settings().nodes().reversed()) {
+    /** Moves operations to a node that has some, or to the first node: that is often a leader, and needs no other. */
+    private void fewerAskedNodes() {
+        List<String> nodes = smallest.settings().nodes();
+        for (String node : Reductions.askedNodes(smallest).reversed()) {
             TestOptions scenario = smallest;
-            Set<String> asked = scenario.plan().calls().stream().map(Plan.Call::node).collect(Collectors.toSet());
-            List<String> others = scenario.settings().nodes().stream().filter(other -> !other.equals(node)).toList();
-            attemptFirst(asked.contains(node) ? others.stream().map(heir -> Reductions.merged(scenario, node, heir))
-                    : others.stream().limit(1).map(_ -> Reductions.withoutNode(scenario, node)));
+            attemptFirst(Stream.concat(Stream.of(nodes.getFirst()), Reductions.askedNodes(scenario).stream())
+                    .distinct().map(heir -> Reductions.moved(scenario, node, heir)));
         }
     }
 
     private void fewerFaults() {
-        deltaDebug(() -> Reductions.faults(smallest.plan()),
-                dropped -> Reductions.withFaults(smallest, without(Reductions.faults(smallest.plan()), dropped)));
-        deltaDebug(() -> smallest.plan().causalMishaps(),
-                dropped -> Reductions.withMishaps(smallest, without(smallest.plan().causalMishaps(), dropped)));
-    }
-
-    private static <T> List<T> without(List<T> all, List<T> dropped) {
-        return all.stream().filter(Predicate.not(new HashSet<>(dropped)::contains)).toList();
+        deltaDebug(() -> Reductions.faults(smallest.plan()), dropped -> Reductions.withoutFaults(smallest, dropped));
+        deltaDebug(() -> smallest.plan().causalMishaps(), dropped -> Reductions.withoutMishaps(smallest, dropped));
     }
 
     /** Leaves out parts of operations that have several, such as the steps of a transaction. */

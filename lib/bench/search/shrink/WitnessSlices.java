@@ -43,8 +43,7 @@ public final class WitnessSlices {
                 .filter(Predicate.not(new HashSet<>(suspects)::contains))
                 .sorted(Comparator.comparingInt(this::distance)).toList();
         List<Integer> sameKeys = earlier.stream().filter(call -> !evidence.otherKeys().contains(call)).toList();
-        Stream<TestOptions> least = suspects.isEmpty() ? Stream.empty()
-                : Stream.of(withoutIdleNodes(with(List.of())), with(List.of()));
+        Stream<TestOptions> least = suspects.isEmpty() ? Stream.empty() : Stream.of(with(List.of()));
         Stream<List<Integer>> wider = Stream.concat(growing(sameKeys),
                 growing(earlier).filter(more -> more.size() > sameKeys.size()));
         return Stream.concat(least, wider.map(this::with)).distinct();
@@ -76,14 +75,5 @@ public final class WitnessSlices {
                         .toList());
         return Reductions.withMishaps(slice, slice.plan().causalMishaps().stream()
                 .filter(mishap -> mishap.nanos() - mishap.transitNanos() <= endNanos).toList());
-    }
-
-    private static TestOptions withoutIdleNodes(TestOptions guess) {
-        Set<String> asked = guess.plan().calls().stream().map(Plan.Call::node).collect(Collectors.toSet());
-        TestOptions fewer = guess;
-        for (String node : guess.settings().nodes()) {
-            fewer = asked.contains(node) ? fewer : Reductions.withoutNode(fewer, node);
-        }
-        return fewer;
     }
 }

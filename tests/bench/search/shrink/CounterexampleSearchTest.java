@@ -79,6 +79,35 @@ class CounterexampleSearchTest {
         return Specimen.in("broken");
     }
 
+    static List<Specimen> withATwin() {
+        return buggy().stream().filter(each -> each.twin().isPresent()).toList();
+    }
+
+    /** These twins are correct at the size of their test, but not at every size. */
+    @ParameterizedTest
+    @MethodSource("withATwin")
+    void theTwinPassesWhatItsBuggyNodeFails(Specimen buggy) {
+        Player player = Specimen.compiled().player(buggy.name());
+        List<RecordedRun> failures = LongStream.rangeClosed(1, MAX_SEED)
+                .mapToObj(seed -> RecordedRun.of(Scripts.parse(buggy.options(), seed), player))
+                .filter(run -> fails(run.result())).limit(FAILING_SEEDS).toList();
+        assertEquals(FAILING_SEEDS, failures.size());
+        for (RecordedRun large : failures) {
+            assertOnlyFailedBy(player, correctRuns(buggy, large.test()), large, shrink(large, player).orElseThrow());
+        }
+    }
+
+    /** With two nodes, the value is lost without the partition, too. */
+    @Test
+    void nodesAreRemovedAsLongAsTheFailureNeedsItsFault() {
+        Specimen buggy = Specimen.of(Shell.home().resolve("tests/broken/broadcast_around_a_ring_once.java"));
+        Player player = Specimen.compiled().player(buggy.name());
+        TestOptions small = Scripts.parse(Scripts.scenario(
+                shrink(RecordedRun.of(buggy.conviction().options(), player), player).orElseThrow()));
+        assertEquals(List.of("n0", "n1", "n2"), small.settings().nodes());
+        assertFalse(fails(player.play(small.withPlan(small.plan().withFaults(List.of())), Journal.NOBODY)));
+    }
+
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("buggy")
@@ -96,7 +125,7 @@ class CounterexampleSearchTest {
         long shrunk = 0;
         for (RecordedRun large : failures) {
             Optional<String> stored = shrink(large, player);
-            stored.ifPresent(scenario -> assertOnlyFailedBy(player, large, scenario));
+            stored.ifPresent(scenario -> assertOnlyFailedBy(player, correctRuns(buggy, plain), large, scenario));
             shrunk += stored.stream().count();
         }
         // Where the workload's checker has no verdict, there is no anomaly to keep.
@@ -113,17 +142,35 @@ class CounterexampleSearchTest {
         RecordedRun large = IntStream.range(0, MAX_RANDOMIZED_RUNS).mapToObj(plan::run)
                 .map(test -> RecordedRun.of(test, player))
                 .filter(run -> SwarmSearch.status(run.result(), official).isFailure()).findFirst().orElseThrow();
-        assertOnlyFailedBy(player, large, shrink(large, player).orElseThrow());
+        assertOnlyFailedBy(player, correctRuns(buggy, official), large, shrink(large, player).orElseThrow());
     }
 
     private static void assertOnlyFailedBy(Player buggy, RecordedRun large, String stored) {
+        assertOnlyFailedBy(buggy, correctRuns(large.test()), large, stored);
+    }
+
+    private static void assertOnlyFailedBy(Player buggy, Function<TestOptions, RunResult> correct, RecordedRun large,
+                                           String stored) {
         TestOptions small = Scripts.parse(Scripts.scenario(stored));
         assertTrue(Fairness.isFair(small, large.test().settings().nodes()), stored);
         assertTrue(large.result().failsLike(buggy.play(small, Journal.NOBODY)), stored);
         Set<Requirement> required = new HashSet<>(small.required());
         required.remove(Requirement.NO_SERVICES); // the correct registers use lin-kv
-        RunResult fixed = correctNode(large.test()).play(small.with(TestOption.REQUIRE, required), Journal.NOBODY);
+        RunResult fixed = correct.apply(small.with(TestOption.REQUIRE, required));
         assertFalse(fails(fixed), fixed.reason() + "\n" + stored);
+    }
+
+    /** A twin is judged as on a remembered scenario: without a quorum, it may refuse the only read there is. */
+    private static Function<TestOptions, RunResult> correctRuns(Specimen buggy, TestOptions test) {
+        if (buggy.twin().isEmpty()) {
+            return correctRuns(test);
+        }
+        Player twin = Specimen.compiled().player(buggy.twin().orElseThrow());
+        return scenario -> twin.play(scenario, Journal.NOBODY).asVariant();
+    }
+
+    private static Function<TestOptions, RunResult> correctRuns(TestOptions test) {
+        return scenario -> correctNode(test).play(scenario, Journal.NOBODY);
     }
 
     private static Player correctNode(TestOptions test) {

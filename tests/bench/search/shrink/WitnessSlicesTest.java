@@ -26,7 +26,7 @@ class WitnessSlicesTest {
         TestOptions first = guesses(broken).getFirst();
         assertEquals(List.of("broadcast", "read"),
                 first.plan().calls().stream().map(call -> call.invocation().f()).toList());
-        assertEquals(2, first.settings().nodes().size());
+        assertEquals(5, first.settings().nodes().size());
     }
 
     @Test
