@@ -2,12 +2,14 @@ package bench.search.shrink;
 
 import module java.base;
 import bench.check.Phrases;
+import bench.check.Verdict;
 import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.node.NodeFailure;
 import bench.run.log.LoggedMistakes;
+import bench.run.result.Judge;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 
@@ -18,8 +20,10 @@ import bench.search.RecordedRun;
  * @param mistakes     why nodes went deaf, how their handlers failed, and which exceptions they logged
  * @param consequences how else they let clients down, as by silence
  * @param failure      how a node ended the run early, if one did
+ * @param limits       those that the run was measured to exceed, if that is all that is wrong with it
  */
-record Symptoms(Set<Object> mistakes, Set<String> consequences, Optional<NodeFailure.Kind> failure) {
+record Symptoms(Set<Object> mistakes, Set<String> consequences, Optional<NodeFailure.Kind> failure,
+                Set<String> limits) {
 
     /** The error codes not-supported, malformed-request and crash, with which libraries report a failed handler. */
     private static final Set<Integer> HANDLER_ERRORS = Set.of(10, 12, 13);
@@ -33,12 +37,20 @@ record Symptoms(Set<Object> mistakes, Set<String> consequences, Optional<NodeFai
         return new Symptoms(Stream.of(deafness, errors, log.exceptionKeys()).<Object>flatMap(each -> each)
                 .collect(Collectors.toSet()),
                 run.findings(Finding.Kind.PROTOCOL).stream().map(Finding::code).collect(Collectors.toSet()),
-                run.failure().map(NodeFailure::kind));
+                run.failure().map(NodeFailure::kind), run.cause().isOnlyLimits() ? exceededLimits(run) : Set.of());
+    }
+
+    /** A run that is too short to measure anything fails its limits, too, but for another reason. */
+    private static Set<String> exceededLimits(RunResult run) {
+        Verdict limits = run.verdicts().get(Judge.LIMITS);
+        return limits.violations().stream().map(violation -> violation.values().getFirst().toString())
+                .filter(name -> limits.fields().child(name).get("reached") != null).collect(Collectors.toSet());
     }
 
     /** Whether a smaller run adds no symptom of its own, and keeps one of the mistakes if there are any. */
     boolean areKeptBy(Symptoms smaller) {
         return failure.equals(smaller.failure) && mistakes.containsAll(smaller.mistakes)
+                && (limits.isEmpty() || !Collections.disjoint(limits, smaller.limits))
                 && (mistakes.isEmpty() ? consequences.containsAll(smaller.consequences) : !smaller.mistakes.isEmpty());
     }
 
