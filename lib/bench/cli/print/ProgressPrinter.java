@@ -33,7 +33,8 @@ public final class ProgressPrinter implements TestListener {
         switch (event) {
             case TestEvent.Running running -> running(running);
             case TestEvent.Searching(long runs) -> searching(Nouns.count(runs, "randomized run"));
-            case TestEvent.Shrinking(long operations, int runs) -> shrinking(Nouns.count(operations, "operation"), runs);
+            case TestEvent.Shrinking(long operations, int runs) ->
+                    shrinking(Nouns.count(operations, "operation"), runs);
             case TestEvent.Idle _ -> clear();
             default -> { }
         }
