@@ -8,7 +8,8 @@
 // convicted of: lost
 // twin: broadcast_by_even_steps
 //
-// The bug: a node neither forwards gossip nor repeats it, so a message takes only one step.
+// The bug: a node neither forwards gossip nor repeats it, so a message takes only one step. Its heartbeats reach all
+// peers, but carry nothing.
 
 void main() {
     Maelstrom.serve(node -> new RingMessages(node) {
@@ -24,6 +25,7 @@ void main() {
 
         @Override
         void repeat() {
+            node.peers().forEach(peer -> node.send(peer, new News(Set.of())));
         }
     });
 }

@@ -90,12 +90,17 @@ final class NodeRemover {
 
     /**
      * A smaller cluster shows that it works by passing without its faults. If the failure needs none, a lower fan-out
-     * may be all that is wrong with it, so a node must send to as many peers as before, or to all.
+     * may be all that is wrong with it, so each type of message must go to as many peers as before, or to all.
      */
     private boolean keepsRole(Role before, Role after, int peerCount) {
         boolean needsFault = !kindsOfFaults(full.plan()).isEmpty();
-        return after.sends().containsAll(before.sends()) && after.waitsFor().containsAll(before.waitsFor())
-                && (needsFault || after.peers().size() >= Math.min(before.peers().size(), peerCount));
+        for (String type : before.sends().keySet()) {
+            int fanOut = after.sends().getOrDefault(type, Set.of()).size();
+            if (fanOut == 0 || !needsFault && fanOut < Math.min(before.sends().get(type).size(), peerCount)) {
+                return false;
+            }
+        }
+        return after.waitsFor().containsAll(before.waitsFor());
     }
 
     /** The scenario without each of its faults, mishaps and calls in turn, except for calls that always stay. */

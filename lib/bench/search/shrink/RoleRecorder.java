@@ -15,11 +15,10 @@ final class RoleRecorder implements Journal {
     private final Map<String, Long> arrivalNanos = new HashMap<>();
 
     /**
-     * @param sends    the types of the messages that a node sends to other nodes and services, except replies
+     * @param sends    by type of message, the other nodes and services to which a node sends it. Replies do not count
      * @param waitsFor the types of its replies to clients that come only after a wait, as for a quorum or a timeout
-     * @param peers    the other nodes to which it sends more than replies
      */
-    record Role(Set<String> sends, Set<String> waitsFor, Set<String> peers) {
+    record Role(Map<String, Set<String>> sends, Set<String> waitsFor) {
     }
 
     RoleRecorder(List<String> nodes) {
@@ -43,10 +42,7 @@ final class RoleRecorder implements Journal {
                 roleOf(send.src()).waitsFor.add(header.type());
             }
         } else if (!header.isReply() && !send.dest().equals(send.src())) {
-            roleOf(send.src()).sends.add(header.type());
-            if (nodes.contains(send.dest())) {
-                roleOf(send.src()).peers.add(send.dest());
-            }
+            roleOf(send.src()).sends.computeIfAbsent(header.type(), _ -> new HashSet<>()).add(send.dest());
         }
     }
 
@@ -56,6 +52,6 @@ final class RoleRecorder implements Journal {
     }
 
     private Role roleOf(String node) {
-        return roles.computeIfAbsent(node, _ -> new Role(new HashSet<>(), new HashSet<>(), new HashSet<>()));
+        return roles.computeIfAbsent(node, _ -> new Role(new HashMap<>(), new HashSet<>()));
     }
 }
