@@ -1,0 +1,28 @@
+import module java.base;
+
+/**
+ * A wrong result of a release, from {@code corrections.txt}. It explains the differences in these fields of these
+ * commands.
+ */
+record Correction(String release, String wrongResult, List<String> fields, List<String> commands) {
+
+    /** Each begins with its line {@code release}. */
+    static List<Correction> all() throws IOException {
+        String text = String.join("\n", TableRow.linesOf("corrections.txt"));
+        return Stream.of(text.split("(?m)^(?=release )")).map(Correction::parse).toList();
+    }
+
+    private static Correction parse(String block) {
+        Map<String, List<String>> values = block.lines().map(line -> line.split(" +", 2)).collect(
+                Collectors.groupingBy(line -> line[0], Collectors.mapping(line -> line[1], Collectors.toList())));
+        if (!values.keySet().equals(Set.of("release", "wrong", "fields", "$"))) {
+            throw new IllegalArgumentException("A correction has the lines release, wrong, fields and $:\n" + block);
+        }
+        return new Correction(values.get("release").getFirst(), String.join(" ", values.get("wrong")),
+                List.of(String.join(" ", values.get("fields")).split(" ")), values.get("$"));
+    }
+
+    boolean explains(Difference difference) {
+        return fields.stream().anyMatch(field -> Difference.isWithin(difference.field(), field));
+    }
+}

@@ -1,0 +1,52 @@
+// Records what programs can read from the commands of tests/compatibility/commands.txt, as a commit of this repository
+// runs them. The record goes to tests/compatibility/records/COMMIT.txt, where ReleasedCommandsTest finds it.
+//
+//     lib/bin/jbang tests/tools/Run.java RecordRelease COMMIT
+//
+// Commands that the record already has are not run again, so delete the file after a change to the nodes or to what is
+// observed. It needs git, Linux and a C compiler.
+
+import bench.base.Context;
+import bench.base.io.TemporaryFolder;
+import tools.jackson.databind.JsonNode;
+
+void main(String... args) throws IOException {
+    if (args.length != 1) {
+        System.err.println("Name one commit, such as d6180f2c");
+        System.exit(2);
+    }
+    String commit = args[0];
+    ReleaseRecord known = ReleaseRecord.readOrEmpty(commit);
+    SequencedMap<String, JsonNode> observations = new LinkedHashMap<>();
+    try (TemporaryFolder checkout = TemporaryFolder.create("checkout-");
+            TemporaryFolder work = TemporaryFolder.create("record-")) {
+        Path home = checkout.path();
+        succeed(Shell.in(Shell.home()), "git", "archive", "--output", home.resolve("files.tar"), commit);
+        succeed(Shell.in(home), "tar", "-xf", "files.tar");
+        succeed(Shell.in(home), home.resolve("lib/bin/maelstrom"), "version"); // builds the bench
+        CommandSandbox sandbox = new CommandSandbox(work.path(), home, (shell, words) -> maelstrom(home, shell, words));
+        for (TableRow command : TableRow.allCommands()) {
+            JsonNode seen = known.observations().get(command.toString());
+            if (seen == null) {
+                seen = sandbox.observe(command);
+                IO.println("status " + seen.get("status") + ": " + command);
+            }
+            observations.put(command.toString(), seen);
+        }
+    }
+    new ReleaseRecord(commit, observations).write();
+}
+
+/** On several processors, --seeds may run beyond the first failure. A command in the tests' JVM sees only one, too. */
+Shell.Result maelstrom(Path home, Shell shell, String... arguments) {
+    boolean isSweep = List.of(arguments).contains("--seeds");
+    return shell.with(Context.JAVA_OPTIONS, isSweep ? "-XX:ActiveProcessorCount=1" : "")
+            .run("", Stream.concat(Stream.of(home.resolve("lib/bin/maelstrom")), Stream.of(arguments)).toArray());
+}
+
+void succeed(Shell shell, Object... command) throws IOException {
+    Shell.Result result = shell.run("", command);
+    if (result.status() != 0) {
+        throw new IOException(List.of(command) + " has failed: " + result.err());
+    }
+}
