@@ -58,13 +58,25 @@ record RememberedRuns(TestRuns runs) {
      */
     private Finding settle(Entry entry, boolean isRunUndecided) {
         Optional<RecordedRun> scenario = entry.scenario().map(this::play);
-        if (scenario.filter(this::fails).isPresent()) {
+        if (scenario.filter(this::fails).isPresent() && !failsOnlyForItsSize(entry)) {
             return Finding.of(Code.REMEMBERED_SCENARIO_FAILS).with(new Detail.Remembered(entry.scenarioFile()));
         } else if (isRunUndecided || scenario.filter(RememberedRuns::isUndecided).isPresent()) {
             return undecided(entry);
         }
         change(Code.NOT_FORGOTTEN, memory -> memory.forget(entry));
         return Finding.of(Code.REMEMBERED_FAILURE_FIXED);
+    }
+
+    /**
+     * A program need not work with fewer nodes than its test has. That is the cause if a scenario with fewer nodes
+     * fails even without its faults, and passes with all nodes.
+     */
+    private boolean failsOnlyForItsSize(Entry entry) {
+        TestOptions small = entry.scenario().orElseThrow();
+        List<String> nodes = entry.run().orElse(small).settings().nodes();
+        TestOptions undisturbed = small.withPlan(small.plan().withFaults(List.of()).withMishaps(List.of()));
+        return nodes.size() > small.settings().nodes().size() && fails(play(undisturbed))
+                && !fails(play(small.withNodes(nodes)));
     }
 
     /** Remembers a run that has failed alone. Not so for stalls: an edit moves their lines. */

@@ -84,6 +84,25 @@ class FailureMemoryTest {
         assertFalse(Files.exists(kept));
     }
 
+    /** Earlier releases shrank failures to two nodes, where this one sends nothing. */
+    @Test
+    void aScenarioThatFailsOnlyWithFewerNodesThanItsRunIsForgotten() throws IOException {
+        Files.copy(Shell.home().resolve("tests/broken/RingMessages.java"), folder.resolve("RingMessages.java"));
+        write("tests/good/broadcast_around_a_ring.java");
+        Path node = folder.resolve("node.java");
+        Files.writeString(node, Files.readString(node).replace("../broken/", ""));
+        Path kept = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"));
+        Files.writeString(kept.resolve("3b.command"), "test -w broadcast --node-count 5 --time-limit 2 --seed 1\n");
+        Files.writeString(kept.resolve("3b.scenario"), """
+                test -w broadcast --nodes n0,n1 --seed 1
+                ----
+                0.002 s  n0 broadcast 1
+                10.002 s  n1 read nil :final?
+                """);
+        run(1, "test --bin node.java --scenario " + kept.resolve("3b.scenario"));
+        assertTrue(run(0, "challenge 3b node.java --other-runs 1").contains("failure is fixed"));
+    }
+
     /** The node never ends its turn if it has a peer, so the simulator gives up on the remembered run alone. */
     @Tag("slow")
     @Test
