@@ -71,7 +71,8 @@ class CommandTableTest {
     }
 
     private static Set<String> lastTwoOptions(TableRow row) {
-        return OPTIONS.stream().filter(row::hasAny).sorted(Comparator.comparing(row::indexOf).reversed()).limit(2)
-                .collect(Collectors.toSet());
+        List<String> needed = NEEDS.keySet().stream().filter(row::hasAny).map(NEEDS::get).toList();
+        return OPTIONS.stream().filter(option -> row.hasAny(option) && !needed.contains(option))
+                .sorted(Comparator.comparing(row::indexOf).reversed()).limit(2).collect(Collectors.toSet());
     }
 }
