@@ -41,6 +41,6 @@ public record Counterexample(RunResult original, Optional<ShrinkResult> shrunk, 
     }
 
     public boolean isShownBy(RunResult replay) {
-        return shrunk.isPresent() || original.failsLike(replay);
+        return original.failsLike(replay);
     }
 }

@@ -17,7 +17,6 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
     After explain(TestState state) throws IOException, InterruptedException {
         Optional<RecordedRun> ofSearch = state.search().failure();
         Counterexample small = shrink(ofSearch.orElseGet(() -> recorded(state.result().run().orElseThrow())));
-        remembered.keepScenario(small);
         TestResult shown = show(small).withFiguresOf(state.result());
         boolean followsWholeRun = !state.result().isValid() && !state.result().run().orElseThrow().test().hasPlan();
         TestResult result = !followsWholeRun ? shown
@@ -55,7 +54,11 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
 
     /** Stores and explains the run of a counterexample, and gives the verdict on it. */
     private TestResult show(Counterexample small) throws IOException, InterruptedException {
-        RunReport report = runs.explain(replay(small)).asPartOf(small.original()).storeResults();
+        RunResult replay = replay(small);
+        if (small.isShownBy(replay)) {
+            remembered.keepScenario(small);
+        }
+        RunReport report = runs.explain(replay).asPartOf(small.original()).storeResults();
         runs.listener.on(new TestEvent.Shrunk(small, report, runs.isRace(report)));
         runs.storePage(report);
         TestResult shown = runs.resultOf(report);

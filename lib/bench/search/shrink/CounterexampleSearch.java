@@ -96,7 +96,7 @@ public final class CounterexampleSearch {
         if (!Shrinker.keepsAllRequests(whole)) {
             new NodeRemover(small, this::attempt, this::keep, this::isOver).removeIdleNodes();
         }
-        return smallestSoFar.reversed().stream().map(this::confirmed).flatMap(Optional::stream).findFirst();
+        return smallestSoFar.reversed().stream().distinct().map(this::confirmed).flatMap(Optional::stream).findFirst();
     }
 
     private void keep(TestOptions smaller) {
@@ -105,10 +105,11 @@ public final class CounterexampleSearch {
         listener.foundSmaller(result(numbered(completed(smaller), failure), failure), failure.run());
     }
 
-    /** Empty unless a candidate also fails in the form in which it is stored. */
+    /** Empty unless a candidate also fails again, in the form in which it is stored. */
     private Optional<ShrinkResult> confirmed(TestOptions candidate) {
         return attempt(candidate).map(failure -> numbered(completed(candidate), failure))
-                .flatMap(scenario -> run(scenario).map(failure -> result(scenario, failure)));
+                .flatMap(scenario -> play(scenario, new MishapRecorder(scenario))
+                        .map(failure -> result(scenario, failure)));
     }
 
     private ShrinkResult result(TestOptions scenario, Failure failure) {

@@ -105,6 +105,29 @@ class ShrinkerTest {
         assertTrue(large.result().failsLike(buggy.play(earlier.after(), Journal.NOBODY)));
     }
 
+    /** No message is lost by its number, so the stored scenario is the last candidate, which has failed once. */
+    @Test
+    void aScenarioThatFailsOnlyOnceIsNotGiven() {
+        Player buggy = Specimen.compiled().player("broadcast_sent_once");
+        Player correct = Specimen.compiled().player("gossip_everything");
+        RecordedRun large = RecordedRun.of(Scripts.parse(Scripts.scenario("""
+                test -w broadcast --nodes n0,n1
+                ----
+                1 s  cut n0 | n1
+                2 s  n0 broadcast 0
+                3 s  n0 broadcast 1
+                5 s  heal
+                30 s  n1 read nil :final?
+                """)), buggy);
+        AtomicInteger left = new AtomicInteger();
+        assertTrue(CounterexampleSearch.withWork(large, buggy, (_, _) -> left.incrementAndGet(), CostModel.IN_JVM)
+                .shrink().isPresent());
+        Player flaky = new Player(buggy.nodes().madeBy(context ->
+                (left.get() > 0 ? buggy : correct).nodes().create(context)), buggy.patience());
+        assertTrue(CounterexampleSearch.withWork(large, flaky, (_, _) -> left.decrementAndGet(), CostModel.IN_JVM)
+                .shrink().isEmpty());
+    }
+
     /** Otherwise the small scenario names a node that its test does not have, and cannot be repeated. */
     @Test
     void aFaultGoesWithItsNode() {
