@@ -8,6 +8,7 @@ import bench.finding.Finding;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
+import bench.search.shrink.Fairness;
 import bench.search.swarm.SwarmSearch;
 import bench.verify.FailureMemory.Entry;
 
@@ -67,16 +68,11 @@ record RememberedRuns(TestRuns runs) {
         return Finding.of(Code.REMEMBERED_FAILURE_FIXED);
     }
 
-    /**
-     * A program need not work with fewer nodes than its test has. That is the cause if a scenario with fewer nodes
-     * fails even without its faults, and passes with all nodes.
-     */
+    /** A program need not work with fewer nodes than its test has, even if its buggy version did. */
     private boolean failsOnlyForItsSize(Entry entry) {
         TestOptions small = entry.scenario().orElseThrow();
         List<String> nodes = entry.run().orElse(small).settings().nodes();
-        TestOptions undisturbed = small.withPlan(small.plan().withFaults(List.of()).withMishaps(List.of()));
-        return nodes.size() > small.settings().nodes().size() && fails(play(undisturbed))
-                && !fails(play(small.withNodes(nodes)));
+        return nodes.size() > small.settings().nodes().size() && !fails(play(Fairness.withAllNodes(small, nodes)));
     }
 
     /** Remembers a run that has failed alone. Not so for stalls: an edit moves their lines. */

@@ -24,6 +24,7 @@ class FailureMemoryTest {
 
     private void write(String script) throws IOException {
         Files.writeString(folder.resolve("node.java"), Files.readString(Shell.home().resolve(script))
+                .replace("../broken/", "")
                 .replaceFirst("//SOURCES .*", "//SOURCES " + Shell.home().resolve("lib/Maelstrom.java")));
         Files.copy(Shell.home().resolve("tests/broken/Messages.java"), folder.resolve("Messages.java"),
                 StandardCopyOption.REPLACE_EXISTING);
@@ -89,8 +90,6 @@ class FailureMemoryTest {
     void aScenarioThatFailsOnlyWithFewerNodesThanItsRunIsForgotten() throws IOException {
         Files.copy(Shell.home().resolve("tests/broken/RingMessages.java"), folder.resolve("RingMessages.java"));
         write("tests/good/broadcast_around_a_ring.java");
-        Path node = folder.resolve("node.java");
-        Files.writeString(node, Files.readString(node).replace("../broken/", ""));
         Path kept = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"));
         Files.writeString(kept.resolve("3b.command"), "test -w broadcast --node-count 5 --time-limit 2 --seed 1\n");
         Files.writeString(kept.resolve("3b.scenario"), """
@@ -100,6 +99,27 @@ class FailureMemoryTest {
                 10.002 s  n1 read nil :final?
                 """);
         run(1, "test --bin node.java --scenario " + kept.resolve("3b.scenario"));
+        assertTrue(run(0, "challenge 3b node.java --other-runs 1").contains("failure is fixed"));
+    }
+
+    /** The fix tells only half of the peers, and so needs more nodes than the bug did. */
+    @Test
+    void aScenarioWithTooFewNodesForTheFixWarnsOnlyWhileItsBugIsThere() throws IOException {
+        write("lib/examples/flooding.java");
+        Path kept = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"));
+        Files.writeString(kept.resolve("3b.command"), "test -w broadcast --node-count 5 --time-limit 2 --seed 1\n");
+        Files.writeString(kept.resolve("3b.scenario"), """
+                test -w broadcast --nodes n0,n1 --seed 1
+                ----
+                1 s  cut n0 | n1
+                2 s  n0 broadcast 0
+                3 s  heal
+                30 s  n1 read nil :final?
+                """);
+        assertTrue(run(0, "challenge 3b node.java --other-runs 1").contains("the remembered scenario still fails"));
+
+        Files.copy(Shell.home().resolve("tests/broken/RingMessages.java"), folder.resolve("RingMessages.java"));
+        write("tests/good/broadcast_around_a_ring.java");
         assertTrue(run(0, "challenge 3b node.java --other-runs 1").contains("failure is fixed"));
     }
 

@@ -2,6 +2,7 @@ package bench.search.shrink;
 
 import module java.base;
 import bench.history.FaultTarget;
+import bench.history.Partition;
 import bench.net.nemesis.CausalMishap;
 import bench.run.Plan;
 import bench.run.TestOptions;
@@ -30,6 +31,25 @@ public final class Fairness {
     public static boolean isFair(TestOptions scenario, List<String> cluster) {
         return cluster.containsAll(scenario.settings().nodes()) && hasTimeToRecover(scenario.plan())
                 && complete(shrinkablePart(scenario), cluster).equals(scenario);
+    }
+
+    /**
+     * A shrunk scenario at the size of its run. The nodes that come back hear nothing during a partition, so they
+     * cannot hide a bug by carrying a message around it.
+     */
+    public static TestOptions withAllNodes(TestOptions scenario, List<String> cluster) {
+        List<Plan.FaultChange> faults = new ArrayList<>();
+        for (Plan.FaultChange change : scenario.plan().faults()) {
+            faults.add(!(change.target() instanceof Partition partition) ? change : new Plan.FaultChange(change.nanos(),
+                    change.fault(), change.begins(), deafening(partition, scenario.settings().nodes(), cluster)));
+        }
+        return scenario.withNodes(cluster).withPlan(scenario.plan().withFaults(faults));
+    }
+
+    private static Partition deafening(Partition partition, List<String> kept, List<String> cluster) {
+        Map<String, Set<String>> drops = new LinkedHashMap<>(partition.drops());
+        cluster.stream().filter(node -> !kept.contains(node)).forEach(node -> drops.put(node, Set.copyOf(kept)));
+        return new Partition(partition.shape(), drops);
     }
 
     /**
