@@ -30,6 +30,8 @@ public final class Network {
     private final Map<String, Function<ObjectNode, Mistake.Type>> departed = new LinkedHashMap<>();
     /** When the last late message of a link arrives. */
     private final Map<String, Long> lastLate = new HashMap<>();
+    /** For each node that has not started yet, what other nodes have sent to it. */
+    private final Map<String, List<Message>> early = new HashMap<>();
     private Stats stats = Stats.NONE;
     private int waitingMessages;
     private long waitingCharacters;
@@ -51,6 +53,17 @@ public final class Network {
     /** Drops all messages to this id from now on, although it remains a valid destination. */
     public void silence(String id) {
         add(id, null);
+    }
+
+    /** Makes this id a valid destination. Messages from servers to it wait until {@link #noteStart}. */
+    public void awaitStart(String id) {
+        silence(id);
+        early.put(id, new ArrayList<>());
+    }
+
+    /** Sends on the messages that have waited for this node, behind its init. */
+    public void noteStart(String id) {
+        early.remove(id).forEach(this::route);
     }
 
     /** Removes this id. Given the body of a later message to it, {@code why} says why nobody receives that. */
@@ -83,6 +96,16 @@ public final class Network {
         Message message = new Message(lastId++, src, dest, body, claimedSrc);
         stats = stats.with(message, new Count(1, 0, body.text().length()));
         journal.record(loop.now(), new Event.Send(message.id(), src, dest, message.text(), claimedSrc));
+        if (early.containsKey(dest) && !message.involvesClient()) {
+            early.get(dest).add(message);
+        } else {
+            route(message);
+        }
+    }
+
+    private void route(Message message) {
+        String src = message.src();
+        String dest = message.dest();
         Inbox inbox = inboxes.get(dest);
         if (message.involvesClient()) {
             inbox.put(message, loop.dueNanos());

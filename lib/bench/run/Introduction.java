@@ -34,11 +34,12 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Supp
     /**
      * Introduces all nodes, and continues when all have answered.
      *
+     * @param whenStarted gets each node, and what sends it init
      * @param beforeSetup may wait before it runs the workload's setup
      */
-    void ofAll(Executor beforeSetup, Runnable next) {
+    void ofAll(BiConsumer<String, Runnable> whenStarted, Executor beforeSetup, Runnable next) {
         Runnable answered = afterAll(() -> beforeSetup.execute(() -> setUp(next)));
-        nodes.forEach(node -> init(node, answered));
+        nodes.forEach(node -> whenStarted.accept(node, () -> init(node, answered)));
     }
 
     /** Introduces a node that was started again. */

@@ -124,6 +124,12 @@ public final class TestOption<T> {
             "Extension: comma-separated operations that clients skip because the node does not implement them, such "
                     + "as --without cas for a register (sim, live).");
 
+    public static final TestOption<Integer> SIM_VERSION = new TestOption<>("--sim-version", "N",
+            range(INT, 1, TestOptions.LATEST_SIM_VERSION), 1,
+            "Extension: how simulated nodes start and run (sim). With 1, all nodes start in the same instant; with 2, "
+                    + "at different times. Default: 2, but 1 with --seed, --seeds or a scenario, which so keep their "
+                    + "runs.");
+
     public static final TestOption<Long> SEED = new TestOption<>("--seed", "N", LONG, null,
             "Extension: replays the run with this seed (sim). With --test-count, each further run uses the next seed.");
 

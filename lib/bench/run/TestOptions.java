@@ -23,6 +23,9 @@ import com.fasterxml.jackson.annotation.JsonValue;
  */
 public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
 
+    /** The value of {@link TestOption#SIM_VERSION} for a run that no seed or scenario names. */
+    public static final int LATEST_SIM_VERSION = 2;
+
     /** Maelstrom's defaults, which have no workload and no seed. */
     public static final TestOptions DEFAULTS = new TestOptions(Map.of(), null);
 
@@ -141,9 +144,9 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
         return withClients(settings().concurrency()).withSeed(seed);
     }
 
-    /** What all runs of the same test share: no seed, no requirements, and no interval if there are no faults. */
+    /** What all runs of the same test share: no seed, version or requirements, and without faults no interval. */
     public TestOptions identity() {
-        TestOptions shared = reset(TestOption.SEED, TestOption.REQUIRE);
+        TestOptions shared = reset(TestOption.SEED, TestOption.SIM_VERSION, TestOption.REQUIRE);
         return has(TestOption.NEMESIS) ? shared : shared.reset(TestOption.NEMESIS_INTERVAL);
     }
 
@@ -189,6 +192,10 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
 
     public long seed() {
         return get(TestOption.SEED);
+    }
+
+    public int simVersion() {
+        return get(TestOption.SIM_VERSION);
     }
 
     public boolean stress() {
@@ -241,6 +248,10 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
 
     public TestOptions withSeed(long seed) {
         return with(TestOption.SEED, seed);
+    }
+
+    public TestOptions withLatestSimVersion() {
+        return with(TestOption.SIM_VERSION, LATEST_SIM_VERSION);
     }
 
     public TestOptions withPlan(Plan plan) {

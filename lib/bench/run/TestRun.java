@@ -284,8 +284,19 @@ public final class TestRun {
 
     /** Launches the nodes, and sends them {@code init} and the workload's setup. */
     void startNodes(Runnable next) {
-        nodes().forEach(this::launch);
-        introduction.ofAll(workload.setup() == null ? Runnable::run : setup -> stress.scheduleSetup(loop, setup), next);
+        Executor beforeSetup = workload.setup() == null ? Runnable::run : setup -> stress.scheduleSetup(loop, setup);
+        if (!isSimulated || !StartTimes.areStaggered(options)) {
+            nodes().forEach(this::launch);
+            introduction.ofAll((_, init) -> init.run(), beforeSetup, next);
+            return;
+        }
+        Map<String, Long> startNanos = StartTimes.draw(options);
+        nodes().forEach(network::awaitStart);
+        introduction.ofAll((node, init) -> loop.at(startNanos.get(node), () -> {
+            launch(node);
+            init.run();
+            network.noteStart(node);
+        }), beforeSetup, next);
     }
 
     /** Lets clients work while the nemesis injects faults. */

@@ -20,7 +20,7 @@ public final class CommandWriter {
             TestOption.WITHOUT, TestOption.CONCURRENCY, TestOption.LATENCY, TestOption.LATENCY_DIST,
             TestOption.TOPOLOGY, TestOption.CONSISTENCY_MODELS, TestOption.AVAILABILITY, TestOption.MAX_MSGS_PER_OP,
             TestOption.MAX_MEDIAN, TestOption.MAX_LATENCY, TestOption.CHAOS, TestOption.QUIET_RUN, TestOption.REQUIRE,
-            TestOption.SEED);
+            TestOption.SIM_VERSION, TestOption.SEED);
 
     private CommandWriter() {
     }
@@ -33,7 +33,8 @@ public final class CommandWriter {
      * @param args    those of the nodes
      */
     public static List<String> write(TestOptions options, boolean hasSeed, List<String> more, List<String> args) {
-        return new Arguments(write(hasSeed ? options : options.reset(TestOption.SEED))).with(more).withArgs(args).all();
+        TestOptions written = hasSeed ? options : options.reset(TestOption.SEED, TestOption.SIM_VERSION);
+        return new Arguments(write(written)).with(more).withArgs(args).all();
     }
 
     /** The command of a test's identity in every order of {@code --without}, sorted first. Releases wrote any. */

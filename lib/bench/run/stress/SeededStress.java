@@ -6,6 +6,7 @@ import bench.net.EventLoop;
 import bench.net.nemesis.Fates.Delays;
 import bench.net.nemesis.Fates.Dice;
 import bench.net.nemesis.Fates.Latency;
+import bench.run.StartTimes;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.TestRun;
@@ -42,6 +43,12 @@ final class SeededStress implements Stress {
         return Dice.of(test.seed(), "stalls").nextBoolean();
     }
 
+    /** In half of the runs: some bugs need timers that fire together, and others timers that do not. */
+    @Override
+    public boolean startsNodesTogether() {
+        return Dice.of(test.seed(), "starts").nextBoolean();
+    }
+
     /** Maelstrom's seq-kv may do the same, but rarely. */
     @Override
     public boolean lagsSeqKv() {
@@ -54,9 +61,10 @@ final class SeededStress implements Stress {
      */
     @Override
     public void scheduleSetup(EventLoop loop, Runnable setup) {
+        long startNanos = StartTimes.lastNanos(test);
         long steps = !test.hasPlan() ? new SplittableRandom(test.seed()).nextInt(MAX_SETUP_STEPS + 1)
-                : test.plan().beginNanos() / SETUP_STEP_NANOS;
-        loop.at(Math.min(steps, MAX_SETUP_STEPS) * SETUP_STEP_NANOS, setup);
+                : (test.plan().beginNanos() - startNanos) / SETUP_STEP_NANOS;
+        loop.at(startNanos + Math.clamp(steps, 0, MAX_SETUP_STEPS) * SETUP_STEP_NANOS, setup);
     }
 
     @Override

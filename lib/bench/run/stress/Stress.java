@@ -28,6 +28,11 @@ public interface Stress {
         return false;
     }
 
+    /** Whether staggered starts are only microseconds apart. */
+    default boolean startsNodesTogether() {
+        return false;
+    }
+
     /** Whether seq-kv often shows a client nothing newer than it has already seen. */
     default boolean lagsSeqKv() {
         return false;

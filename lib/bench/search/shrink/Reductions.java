@@ -7,6 +7,7 @@ import bench.history.format.Edn;
 import bench.net.nemesis.CausalMishap;
 import bench.net.nemesis.Fingerprint;
 import bench.run.Plan;
+import bench.run.StartTimes;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.scenario.ScenarioValidator;
@@ -186,15 +187,15 @@ final class Reductions {
         Set<Long> reads = plan.calls().stream().filter(Plan.Call::isFinal).map(Plan.Call::nanos)
                 .collect(Collectors.toSet());
         Map<Long, Long> moved = new HashMap<>();
-        long last = 0;
-        long lastMoved = 0;
-        for (long time : times) {
+        long last = StartTimes.lastNanos(scenario);
+        long lastMoved = last;
+        for (long time : times.tailSet(last)) {
             boolean bordersOnReads = reads.contains(last) != reads.contains(time);
             lastMoved += bordersOnReads ? TestRun.RECOVERY_NANOS
                     : Math.ceilDiv(newPause.applyAsLong(time - last), MILLI) * MILLI;
             last = time;
             moved.put(time, lastMoved);
         }
-        return scenario.withPlan(plan.retimed(moved::get));
+        return scenario.withPlan(plan.retimed(time -> moved.getOrDefault(time, time)));
     }
 }
