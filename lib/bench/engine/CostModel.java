@@ -40,7 +40,7 @@ public enum CostModel {
     private static final int MAX_OPERATIONS_OF_A_CLIENT = 1_600;
     /** The messages that each further node adds to the request and the reply of an operation. */
     private static final double REPLICATION = 0.5;
-    /** About how long a scenario lasts, in seconds. */
+    /** About how long a scenario or a run with {@code --writes} lasts, in seconds. */
     private static final int SCENARIO_SECONDS = 5;
 
     private final double startMillis;
@@ -106,7 +106,8 @@ public enum CostModel {
     /** What a run will cost if its nodes send few messages. */
     public double millis(TestOptions test) {
         double rate = Math.min(test.rate(), test.settings().concurrency() * MAX_OPERATIONS_OF_A_CLIENT);
-        double operations = test.hasPlan() ? test.plan().calls().size() : seconds(test) * rate;
+        double operations = test.hasPlan() ? test.plan().calls().size()
+                : test.has(TestOption.WRITES) ? test.get(TestOption.WRITES) : seconds(test) * rate;
         return millis(test, operations * (2 + (test.settings().nodes().size() - 1) * REPLICATION));
     }
 
@@ -130,7 +131,7 @@ public enum CostModel {
     }
 
     private static double seconds(TestOptions test) {
-        return test.hasPlan() ? SCENARIO_SECONDS
+        return test.hasPlan() || test.has(TestOption.WRITES) ? SCENARIO_SECONDS
                 : test.timeLimitSeconds() * (1.0 + Stress.of(test).extraRounds(test.newWorkload()));
     }
 }

@@ -44,6 +44,7 @@ public enum Code {
     VALID_REPLAY(Kind.SEARCH, Severity.ERROR),
     SHORT_IDS(Kind.SEARCH, Severity.WARNING),
     SUSPECT_RUN(Kind.SEARCH, Severity.WARNING),
+    WIDE_RUN_FAILS(Kind.SEARCH, Severity.WARNING),
     FAILS_IN_SIMULATION(Kind.SEARCH, Severity.WARNING),
     DATA_RACE(Kind.DATA_RACE, Severity.WARNING),
     MAP_RACE(Kind.DATA_RACE, Severity.ERROR),
@@ -59,6 +60,7 @@ public enum Code {
     NO_PARTITION(Kind.UNTESTED, Severity.NOTE),
     FAULT_MISSED(Kind.UNTESTED, Severity.NOTE),
     NO_DEPENDENCIES(Kind.UNTESTED, Severity.NOTE),
+    NEEDED_SIZES(Kind.CAVEAT, Severity.NOTE),
     BENCH_LATE(Kind.CAVEAT, Severity.NOTE),
     NODE_NOT_ENDED(Kind.CAVEAT, Severity.NOTE),
     AUDIT_FAILED(Kind.CAVEAT, Severity.NOTE),
@@ -77,6 +79,7 @@ public enum Code {
     // What a pass has not checked.
     NO_SEARCH(Kind.UNCHECKED, Severity.NOTE),
     FEW_RUNS(Kind.UNCHECKED, Severity.NOTE),
+    SIZES_NOT_REACHED(Kind.UNCHECKED, Severity.NOTE),
     NO_QUIET_RUN(Kind.UNCHECKED, Severity.NOTE),
     THREADS(Kind.UNCHECKED, Severity.NOTE),
     NO_INVARIANTS(Kind.UNCHECKED, Severity.NOTE),

@@ -10,7 +10,7 @@ import bench.workload.model.QuietClient;
 
 /**
  * Tells a node that lags from one that has lost values: after the test, it asks each node for what its final reads
- * lacked, for as long as the quiet run would. These requests are not part of the history.
+ * lacked, until a timeout. These requests are not part of the history.
  */
 final class CatchUp {
 
@@ -18,36 +18,38 @@ final class CatchUp {
     private final long timeoutMillis;
     private final List<Backlog> backlogs;
     private final Consumer<List<Violation>> done;
-    private final long beginNanos;
+    private final ProgressTimeout timeout;
     private int busy;
 
     /** @param done gets the violation of the first node that has not caught up, if there is one */
-    CatchUp(EventLoop loop, long timeoutMillis, List<Backlog> backlogs, Consumer<List<Violation>> done) {
+    CatchUp(EventLoop loop, long timeoutMillis, ProgressTimeout timeout, List<Backlog> backlogs,
+            Consumer<List<Violation>> done) {
         this.loop = loop;
         this.timeoutMillis = timeoutMillis;
         this.backlogs = backlogs;
         this.done = done;
-        this.beginNanos = loop.now();
+        this.timeout = timeout;
         this.busy = backlogs.size();
     }
 
     /** Asks all nodes at once. */
     void start(Supplier<RpcClient> clients) {
-        backlogs.forEach(backlog -> ask(clients.get(), backlog));
+        backlogs.forEach(backlog -> ask(clients.get(), backlog, backlog.size()));
     }
 
     /** Polls may be short, so a node that makes progress is asked again at once, also after the time is up. */
-    private void ask(RpcClient client, Backlog backlog) {
-        int before = backlog.size();
+    private void ask(RpcClient client, Backlog backlog, int smallestSize) {
         ClientStep.Ask ask = backlog.request();
-        client.call(backlog.node(), ask.request(), timeoutMillis, answer -> {
+        client.call(backlog.node(), ask.request(), timeout.requestMillis(timeoutMillis), answer -> {
             take(ask, answer);
             if (backlog.size() == 0) {
+                timeout.noteProgress();
                 end();
-            } else if (backlog.size() < before) {
-                ask(client, backlog);
-            } else if (loop.now() - beginNanos < QuietClient.MAX_WAIT_NANOS) {
-                loop.after(QuietClient.MAX_RETRY.toNanos(), () -> ask(client, backlog));
+            } else if (backlog.size() < smallestSize) {
+                timeout.noteProgress();
+                ask(client, backlog, backlog.size());
+            } else if (!timeout.isOver()) {
+                loop.after(QuietClient.MAX_RETRY.toNanos(), () -> ask(client, backlog, smallestSize));
             } else {
                 end();
             }
@@ -66,7 +68,7 @@ final class CatchUp {
 
     private void end() {
         if (--busy == 0) {
-            done.accept(backlogs.stream().flatMap(backlog -> backlog.violation(QuietClient.MAX_WAIT_NANOS).stream())
+            done.accept(backlogs.stream().flatMap(backlog -> backlog.violation(timeout.nanos()).stream())
                     .limit(1).toList());
         }
     }

@@ -9,6 +9,7 @@ import bench.finding.Code;
 import bench.finding.Finding;
 import bench.net.EventLoop;
 import bench.run.client.RpcClient;
+import bench.run.result.Reason;
 import bench.workload.ReplicaAudit;
 import bench.workload.Workload;
 import tools.jackson.databind.node.ObjectNode;
@@ -38,10 +39,18 @@ final class ClosingAudit {
     private int busy;
     private Consumer<Result> done;
 
-    /** @param lostWrites count only in a test that requires safety */
-    record Result(Map<String, Verdict> verdicts, List<Violation> lostWrites) {
+    /**
+     * @param lostWrites count only in a test that requires safety
+     * @param answers    what each node has read, to compare it with another audit
+     */
+    record Result(Map<String, Verdict> verdicts, List<Violation> lostWrites, Set<String> answers) {
 
-        static final Result NONE = new Result(Map.of(), List.of());
+        static final Result NONE = new Result(Map.of(), List.of(), Set.of());
+
+        /** Whether it has a violation that more time could remove. */
+        boolean mayLag() {
+            return !lostWrites.isEmpty() || Reason.of(verdicts).anomalies().contains(ReplicaAudit.DIVERGED);
+        }
     }
 
     /** @param notes takes what the reader of the verdict should know, such as questions without an answer */
@@ -68,7 +77,10 @@ final class ClosingAudit {
 
     private Result judge() {
         try {
-            return new Result(audit.judge(answers), audit.lostWrite(answers).stream().toList());
+            Set<String> read = new HashSet<>();
+            answers.forEach((node, bodies) -> bodies.stream().filter(Objects::nonNull)
+                    .forEach(body -> read.add(node + body.path("txn"))));
+            return new Result(audit.judge(answers), audit.lostWrite(answers).stream().toList(), read);
         } catch (RuntimeException | StackOverflowError e) {
             notes.accept(Finding.of(Code.AUDIT_FAILED).with("error", e));
             return Result.NONE;

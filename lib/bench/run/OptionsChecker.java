@@ -26,6 +26,10 @@ final class OptionsChecker {
         TestOption.all().stream().filter(test::has).forEach(option -> check(test, option));
         require(test.stress() || !test.has(TestOption.STALL_AT), "--stall-at needs --stress");
         require(test.stress() || !test.has(TestOption.CHAOS), "--chaos needs --stress");
+        test.hotNode().ifPresent(node -> {
+            require(test.has(TestOption.WRITES), "--hot-node needs --writes");
+            requireOneOf("--hot-node", node, test.settings().nodes().subList(0, test.settings().nodesWithClients()));
+        });
         Stream.of(TestOption.STRESS, TestOption.WITHOUT).filter(test::has).forEach(option ->
                 require(!test.isQuietRun(), "--quiet-run cannot be combined with " + option));
         require(test.settings().concurrency() <= MAX_CLIENTS, "--concurrency", test.get(TestOption.CONCURRENCY),

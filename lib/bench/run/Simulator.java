@@ -75,7 +75,8 @@ public final class Simulator {
     public static RunResult run(TestOptions options, SimulatedLauncher launcher, Journal journal,
                                 TestRun.Observer observer) {
         TestRun test = new TestRun(options, launcher.loop, launcher, launcher.wallClocks, true,
-                Journal.all(List.of(journal, launcher.budget, launcher.invariants)), observer);
+                Journal.all(List.of(journal, launcher.budget, launcher.invariants, launcher.handlerJournal())),
+                observer);
         return launcher.complete(
                 watch(launcher, observer, test::run, failure -> test.abandon(launcher.budget.diagnose(failure))));
     }

@@ -109,6 +109,26 @@ public final class TestOption<T> {
             "Extension: with --stress, one fault follows another without a pause, several nodes may be down at once, "
                     + "and the clients of lin-kv write each value only once.");
 
+    public static final TestOption<Integer> ADDED_CLIENTS = new TestOption<>("--added-clients", "N",
+            range(INT, 0, 100), 0,
+            "Extension: gives each node this many more clients, so that its requests overlap. They never use a msg_id "
+                    + "that another request has had (sim, live).");
+
+    public static final TestOption<Integer> WRITES = new TestOption<>("--writes", "N", range(INT, 1, 1_000_000), null,
+            "Extension: clients mostly write, until this many operations that write are acknowledged or the time "
+                    + "limit is reached. They use --key-count keys in all, by default one (sim, live).");
+
+    public static final TestOption<String> HOT_NODE = new TestOption<>("--hot-node", "NODE", TEXT, null,
+            "Extension: with --writes, this node gets all writes, and each partition isolates it.");
+
+    public static final TestOption<Integer> SERVICE_LATENCY = new TestOption<>("--service-latency", "MILLIS",
+            range(INT, 0, 1_000_000), 0,
+            "Extension: services such as lin-kv answer this many ms later (sim, live).");
+
+    public static final TestOption<Boolean> ALLOW_SLOW = new TestOption<>("--allow-slow", "", OptionType.SWITCH, false,
+            "Extension: nodes may time out, refuse and lag, for as long as they make progress (sim, live). On sim, an "
+                    + "exception that costs a reply fails the test.");
+
     public static final TestOption<Boolean> QUIET_RUN = new TestOption<>("--quiet-run", "", OptionType.SWITCH, false,
             "Extension: makes only the quiet run, with which each level begins: no faults, one request at a time, and "
                     + "each reply is compared with a model (sim, live).");
@@ -127,11 +147,14 @@ public final class TestOption<T> {
     public static final TestOption<Integer> SIM_VERSION = new TestOption<>("--sim-version", "N",
             range(INT, 1, TestOptions.LATEST_SIM_VERSION), 1,
             "Extension: how simulated nodes start and run (sim). With 1, all nodes start in the same instant; with 2, "
-                    + "at different times. Default: 2, but 1 with --seed, --seeds or a scenario, which so keep their "
-                    + "runs.");
+                    + "at different times. Default: 2, but 1 with --seed, --seeds or a scenario, so that these keep "
+                    + "their runs.");
 
     public static final TestOption<Long> SEED = new TestOption<>("--seed", "N", LONG, null,
             "Extension: replays the run with this seed (sim). With --test-count, each further run uses the next seed.");
+
+    /** The options with which a search goes beyond the sizes of a test. Upstream Maelstrom has none of them. */
+    public static final List<TestOption<?>> WIDENING = List.of(ADDED_CLIENTS, WRITES, SERVICE_LATENCY, ALLOW_SLOW);
 
     public final String flag;
     /** What the help calls the value. */

@@ -11,6 +11,8 @@ import bench.workload.Workload;
 import bench.workload.Workload.Settings;
 import bench.workload.Workloads;
 import bench.workload.model.QuietRun;
+import bench.workload.range.Dimension;
+import bench.workload.range.Ranges;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 
@@ -141,7 +143,7 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
     public TestOptions validated() {
         OptionsChecker.check(this);
         long seed = has(TestOption.SEED) ? seed() : System.nanoTime() % 1_000_000;
-        return withClients(settings().concurrency()).withSeed(seed);
+        return withClients(settings().ownClients()).withSeed(seed);
     }
 
     /** What all runs of the same test share: no seed, version or requirements, and without faults no interval. */
@@ -157,9 +159,10 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
     /** The options that a workload needs. */
     public Settings settings() {
         List<String> nodes = get(TestOption.NODES);
-        return new Settings(nodes, get(TestOption.CONCURRENCY).total(nodes.size()), latency(),
+        int added = get(TestOption.ADDED_CLIENTS) * nodes.size();
+        return new Settings(nodes, get(TestOption.CONCURRENCY).total(nodes.size()) + added, latency(),
                 get(TestOption.TOPOLOGY), get(TestOption.KEY_COUNT), get(TestOption.MAX_TXN_LENGTH),
-                get(TestOption.MAX_WRITES_PER_KEY), get(TestOption.CONSISTENCY_MODELS));
+                get(TestOption.MAX_WRITES_PER_KEY), get(TestOption.CONSISTENCY_MODELS), added, allowsSlow());
     }
 
     public long timeLimitSeconds() {
@@ -200,6 +203,25 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
 
     public boolean stress() {
         return get(TestOption.STRESS);
+    }
+
+    public boolean allowsSlow() {
+        return get(TestOption.ALLOW_SLOW);
+    }
+
+    public Optional<String> hotNode() {
+        return Optional.ofNullable(get(TestOption.HOT_NODE));
+    }
+
+    /** The first of the {@link TestOption#WIDENING} options that it has. */
+    public Optional<TestOption<?>> wideningOption() {
+        return TestOption.WIDENING.stream().filter(this::has).findFirst();
+    }
+
+    /** The ranges of the workload, as far as this test's faults allow them. */
+    public Ranges ranges() {
+        Ranges all = newWorkload().ranges();
+        return nemesis().contains("partition") && get(TestOption.NODE_COUNT) > 1 ? all : all.without(Dimension.BACKLOG);
     }
 
     public List<String> stallAt() {

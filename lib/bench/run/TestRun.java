@@ -3,9 +3,7 @@ package bench.run;
 import module java.base;
 import bench.check.Requirement;
 import bench.check.SafetyChecker;
-import bench.check.Status;
 import bench.check.Verdict;
-import bench.check.Violation;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.finding.Mistake;
@@ -33,10 +31,9 @@ import bench.run.result.RequirementChecker;
 import bench.run.result.RunResult;
 import bench.run.result.ServiceUseChecker;
 import bench.run.stress.Stress;
-import bench.workload.Backlog;
-import bench.workload.ReplicaAudit;
 import bench.workload.Workload;
 import bench.workload.model.Exchange;
+import bench.workload.range.SizedGenerator;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -49,6 +46,8 @@ public final class TestRun {
     /** The quiet period between the last fault and the final operations. */
     public static final long RECOVERY_NANOS = 10 * SECOND_NANOS;
     private static final long FINAL_LIMIT_NANOS = 10 * SECOND_NANOS;
+    /** With {@code --writes}, faults outlast the last write by a usual timeout, so that it joins the backlog. */
+    private static final long FAULT_TAIL_NANOS = 2 * SECOND_NANOS;
     /** Ctrl-C reaches nodes and bench at the same time. After this delay even a slow bench knows that it is ending. */
     private static final long CRASH_NANOS = 2 * SECOND_NANOS;
     private static final long WATCH_NANOS = SECOND_NANOS / 10;
@@ -84,6 +83,7 @@ public final class TestRun {
     private final Set<String> crashed = new HashSet<>();
     private final Introduction introduction;
     private final Interpreter interpreter;
+    private final ClosingChecks closing;
     final Faults faults;
     private Workload.Generator generator;
     private long lastClient = -1;
@@ -92,8 +92,6 @@ public final class TestRun {
     private long nextReportNanos;
     private int reportedOperations;
     private Network.Stats stats = Network.Stats.NONE;
-    private ClosingAudit.Result audited = ClosingAudit.Result.NONE;
-    private List<Violation> stillMissing = List.of();
     private boolean over;
     private NodeFailure broken;
 
@@ -132,16 +130,20 @@ public final class TestRun {
         this.random = seeds.split();
         this.stress = Stress.of(options);
         this.fates = new Fates(options.latency(), seeds.nextLong());
+        fates.delayServices(options.get(TestOption.SERVICE_LATENCY));
         this.deliveryCost = new DeliveryCost(isSimulated ? SIMULATED_DELIVERY_NANOS : 0, workload::beginsFinalPhase);
         this.safety = workload.safetyChecker();
         Journal causalNemesis = options.hasPlan() && !options.plan().causalMishaps().isEmpty()
                 ? new CausalNemesis(options, fates) : Journal.NOBODY;
+        this.closing = new ClosingChecks(options, workload, loop, this::newClient, this::endTest);
+        Journal ofClosing = closing.journal();
         this.journal = (nanos, event) -> {
             journal.record(nanos, event);
             causalNemesis.record(nanos, event);
             deliveryCost.record(nanos, event);
             safety.record(nanos, event);
             serviceUse.record(nanos, event);
+            ofClosing.record(nanos, event);
         };
         this.network = new Network(loop, fates, deliveryCost, stress.watchNetwork(this.journal, this::hurryClients));
         this.cluster = new Cluster(loop, network, conduct.overhear(launcher, loop), journal, deafNodes::add,
@@ -172,7 +174,8 @@ public final class TestRun {
 
     /** Whether a run with these options begins with a partition that separates no nodes. It draws as the run would. */
     public static boolean beginsWithEmptyPartition(TestOptions options) {
-        if (options.get(TestOption.NEMESIS).indexOf("partition") != 0 || options.stress()) {
+        if (options.get(TestOption.NEMESIS).indexOf("partition") != 0 || options.stress()
+                || options.has(TestOption.WRITES)) {
             return false;
         }
         RandomGenerator random = new SplittableRandom(options.seed()).split();
@@ -229,6 +232,8 @@ public final class TestRun {
         phases.add(this::startNodes);
         if (options.hasPlan()) {
             phases.add(this::replay);
+        } else if (options.has(TestOption.WRITES)) {
+            phases.addAll(sizedPhases());
         } else {
             int extraRounds = stress.extraRounds(workload);
             for (int round = 0; round <= extraRounds; round++) {
@@ -237,14 +242,26 @@ public final class TestRun {
                 phases.add(this::heal);
                 if (workload.finalGenerator() != null) {
                     phases.add(this::recover);
-                    phases.add(next -> finalOperations(true, next));
+                    phases.add(next -> finalOperations(() -> stress.finalGenerator(workload), true, next));
                 }
             }
         }
         phases.add(this::awaitLateCrashes);
-        phases.add(this::catchUp);
-        phases.add(this::audit);
+        phases.add(this::close);
         return phases;
+    }
+
+    /** The steps of a run with {@code --writes}, from the first operation to the last. */
+    private List<Phase> sizedPhases() {
+        SizedGenerator sized = new SizedGenerator(workload, options.settings(), options.get(TestOption.WRITES),
+                options.hotNode(), random);
+        generator = options.chosen(sized);
+        options.hotNode().ifPresent(node -> faults.aimPartitionsAt(node, nodes()));
+        return List.of(next -> work(true, next),
+                next -> loop.after(options.nemesis().isEmpty() ? 0 : FAULT_TAIL_NANOS, next),
+                this::heal,
+                next -> sized.finalReads().ifPresentOrElse(
+                        reads -> recover(() -> finalOperations(() -> reads, false, next)), next));
     }
 
     /** The model chooses each request when it has the reply to the last one. */
@@ -329,12 +346,12 @@ public final class TestRun {
     }
 
     /** Runs the final operations, and once more if they failed when the simulated services were too slow. */
-    private void finalOperations(boolean mayRetry, Runnable next) {
+    private void finalOperations(Supplier<Workload.Generator> generators, boolean mayRetry, Runnable next) {
         phase = "final reads";
-        Workload.Generator finals = stress.finalGenerator(workload);
+        Workload.Generator finals = generators.get();
         interpreter.run(finals, stress.stagger(random, 0), FINAL_LIMIT_NANOS, () -> {
             if (mayRetry && !finals.isDone() && deliveryCost.mayHaveCausedFailure()) {
-                finalOperations(false, next);
+                finalOperations(generators, false, next);
             } else {
                 next.run();
             }
@@ -365,6 +382,8 @@ public final class TestRun {
         player.accept(plan.calls(), () -> {
             if (lastHealNanos > loop.now() && workload.audit(recorder.history()) != null) {
                 loop.at(lastHealNanos, next); // replicas cannot converge before that
+            } else if (options.allowsSlow() && !plan.endsWithFinalRead()) {
+                loop.at(lastHealNanos, () -> recover(next)); // such a scenario need not have a final phase
             } else {
                 next.run();
             }
@@ -389,26 +408,12 @@ public final class TestRun {
         });
     }
 
-    /** Waits for nodes whose final reads lack values, unless the workload's checker fails the run anyway. */
-    private void catchUp(Runnable next) {
-        History history = recorder.history();
-        List<Backlog> backlogs = broken != null || options.hasOwnRequests() || hasFaultsLeft() ? List.of()
-                : workload.backlogs(history);
-        if (backlogs.isEmpty() || Judge.check(workload.checker(), history).valid() == Status.INVALID) {
+    private void close(Runnable next) {
+        if (broken == null) {
+            closing.run(recorder.history(), next);
+        } else {
             next.run();
-            return;
         }
-        endTest("waiting for nodes that lag");
-        new CatchUp(loop, workload.timeoutMillis(), backlogs, violations -> {
-            stillMissing = violations;
-            next.run();
-        }).start(this::newClient);
-    }
-
-    /** A scenario may end before its faults do. Nodes cannot catch up then. */
-    private boolean hasFaultsLeft() {
-        return options.hasPlan() && (!options.plan().faultsAt(loop.now()).isEmpty()
-                || options.plan().faults().stream().anyMatch(change -> change.nanos() > loop.now()));
     }
 
     /** What nodes do from now on is not part of the test, except for their replies to the bench's questions. */
@@ -416,21 +421,6 @@ public final class TestRun {
         over = true;
         phase = nextPhase;
         services.values().forEach(Service::stopLagging); // or a stale read would look like a diverged replica
-    }
-
-    /** Runs the workload's audit, if it has one. */
-    private void audit(Runnable next) {
-        ReplicaAudit audit = broken != null ? null : workload.audit(recorder.history());
-        if (audit == null) {
-            next.run();
-            return;
-        }
-        endTest("auditing");
-        loop.after(stress.recoveryNanos(), () ->
-                new ClosingAudit(loop, this::newClient, workload, audit, notes::add).ask(nodes(), result -> {
-                    audited = result;
-                    next.run();
-                }));
     }
 
     /** The partial result of a test that will never end because a node is stuck. */
@@ -450,13 +440,15 @@ public final class TestRun {
         History history = recorder.history();
         Network.Stats traffic = stats;
         RequirementChecker requirements = new RequirementChecker(options, history, deafNodes, safety, serviceUse,
-                Stream.concat(stillMissing.stream(), audited.lostWrites().stream()).toList());
+                closing.safetyViolations());
         boolean auditCounts = isSimulated || options.required().contains(Requirement.SAFETY);
-        Map<String, Verdict> counted = auditCounts ? audited.verdicts() : Map.of();
-        Map<String, Verdict> advised = auditCounts ? Map.of() : audited.verdicts();
+        Map<String, Verdict> counted = new LinkedHashMap<>(auditCounts ? closing.auditVerdicts() : Map.of());
+        counted.putAll(closing.progressVerdict());
+        Map<String, Verdict> advised = auditCounts ? Map.of() : closing.auditVerdicts();
         TestOptions test = options; // so that the result does not keep the nodes in memory
         return new RunResult(test, history, traffic,
-                Stream.of(deafNodes, conduct.kinds(), notes, lateness()).flatMap(List::stream).toList(), failure(),
+                Stream.of(deafNodes, conduct.kinds(), closing.notes(), notes, lateness()).flatMap(List::stream)
+                        .toList(), failure(),
                 () -> Judge.judge(test, history, traffic, counted, requirements), () -> requirements.advice(advised));
     }
 

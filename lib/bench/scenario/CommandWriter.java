@@ -13,14 +13,15 @@ public final class CommandWriter {
     /** The options that generate operations and faults. A plan replaces them. */
     private static final List<TestOption<?>> GENERATING = List.of(TestOption.TIME_LIMIT, TestOption.RATE,
             TestOption.MAX_TXN_LENGTH, TestOption.MAX_WRITES_PER_KEY, TestOption.NEMESIS, TestOption.NEMESIS_INTERVAL,
-            TestOption.KEY_COUNT);
+            TestOption.KEY_COUNT, TestOption.WRITES, TestOption.HOT_NODE);
 
     /** The options that also apply to a plan. */
     private static final List<TestOption<?>> GENERAL = List.of(TestOption.STRESS, TestOption.STALL_AT,
             TestOption.WITHOUT, TestOption.CONCURRENCY, TestOption.LATENCY, TestOption.LATENCY_DIST,
             TestOption.TOPOLOGY, TestOption.CONSISTENCY_MODELS, TestOption.AVAILABILITY, TestOption.MAX_MSGS_PER_OP,
             TestOption.MAX_MEDIAN, TestOption.MAX_LATENCY, TestOption.CHAOS, TestOption.QUIET_RUN, TestOption.REQUIRE,
-            TestOption.SIM_VERSION, TestOption.SEED);
+            TestOption.ADDED_CLIENTS, TestOption.SERVICE_LATENCY, TestOption.ALLOW_SLOW, TestOption.SIM_VERSION,
+            TestOption.SEED);
 
     private CommandWriter() {
     }

@@ -7,6 +7,10 @@ import bench.finding.Finding;
 import bench.report.RunReport;
 import bench.run.TestOptions;
 import bench.search.swarm.ChaosRuns;
+import bench.search.swarm.WideRuns;
+import bench.workload.range.Dimension;
+import bench.workload.range.Ranges;
+import bench.workload.range.Sizes;
 
 /** Tells which kinds of bugs a test that has passed could not have found. */
 final class BlindSpots {
@@ -30,6 +34,8 @@ final class BlindSpots {
         } else if (!search.showsBug() && search.swarm().get().valid() < FEW_RUNS && spec.randomizedRuns().isEmpty()) {
             found.add(Finding.of(Code.FEW_RUNS).with("runs", search.swarm().get().valid()));
         }
+        search.swarm().filter(swarm -> !search.showsBug() && swarm.warning().isEmpty())
+                .flatMap(swarm -> sizesNotReached(test, swarm.reached())).ifPresent(found::add);
         found.addAll(runs.test.omissions(Finding.Kind.UNCHECKED));
         if (runs.test.has(Step.Kind.QUIET_RUN) && passed.quietRun().filter(BlindSpots::isComplete).isEmpty()) {
             found.add(Finding.of(Code.NO_QUIET_RUN));
@@ -40,6 +46,15 @@ final class BlindSpots {
             found.add(Finding.of(Code.NO_INVARIANTS));
         }
         return found;
+    }
+
+    /** Slow services come with the overlapping requests, and count as reached only if the nodes use any. */
+    private static Optional<Finding> sizesNotReached(TestOptions test, Sizes reached) {
+        Ranges ranges = test.ranges();
+        String missed = ranges.describeRuns(ranges.ends()
+                .only(each -> each != Dimension.SERVICE_LATENCY && reached.get(each) < ranges.ends().get(each)));
+        return missed.isEmpty() || !new WideRuns(test).exist() ? Optional.empty()
+                : Optional.of(Finding.of(Code.SIZES_NOT_REACHED).with("sizes", missed));
     }
 
     private static boolean isComplete(RunReport quiet) {

@@ -8,6 +8,7 @@ import bench.report.RunReport;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 import bench.search.shrink.CounterexampleSearch;
+import bench.search.swarm.WideRuns;
 import bench.verify.TestState.After;
 
 /** The steps that follow a failing run: they shrink it, explain it, and check that it counts. */
@@ -57,6 +58,7 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
         RunResult replay = replay(small);
         if (small.isShownBy(replay)) {
             remembered.keepScenario(small);
+            replay = neededSizes(small, replay).map(replay::with).orElse(replay);
         }
         RunReport report = runs.explain(replay).asPartOf(small.original()).storeResults();
         runs.listener.on(new TestEvent.Shrunk(small, report, runs.isRace(report)));
@@ -64,6 +66,15 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
         TestResult shown = runs.resultOf(report);
         return !shown.isValid() ? shown
                 : shown.and(List.of(Finding.of(Code.VALID_REPLAY).with("cause", small.original().cause())));
+    }
+
+    /** Says what a failure needed, if a run beyond the sizes of the test has found it. */
+    private Optional<Finding> neededSizes(Counterexample small, RunResult replay) {
+        if (!new WideRuns(runs.test.spec().options()).include(replay.test())) {
+            return Optional.empty();
+        }
+        String certainty = small.shrunk().isPresent() && !small.mayBeSmaller() ? "needed" : "so-far";
+        return replay.describeSizes().map(sizes -> Finding.of(Code.NEEDED_SIZES).with(certainty, sizes));
     }
 
     private RunResult replay(Counterexample small) throws IOException, InterruptedException {

@@ -130,7 +130,8 @@ final class Planner {
         if (spec.engine().isPresent()) {
             return engines.get(spec.engine().get());
         }
-        boolean suitsUpstream = !spec.options().isQuietRun() && spec.options().without().isEmpty();
+        boolean suitsUpstream = !spec.options().isQuietRun() && spec.options().without().isEmpty()
+                && spec.options().wideningOption().isEmpty();
         if (engines.maelstrom().isPresent() && suitsUpstream && !spec.avoidsUpstream()) {
             Optional<String> missing = RealMaelstrom.needs(engines.context());
             if (missing.isEmpty()) {

@@ -65,7 +65,7 @@ public record TestPlan(TestSpec spec, Request request, List<Step> steps, List<Fi
     TestOptions quietRun() {
         TestOptions test = spec.options().withoutFaults().withoutLimits().with(TestOption.QUIET_RUN, true);
         return test.withSeed(QUIET_SEED)
-                .withClients(Math.max(test.settings().concurrency(), test.get(TestOption.NODE_COUNT)));
+                .withClients(Math.max(test.settings().ownClients(), test.get(TestOption.NODE_COUNT)));
     }
 
     /** The same steps for another run of the node. */

@@ -9,6 +9,9 @@ import bench.check.Violation;
  */
 public interface Backlog {
 
+    /** The anomalies of the workloads' checkers that a node shows if it only lags. */
+    Set<String> ANOMALIES = Set.of("lost", "unseen", "wrong-total");
+
     String node();
 
     /** How many values are still missing. */

@@ -10,6 +10,10 @@ import bench.check.Violation;
 import bench.history.History;
 import bench.workload.model.Model;
 import bench.workload.model.SetModel;
+import bench.workload.range.Keys;
+import bench.workload.range.NumberOperations;
+import bench.workload.range.Operations;
+import bench.workload.range.Ranges;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -67,6 +71,23 @@ public record Broadcast(Settings settings) implements Workload {
         return official.extend(brief, official.hasLimits() ? new StressConfiguration.Shortened(2, false) : brief,
                 StressConfiguration.of(1, 10, 10),
                 StressConfiguration.of(10, 100, 20)); // fills queues of a hundred values
+    }
+
+    @Override
+    public Ranges ranges() {
+        return Ranges.of("set", "value").withBacklog();
+    }
+
+    @Override
+    public Operations sizedOperations(Keys keys, RandomGenerator random) {
+        return NumberOperations.ofSet(settings, "broadcast");
+    }
+
+    @Override
+    public void renew(ObjectNode request, LongSupplier unusedValues) {
+        if (request.has("message")) {
+            request.put("message", unusedValues.getAsLong());
+        }
     }
 
     @Override

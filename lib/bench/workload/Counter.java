@@ -13,6 +13,10 @@ import bench.history.Op;
 import bench.history.format.Keyword;
 import bench.workload.model.Model;
 import bench.workload.model.SumModel;
+import bench.workload.range.Keys;
+import bench.workload.range.NumberOperations;
+import bench.workload.range.Operations;
+import bench.workload.range.Ranges;
 
 /**
  * A counter. Clients add up to five, read all the time, and once more at the end.
@@ -45,6 +49,12 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
         return Generator.once(settings.concurrency(), Invocation.FINAL_READ);
     }
 
+    /** Maelstrom's checker looks at every node, so only a node that may be slow has a backlog. */
+    @Override
+    public List<Backlog> backlogs(History history) {
+        return settings.allowsSlow() ? SumBacklog.in(history, settings) : List.of();
+    }
+
     @Override
     public Client client() {
         return Client.ofNumbers("delta", "value", ClientStep.Reply::integer);
@@ -70,6 +80,16 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
     @Override
     public Coordination coordination() {
         return Coordination.CONFLICTS;
+    }
+
+    @Override
+    public Ranges ranges() {
+        return Ranges.of("sum", "addition").withBacklog();
+    }
+
+    @Override
+    public Operations sizedOperations(Keys keys, RandomGenerator random) {
+        return new NumberOperations(settings, "add", () -> random.nextLong(onlyGrows ? 1 : -5, 5));
     }
 
     @Override
@@ -106,6 +126,39 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
     }
 
     /**
+     * What the additions add up to.
+     *
+     * @param sum        that of the acknowledged ones
+     * @param acceptable the sums with any of those whose outcome is unknown
+     */
+    record Total(long sum, List<Op> undecided, List<Range> acceptable) {
+
+        static Total of(List<Op> ops) {
+            List<Op> adds = ops.stream().filter(op -> op.f().equals("add")).toList();
+            long sum = adds.stream().filter(Op::isOk).mapToLong(Counter::number).sum();
+            List<Op> undecided = adds.stream().filter(Op::isInfo).toList();
+            List<Range> acceptable = List.of(new Range(sum, sum));
+            Map<Long, Long> counts = undecided.stream().collect(
+                    Collectors.groupingBy(Counter::number, TreeMap::new, Collectors.counting()));
+            for (var entry : counts.entrySet()) {
+                acceptable = withUpTo(entry.getValue(), entry.getKey(), acceptable);
+            }
+            return new Total(sum, undecided, acceptable);
+        }
+
+        /** How far a value is from the nearest acceptable sum, up to the largest int. */
+        int distance(long value) {
+            return (int) acceptable.stream()
+                    .mapToDouble(range -> Math.abs((double) value - Math.clamp(value, range.low, range.high)))
+                    .min().orElseThrow();
+        }
+
+        Violation violatedBy(Op read) {
+            return violation(read, sum, undecided, acceptable);
+        }
+    }
+
+    /**
      * Checks the final reads, each round of them with all operations before it, up to the first that is wrong. Reads
      * before the final ones may return anything.
      */
@@ -130,23 +183,15 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
      * @param begin where this round began
      */
     private static Verdict check(List<Op> ops, int begin) {
-        List<Op> adds = ops.stream().filter(op -> op.f().equals("add")).toList();
-        long sum = adds.stream().filter(Op::isOk).mapToLong(Counter::number).sum();
-        List<Op> undecided = adds.stream().filter(Op::isInfo).toList();
-        List<Range> acceptable = List.of(new Range(sum, sum));
-        Map<Long, Long> counts = undecided.stream().collect(
-                Collectors.groupingBy(Counter::number, TreeMap::new, Collectors.counting()));
-        for (var entry : counts.entrySet()) {
-            acceptable = withUpTo(entry.getValue(), entry.getKey(), acceptable);
-        }
-        List<Range> ranges = acceptable;
+        Total total = Total.of(ops);
+        List<Range> ranges = total.acceptable;
         List<Op> reads = ops.stream().skip(begin).filter(op -> op.isFinal() && op.isOk()).toList();
         List<Op> wrong = reads.stream()
                 .filter(read -> ranges.stream().noneMatch(range -> range.contains(number(read)))).toList();
         return Verdict.of(Keyword.map("errors", wrong.isEmpty() ? null : wrong,
                         "final-reads", reads.stream().map(Op::value).toList(),
                         "acceptable", ranges.stream().map(range -> List.of(range.low(), range.high())).toList()),
-                wrong.isEmpty() ? List.of() : List.of(violation(wrong.getFirst(), sum, undecided, ranges)));
+                wrong.isEmpty() ? List.of() : List.of(total.violatedBy(wrong.getFirst())));
     }
 
     private static long number(Op op) {

@@ -10,6 +10,11 @@ import bench.check.Violation;
 import bench.history.History;
 import bench.workload.model.Model;
 import bench.workload.model.SetModel;
+import bench.workload.range.Keys;
+import bench.workload.range.NumberOperations;
+import bench.workload.range.Operations;
+import bench.workload.range.Ranges;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A set that only grows. Clients add 0, 1, 2, …, read all the time, and read once more at the end. */
 public record GSet(Settings settings) implements Workload {
@@ -42,6 +47,23 @@ public record GSet(Settings settings) implements Workload {
     @Override
     public Client client() {
         return Client.ofNumbers("element", "value", ClientStep.Reply::list);
+    }
+
+    @Override
+    public Ranges ranges() {
+        return Ranges.of("set", "value").withBacklog();
+    }
+
+    @Override
+    public Operations sizedOperations(Keys keys, RandomGenerator random) {
+        return NumberOperations.ofSet(settings, "add");
+    }
+
+    @Override
+    public void renew(ObjectNode request, LongSupplier unusedValues) {
+        if (request.has("element")) {
+            request.put("element", unusedValues.getAsLong());
+        }
     }
 
     @Override

@@ -21,6 +21,10 @@ import bench.workload.ClientStep.Ask;
 import bench.workload.ClientStep.Done;
 import bench.workload.model.LogModel;
 import bench.workload.model.Model;
+import bench.workload.range.Keys;
+import bench.workload.range.LogOperations;
+import bench.workload.range.Operations;
+import bench.workload.range.Ranges;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -29,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Kafka implements Workload {
 
-    private static final Invocation POLL = new Invocation("poll", List.of(List.of(Keyword.of("poll"))));
+    public static final Invocation POLL = new Invocation("poll", List.of(List.of(Keyword.of("poll"))));
 
     private static final double ASSIGN_PROBABILITY = 1.0 / 64;
     /** A client polls nothing before its first assignment. */
@@ -110,6 +114,23 @@ public final class Kafka implements Workload {
     }
 
     @Override
+    public Ranges ranges() {
+        return Ranges.of("log", "message").withKeys();
+    }
+
+    @Override
+    public Operations sizedOperations(Keys keys, RandomGenerator random) {
+        return new LogOperations(settings, keys, random);
+    }
+
+    @Override
+    public void renew(ObjectNode request, LongSupplier unusedValues) {
+        if (request.has("msg")) {
+            request.put("msg", unusedValues.getAsLong());
+        }
+    }
+
+    @Override
     public Model model() {
         return new LogModel();
     }
@@ -186,8 +207,7 @@ public final class Kafka implements Workload {
             }
             KeyAccess access = ahead;
             ahead = keys.next();
-            return access.isWrite() ? new Invocation("send",
-                    List.of(List.of(Keyword.of("send"), name(access), access.value()))) : POLL;
+            return access.isWrite() ? send(access) : POLL;
         }
 
         private List<String> keysToAssign() {
@@ -347,6 +367,11 @@ public final class Kafka implements Workload {
                 return polled.isEmpty() ? done : new Ask(withOffsets("commit_offsets", polled), done);
             });
         }
+    }
+
+    /** The operation that appends this value to this key's log. */
+    public static Invocation send(KeyAccess write) {
+        return new Invocation("send", List.of(List.of(Keyword.of("send"), Work.name(write), write.value())));
     }
 
     /** Polls from these offsets, and goes on with the messages of each key. */

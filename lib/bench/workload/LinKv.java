@@ -14,6 +14,10 @@ import bench.history.History;
 import bench.history.Op;
 import bench.workload.model.Model;
 import bench.workload.model.RegisterModel;
+import bench.workload.range.Keys;
+import bench.workload.range.Operations;
+import bench.workload.range.Ranges;
+import bench.workload.range.RegisterOperations;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -31,9 +35,9 @@ public record LinKv(Settings settings) implements Workload {
     /** @throws IllegalArgumentException if the threads cannot form such groups */
     public LinKv {
         int nodes = settings.nodes().size();
-        if (settings.concurrency() % (2 * nodes) != 0) {
+        if (settings.ownClients() % (2 * nodes) != 0) {
             throw new IllegalArgumentException("lin-kv needs two workers for each node, or a multiple of it: "
-                    + "--concurrency 2n, not " + settings.concurrency() + " for " + Nouns.count(nodes, "node"));
+                    + "--concurrency 2n, not " + settings.ownClients() + " for " + Nouns.count(nodes, "node"));
         }
         if (2 * nodes > PROCESSES_PER_KEY) {
             throw new IllegalArgumentException("lin-kv can test at most " + PROCESSES_PER_KEY / 2 + " nodes");
@@ -73,7 +77,7 @@ public record LinKv(Settings settings) implements Workload {
 
         private final RandomGenerator random;
         private final Generator writes;
-        private final long[] keyOf = new long[settings.concurrency() / groupSize()];
+        private final long[] keyOf = new long[settings.ownClients() / groupSize()];
         private final int[] crashedOn = new int[keyOf.length];
         private long nextKey = keyOf.length;
 
@@ -87,7 +91,7 @@ public record LinKv(Settings settings) implements Workload {
         /** As in Maelstrom, the readers are the first of all threads, so the keys of other groups are never read. */
         @Override
         public Invocation next(int thread, long nowNanos) {
-            int group = thread / groupSize();
+            int group = groupOf(thread);
             if (groupSize() + crashedOn[group] > PROCESSES_PER_KEY) {
                 keyOf[group] = nextKey++;
                 crashedOn[group] = 0;
@@ -100,8 +104,13 @@ public record LinKv(Settings settings) implements Workload {
         @Override
         public void update(int thread, Op op) {
             if (op.isInfo()) {
-                crashedOn[thread / groupSize()]++; // another process takes over the thread, and it counts too
+                crashedOn[groupOf(thread)]++; // another process takes over the thread, and it counts too
             }
+        }
+
+        /** Added clients join the groups of the others. */
+        private int groupOf(int thread) {
+            return thread / groupSize() % keyOf.length;
         }
 
         private long value() {
@@ -142,6 +151,16 @@ public record LinKv(Settings settings) implements Workload {
     @Override
     public Coordination coordination() {
         return Coordination.CONSENSUS;
+    }
+
+    @Override
+    public Ranges ranges() {
+        return Ranges.of("register", "version").withKeys();
+    }
+
+    @Override
+    public Operations sizedOperations(Keys keys, RandomGenerator random) {
+        return new RegisterOperations(settings, keys, random);
     }
 
     @Override

@@ -20,31 +20,41 @@ final class LogBacklog implements Backlog {
     private final SortedMap<String, NavigableMap<Long, Op>> missing = new TreeMap<>();
     /** Whether the latest reply had none of them. Polls may be short, so only such a reply proves anything. */
     private boolean isStalled;
+    /** Its last poll that is flagged as final, as in a run with {@code --writes}. */
+    private Optional<Op> finalPoll = Optional.empty();
+    /** Whether its final polls began with a seek, as on upstream Maelstrom. */
+    private final boolean hasSought;
 
-    private LogBacklog(String node) {
+    private LogBacklog(String node, boolean hasSought) {
         this.node = node;
+        this.hasSought = hasSought;
     }
 
     /** The backlog of each node that has one. The final polls are those that read logs again after the last send. */
     static List<Backlog> in(History history, Workload.Settings settings) {
         Map<String, NavigableMap<Long, Op>> sends = new HashMap<>();
         Map<String, LogBacklog> byNode = new TreeMap<>();
-        for (Op op : history.clientOps().filter(Op::isOk).toList()) {
+        for (Op op : history.clientOps().filter(end -> end.isOk() || end.isFinal() && !end.isInvoke()).toList()) {
             String node = settings.nodeOf(op.process());
             if (op.f().equals("send")) {
                 OpRecords.of(op).maxOffsets().forEach((key, offset) ->
                         sends.computeIfAbsent(key, _ -> new TreeMap<>()).put(offset, op));
                 byNode.clear();
-            } else if (op.seeksToBeginning() && !byNode.containsKey(node)) {
-                LogBacklog backlog = new LogBacklog(node);
+            } else if ((op.seeksToBeginning() || op.isFinal() && op.f().equals("assign"))
+                    && !byNode.containsKey(node)) {
+                LogBacklog backlog = new LogBacklog(node, op.seeksToBeginning());
                 OpRecords.assignedKeys(op.value()).stream().filter(sends::containsKey)
                         .forEach(key -> backlog.missing.put(key, new TreeMap<>(sends.get(key))));
                 byNode.put(node, backlog);
             } else if (byNode.containsKey(node)) {
                 byNode.get(node).remove(OpRecords.of(op).messages());
+                if (op.isFinal() && op.f().equals("poll")) {
+                    byNode.get(node).finalPoll = Optional.of(op);
+                }
             }
         }
-        return byNode.values().stream().filter(backlog -> backlog.size() > 0).map(Backlog.class::cast).toList();
+        return byNode.values().stream().filter(backlog -> backlog.hasSought || backlog.finalPoll.isPresent())
+                .filter(backlog -> backlog.size() > 0).map(Backlog.class::cast).toList();
     }
 
     private void remove(Map<String, List<Message>> polled) {
@@ -85,11 +95,13 @@ final class LogBacklog implements Backlog {
         long offset = missing.get(key).firstKey();
         Op send = missing.get(key).get(offset);
         Object value = OpRecords.of(send).messages().get(key).getFirst().value();
-        return Optional.of(new Violation("unseen", List.of(key, value), List.of(send), clients -> List.of(
+        List<Op> proof = Stream.concat(Stream.of(send), finalPoll.stream()).toList();
+        List<String> remark = hasSought ? List.of("Upstream Maelstrom asks only that some node returns it.")
+                : List.of();
+        return Optional.of(new Violation("unseen", List.of(key, value), proof, clients -> Stream.concat(Stream.of(
                 "Key %s, unseen on %s: its final polls miss message %s, and so do its polls for %s more."
                         .formatted(Json.write(key), node, Json.write(value), Times.seconds(waitedNanos)),
-                "%s was told that it has offset %d.".formatted(clients.at(send), offset),
-                "Upstream Maelstrom asks only that some node returns it."),
+                "%s was told that it has offset %d.".formatted(clients.at(send), offset)), remark.stream()).toList(),
                 new Violation.Others(size() - 1, "message", List.of())));
     }
 }

@@ -20,6 +20,9 @@ final class SetBacklog implements Backlog {
     private final Op read;
     /** For each value, the operation that made it known. */
     private final SequencedMap<Object, Op> missing = new LinkedHashMap<>();
+    /** The values that one read must have together. A slow node's reads may not take turns in showing them. */
+    private final Map<Object, Op> requiredTogether = new LinkedHashMap<>();
+    private boolean hasReplied;
 
     private SetBacklog(String node, String field, Op read) {
         this.node = node;
@@ -36,13 +39,20 @@ final class SetBacklog implements Backlog {
         Map<Object, Op> known = knownValues(history);
         Map<String, Backlog> byNode = new TreeMap<>();
         for (Op end : finalReads(history)) {
+            if (!end.isOk() && !settings.allowsSlow()) {
+                continue;
+            }
             SetBacklog backlog = new SetBacklog(settings.nodeOf(end.process()), field, history.invocationOf(end));
-            Set<?> values = new HashSet<>(end.elements());
+            backlog.hasReplied = end.isOk();
             known.forEach((value, proof) -> {
-                if (proof.index() < backlog.read.index() && !values.contains(value)) {
+                if (proof.index() < backlog.read.index()) {
                     backlog.missing.put(value, proof);
                 }
             });
+            if (settings.allowsSlow()) {
+                backlog.requiredTogether.putAll(backlog.missing);
+            }
+            end.elements().forEach(backlog.missing::remove);
             if (backlog.size() > 0) {
                 byNode.merge(backlog.node, backlog, BinaryOperator.maxBy(Comparator.comparingInt(Backlog::size)));
             }
@@ -50,7 +60,7 @@ final class SetBacklog implements Backlog {
         return List.copyOf(byNode.values());
     }
 
-    /** The successful reads after the last addition or fault. In g-set they have no flag, but a pause before them. */
+    /** The ends of the reads after the last addition or fault. In g-set they have no flag, but a pause before them. */
     private static List<Op> finalReads(History history) {
         List<Op> ops = history.ops();
         int start = ops.size();
@@ -58,7 +68,7 @@ final class SetBacklog implements Backlog {
             start--;
         }
         long recoveredNanos = start == 0 ? 0 : ops.get(start - 1).time() + LivenessChecker.RECOVERY_NANOS;
-        return ops.stream().skip(start).filter(Op::isOk)
+        return ops.stream().skip(start).filter(op -> !op.isInvoke())
                 .filter(end -> end.isFinal() || history.invocationOf(end).time() >= recoveredNanos).toList();
     }
 
@@ -96,23 +106,32 @@ final class SetBacklog implements Backlog {
     @Override
     public ClientStep.Ask request() {
         return new ClientStep.Ask(ClientStep.request("read"), field, reply -> {
-            reply.list().forEach(missing::remove);
+            List<?> values = reply.list();
+            missing.putAll(requiredTogether);
+            values.forEach(missing::remove);
+            hasReplied = true;
             return new ClientStep.Done(null);
         });
     }
 
     @Override
     public Optional<Violation> violation(long waitedNanos) {
-        if (missing.isEmpty()) {
+        if (missing.isEmpty() || !hasReplied) {
             return Optional.empty();
         }
         Object value = missing.firstEntry().getKey();
         Op known = missing.get(value);
+        Violation.Others others = Violation.Others.after(List.copyOf(missing.keySet()), "value");
+        if (!requiredTogether.isEmpty()) {
+            return Optional.of(new Violation("lost", List.of(value), List.of(known, read), _ -> List.of(
+                    "The value %s is lost on %s: %s after its final read, it still lacks it, and makes no progress."
+                            .formatted(Json.write(value), node, Times.seconds(waitedNanos))), others));
+        }
         return Optional.of(new Violation("lost", List.of(value), List.of(known, read), clients -> List.of(
                 "The value %s is lost on %s: its final read misses it, and so do its reads for %s more."
                         .formatted(Json.write(value), node, Times.seconds(waitedNanos)),
                 (isRead(known) ? "%s read it." : "%s was told that it had been kept.").formatted(clients.at(known)),
                 "Upstream Maelstrom looks only at the last read of all, so it notices this only by chance."),
-                Violation.Others.after(List.copyOf(missing.keySet()), "value")));
+                others));
     }
 }

@@ -1,11 +1,10 @@
 package bench.workload;
 
-import module java.base;
 import bench.net.nemesis.Fates.Latency;
 
 /**
  * One kind of randomized run that a workload asks for. All options that it does not name are those of the official
- * test. A search draws each run near one of these, within the workload's {@link Ranges}.
+ * test. A search draws each run near one of these.
  */
 public sealed interface StressConfiguration {
 
@@ -64,18 +63,4 @@ public sealed interface StressConfiguration {
     boolean hasOneKey();
 
     StressConfiguration withOneKey();
-
-    /** The factors by which a stressed run may differ from its configuration. */
-    record Ranges(Range rate, Range faultInterval) {
-
-        /** Wide enough that runs fall differently between a node's timers, and so narrow that they cost the same. */
-        public static final Ranges DEFAULT = new Ranges(new Range(0.7, 1.3), new Range(0.7, 1.5));
-    }
-
-    record Range(double least, double most) {
-
-        public double draw(RandomGenerator random) {
-            return random.nextDouble(least, most);
-        }
-    }
 }

@@ -16,6 +16,11 @@ import bench.history.Op;
 import bench.history.format.Keyword;
 import bench.workload.model.Model;
 import bench.workload.model.TxnModel;
+import bench.workload.range.Keys;
+import bench.workload.range.Operations;
+import bench.workload.range.Ranges;
+import bench.workload.range.TxnOperations;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -95,6 +100,26 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
     @Override
     public Coordination coordination() {
         return Coordination.CONSENSUS;
+    }
+
+    @Override
+    public Ranges ranges() {
+        return ofLists ? Ranges.of("list", "element").withTransactions()
+                : Ranges.of("register", "version").withTransactions().withBacklog();
+    }
+
+    @Override
+    public Operations sizedOperations(Keys keys, RandomGenerator random) {
+        return new TxnOperations(settings, keys, random, ofLists);
+    }
+
+    @Override
+    public void renew(ObjectNode request, LongSupplier unusedValues) {
+        for (JsonNode step : request.path("txn")) {
+            if (!step.path(0).asString().equals(READ)) {
+                ((ArrayNode) step).set(2, unusedValues.getAsLong());
+            }
+        }
     }
 
     @Override

@@ -10,6 +10,7 @@ import bench.history.format.Json;
 import bench.history.format.Keyword;
 import bench.workload.model.IdModel;
 import bench.workload.model.Model;
+import bench.workload.range.Ranges;
 
 /** Asks nodes for ids. No two may be equal, and any two must have an order, because Maelstrom reports their range. */
 public record UniqueIds(Settings settings) implements Workload {
@@ -53,6 +54,11 @@ public record UniqueIds(Settings settings) implements Workload {
         StressConfiguration dense = StressConfiguration.of(seconds, 100_000, 1);
         return Stream.concat(Stream.of(StressConfiguration.of(2, 100, 1)), Collections.nCopies(count, dense).stream())
                 .toList();
+    }
+
+    @Override
+    public Ranges ranges() {
+        return Ranges.STATELESS;
     }
 
     @Override

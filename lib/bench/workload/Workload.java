@@ -10,6 +10,9 @@ import bench.history.History;
 import bench.history.Op;
 import bench.net.nemesis.Fates.Latency;
 import bench.workload.model.Model;
+import bench.workload.range.Keys;
+import bench.workload.range.Operations;
+import bench.workload.range.Ranges;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -32,6 +35,15 @@ public interface Workload {
     /** Generates operations under {@code --chaos}, where a lost write must not hide among those that time out. */
     default Generator chaosGenerator(RandomGenerator random) {
         return briefGenerator(random);
+    }
+
+    /** The operations of a run with {@code --writes}. */
+    default Operations sizedOperations(Keys keys, RandomGenerator random) {
+        return Operations.of(generator(random));
+    }
+
+    /** Changes a request that is to be sent again, where clients promise never to write a value twice. */
+    default void renew(ObjectNode request, LongSupplier unusedValues) {
     }
 
     /** Generates what they do after faults are healed and nodes had time to recover; null if there is no such phase. */
@@ -142,9 +154,9 @@ public interface Workload {
         return official.extend(StressConfiguration.of(2, 100, 1), StressConfiguration.of(1, 20, 10));
     }
 
-    /** The ranges from which each randomized run draws its options. */
-    default StressConfiguration.Ranges stressRanges() {
-        return StressConfiguration.Ranges.DEFAULT;
+    /** The sizes up to which a search tests its nodes. */
+    default Ranges ranges() {
+        return Ranges.NONE;
     }
 
     /** How much work its randomized runs get, as a share of the usual amount. */
@@ -169,9 +181,28 @@ public interface Workload {
      * @param maxTxnLength      the most steps of a transaction
      * @param maxWritesPerKey   the number of writes to a key before another key replaces it
      * @param consistencyModels the models that a transactional history must satisfy, by Elle's names
+     * @param addedClients      how many of the processes come on top of the test's own, on the last threads
+     * @param allowsSlow        whether nodes get time for as long as they make progress
      */
     record Settings(List<String> nodes, int concurrency, Latency latency, String topology, Integer keyCount,
-                    int maxTxnLength, int maxWritesPerKey, List<String> consistencyModels) {
+                    int maxTxnLength, int maxWritesPerKey, List<String> consistencyModels, int addedClients,
+                    boolean allowsSlow) {
+
+        /** Those of a test that upstream Maelstrom can run. */
+        public Settings(List<String> nodes, int concurrency, Latency latency, String topology, Integer keyCount,
+                        int maxTxnLength, int maxWritesPerKey, List<String> consistencyModels) {
+            this(nodes, concurrency, latency, topology, keyCount, maxTxnLength, maxWritesPerKey, consistencyModels, 0,
+                    false);
+        }
+
+        /** How many clients {@code --concurrency} asks for. */
+        public int ownClients() {
+            return concurrency - addedClients;
+        }
+
+        public int nodesWithClients() {
+            return Math.min(nodes.size(), concurrency);
+        }
 
         /** The node that a process asks. As in Jepsen, threads take nodes in turn, and keep them in later processes. */
         public String nodeOf(int process) {
@@ -186,6 +217,11 @@ public interface Workload {
 
         public Invocation(String f, Object value) {
             this(f, value, List.of());
+        }
+
+        /** The same operation in the final phase. */
+        public Invocation asFinal() {
+            return new Invocation(f, value, FINAL_READ.flags);
         }
     }
 

@@ -51,16 +51,26 @@ record SearchPrinter(Context context, TestSpec spec) {
 
     private void passed(SwarmResult result, boolean afterOfficialRun) {
         TerminalStream out = context.out();
-        result.suspect().ifPresent(suspect -> out.println("Repeat      " + command(suspect.run().test())));
+        String reached = spec.options().ranges().describeRuns(result.reached());
+        if (!reached.isEmpty()) {
+            new Summary(context).figure("Reached", List.of("up to " + reached));
+        }
+        result.suspect().or(result::warning)
+                .ifPresent(suspect -> out.println("Repeat      " + command(suspect.run().test())));
         result.evidence().map(warning -> FindingText.of(warning).label()).ifPresentOrElse(
                 why -> out.println(out.doubtful(
                         (afterOfficialRun ? "! Passed the official run, but may have a bug: " : "! ") + why)),
                 () -> out.println(out.good(afterOfficialRun
                         ? "✓ Valid, also in " + Nouns.count(result.valid(), "randomized run")
                         : "✓ Valid in " + Nouns.count(result.valid(), "simulated run"))));
-        if (result.unjudged() > result.givenUp()) {
+        int tooShort = result.unjudged() - result.givenUp() - result.cutShort();
+        if (tooShort > 0) {
             out.println("Note        %s had no verdict, because the history gave the checker too little to check"
-                    .formatted(Nouns.count(result.unjudged() - result.givenUp(), "more run")));
+                    .formatted(Nouns.count(tooShort, "more run")));
+        }
+        if (result.cutShort() > 0) {
+            out.println("Note        %s had no verdict, because the nodes sent more than the budget allows"
+                    .formatted(Nouns.count(result.cutShort(), "larger run")));
         }
         if (result.givenUp() > 0) {
             out.println("Note        %s had no verdict, because the simulator gave up"

@@ -29,6 +29,7 @@ import bench.run.result.RunResult;
 import bench.run.result.ServiceUseChecker;
 import bench.run.storage.Store;
 import bench.scenario.CommandWriter;
+import bench.workload.model.Request;
 
 /**
  * Runs the real Maelstrom, and completes its store with a journal.
@@ -65,6 +66,9 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
                     "Upstream Maelstrom always tries all operations; --without needs sim or live"));
         } else if (request.options().isQuietRun()) {
             return Optional.of(Arguments.invalid("--engine", name(), "--quiet-run needs sim or live"));
+        } else if (request.options().wideningOption().isPresent()) {
+            return request.options().wideningOption()
+                    .map(option -> Arguments.invalid("--engine", name(), option + " needs sim or live"));
         }
         return request.options().nemesis().stream()
                 .filter(fault -> maelstrom.isEmpty() && !fault.equals(EVERY_VERSIONS_FAULT)).findFirst()

@@ -1,6 +1,7 @@
 package bench.net.nemesis;
 
 import module java.base;
+import bench.net.Service;
 
 /**
  * Draws the fate of each message between nodes, or between a node and a service: its latency, whether it is lost,
@@ -18,6 +19,7 @@ public final class Fates {
     private double lossProbability;
     private double duplicateProbability;
     private long jitterMillis;
+    private long serviceMillis;
     private int slowness = 1;
     private Delays delays = Delays.NONE;
 
@@ -70,6 +72,11 @@ public final class Fates {
         jitterMillis = maxMillis;
     }
 
+    /** Makes requests to services take this much longer. A slow reply would also hold up the node's other messages. */
+    public void delayServices(long millis) {
+        serviceMillis = millis;
+    }
+
     public void slowDown(int factor) {
         slowness = factor;
     }
@@ -102,8 +109,9 @@ public final class Fates {
         boolean lost = random.nextDouble() < lossProbability || mishap instanceof Mishap.Loss;
         boolean doubled = random.nextDouble() < duplicateProbability || mishap instanceof Mishap.Duplication;
         long heldUntilNanos = mishap instanceof Mishap.Delay delay ? delay.untilNanos() : 0;
-        long delayMillis = delayMillis(random);
-        long secondDelayMillis = delayMillis(random);
+        long extraMillis = serviceMillis > 0 && Service.NAMES.contains(dest) ? serviceMillis : 0;
+        long delayMillis = delayMillis(random) + extraMillis;
+        long secondDelayMillis = delayMillis(random) + extraMillis;
         return new Fate(lost, doubled, delayMillis, secondDelayMillis, heldUntilNanos,
                 mishap == null && !delays.equals(Delays.NONE) ? delays.drawMillis(random(stream.link), random) : 0);
     }

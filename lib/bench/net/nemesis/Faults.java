@@ -87,6 +87,15 @@ public final class Faults {
         return new Fault(() -> FaultTarget.ALL, _ -> begin.run(), _ -> end.run());
     }
 
+    /** From now on, each partition that is drawn separates this node from all others. */
+    public void aimPartitionsAt(String node, List<String> nodes) {
+        Map<String, Set<String>> drops = new LinkedHashMap<>();
+        nodes.forEach(each -> drops.put(each, each.equals(node) ? new LinkedHashSet<>(nodes) : Set.of(node)));
+        drops.get(node).remove(node);
+        Fault drawn = faults.get("partition");
+        faults.put("partition", new Fault(() -> new Partition("one", drops), drawn.begin, drawn.end));
+    }
+
     public void begin(String fault, FaultTarget target) {
         active.computeIfAbsent(fault, _ -> new LinkedHashSet<>()).add(target);
         faults.get(fault).begin().accept(target);

@@ -29,6 +29,8 @@ public final class Interpreter {
 
     private final EventLoop loop;
     private final Workload workload;
+    private final Workload.Settings settings;
+    private final MessageIds messageIds = new MessageIds();
     private final History.Recorder recorder;
     private final RandomGenerator random;
     private final Supplier<RpcClient> connections;
@@ -58,6 +60,7 @@ public final class Interpreter {
                        Journal journal) {
         this.loop = loop;
         this.workload = workload;
+        this.settings = settings;
         this.recorder = recorder;
         this.random = random;
         this.connections = connections;
@@ -207,14 +210,22 @@ public final class Interpreter {
         void invoke(Invocation invocation) {
             current = invocation;
             if (client == null) { // as in Jepsen, there is none before the first operation
-                if (rpc != null) { // as in Jepsen, an old one stays in the network until the next operation
-                    rpc.close();
-                }
                 client = workload.client();
-                rpc = connections.get();
+                reconnect();
             }
             record(Op.Type.INVOKE, invocation.value(), null);
             perform(client.invoke(invocation));
+        }
+
+        /** As in Jepsen, the old client leaves only now. If nodes may be slow, it stays to take a late reply. */
+        private void reconnect() {
+            if (rpc != null && !settings.allowsSlow()) {
+                rpc.close();
+            }
+            rpc = connections.get();
+            if (settings.addedClients() > 0) {
+                rpc.numberWith(thread < settings.ownClients() ? messageIds.own() : messageIds.added());
+            }
         }
 
         private void perform(ClientStep action) {

@@ -22,7 +22,9 @@ public final class RpcClient {
     private final String id;
     private final Conduct conduct;
     private final boolean isPatient;
+    private final BitSet sent = new BitSet();
     private final BitSet answered = new BitSet();
+    private IntSupplier msgIds = MessageIds.counting();
     private int lastMsgId;
     private Consumer<Answer> waiting;
     private boolean heardSinceRequest;
@@ -64,6 +66,11 @@ public final class RpcClient {
         return id;
     }
 
+    /** Takes the ids of its requests from here. They must grow. */
+    void numberWith(IntSupplier ids) {
+        msgIds = ids;
+    }
+
     /** Leaves the network. A late reply then has no receiver. */
     public void close() {
         network.remove(id, this::afterwards);
@@ -73,7 +80,9 @@ public final class RpcClient {
         if (waiting != null) {
             throw new IllegalStateException(id + " already waits for an answer");
         }
-        network.send(id, node, request.put("msg_id", ++lastMsgId));
+        lastMsgId = msgIds.getAsInt();
+        sent.set(lastMsgId);
+        network.send(id, node, request.put("msg_id", lastMsgId));
         heardSinceRequest = false;
         await(node, timeoutMillis, onAnswer);
     }
@@ -124,7 +133,7 @@ public final class RpcClient {
         }
         JsonNode inReplyTo = body.get("in_reply_to");
         int msgId = inReplyTo.isIntegralNumber() ? inReplyTo.intValue(0) : 0; // 1.0 is not 1
-        if (msgId < 1 || msgId > lastMsgId) {
+        if (msgId < 1 || !sent.get(msgId)) {
             return Code.STRAY_REPLY;
         } else if (answered.get(msgId)) {
             return Code.SECOND_REPLY;

@@ -9,10 +9,12 @@ import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.history.History;
+import bench.history.Op;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
 import bench.net.Network;
 import bench.run.TestOptions;
+import bench.workload.Backlog;
 import bench.workload.Workload;
 
 /** Runs all checkers on a finished test and combines their verdicts. */
@@ -69,14 +71,31 @@ public final class Judge {
 
     /** The verdicts that a history alone allows. */
     public static Map<String, Verdict> judge(TestOptions options, History history) {
-        Workload workload = options.newWorkload();
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        Set<String> exempt = options.hasPlan() ? workload.mayAlwaysFailInScenario(history) : workload.mayAlwaysFail();
-        verdicts.put(STATS, check(new Stats(exempt), history));
+        verdicts.put(STATS, check(new Stats(mayAlwaysFail(options, history)), history));
         Double availability = options.isQuietRun() ? null : options.availability(); // the model judges each error
         verdicts.put("availability", check(Stats.availability(availability), history));
-        verdicts.put("workload", check(workload.checker(), history));
+        verdicts.put("workload", checkWorkload(options, history));
         return verdicts;
+    }
+
+    private static Set<String> mayAlwaysFail(TestOptions options, History history) {
+        if (options.allowsSlow()) { // failed requests are repeated after the test
+            return history.clientOps().map(Op::f).collect(Collectors.toSet());
+        }
+        Workload workload = options.newWorkload();
+        return options.hasPlan() ? workload.mayAlwaysFailInScenario(history) : workload.mayAlwaysFail();
+    }
+
+    /** If nodes may be slow, what their final reads lack does not count yet: they get time to catch up. */
+    public static Verdict checkWorkload(TestOptions options, History history) {
+        Verdict verdict = check(options.newWorkload().checker(), history);
+        if (!options.allowsSlow() || verdict.valid() != Status.INVALID) {
+            return verdict;
+        }
+        return Verdict.of(verdict.details(), verdict.violations().stream()
+                .filter(violation -> !Backlog.ANOMALIES.contains(violation.anomaly()))
+                .filter(violation -> !violation.anomaly().equals(Violation.NOTHING_TO_JUDGE)).toList());
     }
 
     /** Whether a {@code results.edn} says that all is correct, but a limit is exceeded. */

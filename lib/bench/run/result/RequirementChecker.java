@@ -93,7 +93,7 @@ public final class RequirementChecker {
     /** Whether requests failed, and the history has all faults. It lacks the single messages that a scenario loses. */
     private boolean hasFailuresToCheck() {
         return history.clientOps().anyMatch(op -> op.error() != null) && !options.hasOwnRequests()
-                && (!options.hasPlan() || !options.plan().losesMessages());
+                && !options.allowsSlow() && (!options.hasPlan() || !options.plan().losesMessages());
     }
 
     private Optional<LivenessChecker> liveness() {

@@ -12,8 +12,12 @@ import bench.history.Op;
 import bench.history.format.EdnMap;
 import bench.net.Network;
 import bench.node.NodeFailure;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.storage.Store;
+import bench.workload.range.Dimension;
+import bench.workload.range.SizeMeter;
+import bench.workload.range.Sizes;
 
 /**
  * The result of one run on any engine: what happened, and what the checkers say about it. They run on demand, because
@@ -165,6 +169,17 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
 
     private Optional<Op.Type> mostUncertain() {
         return history().clientOps().map(Op::type).max(Comparator.naturalOrder());
+    }
+
+    /** How large it was. The latency of services counts whether or not a node has used one. */
+    public Sizes sizes() {
+        return SizeMeter.measure(history, test.settings())
+                .with(Dimension.SERVICE_LATENCY, test.get(TestOption.SERVICE_LATENCY));
+    }
+
+    /** Its sizes in words, without those that any run has. */
+    public Optional<String> describeSizes() {
+        return test.newWorkload().ranges().describeRun(sizes().notable());
     }
 
     public long operations() {

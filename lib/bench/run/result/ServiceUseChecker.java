@@ -25,7 +25,7 @@ public final class ServiceUseChecker implements Journal {
         }
     }
 
-    Optional<Violation> violation() {
+    public Optional<Violation> violation() {
         return violation;
     }
 }

@@ -115,7 +115,7 @@ final class SeededStress implements Stress {
     /** After a very long partition, a node with exponential backoff needs as long again. A replay keeps its times. */
     @Override
     public long recoveryNanos() {
-        return !test.hasPlan() && test.timeLimitSeconds() > LONG_SECONDS
+        return !test.hasPlan() && !test.allowsSlow() && test.timeLimitSeconds() > LONG_SECONDS
                 ? TimeUnit.SECONDS.toNanos(test.timeLimitSeconds()) : TestRun.RECOVERY_NANOS;
     }
 

@@ -72,7 +72,7 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
         int count = Math.clamp(NODE_STARTS / nodes, 1, MAX_RUNS);
         TestOptions test = official.stressed(SECONDS, OPERATIONS_PER_SECOND, FAULT_INTERVAL_SECONDS)
                 .reset(TestOption.SIM_VERSION); // nodes that start early would use up the messages of a run
-        TestOptions crowded = test.withClients(Math.max(2 * nodes, test.settings().concurrency()));
+        TestOptions crowded = test.withClients(Math.max(2 * nodes, test.settings().ownClients()));
         RandomGenerator random = new SplittableRandom(official.seed());
         return IntStream.range(0, count).mapToObj(i -> (i > 0 && i == count - 1 ? crowded : test)
                 .withSeed(random.nextInt(Integer.MAX_VALUE))).toList();

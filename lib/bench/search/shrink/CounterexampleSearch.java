@@ -20,6 +20,8 @@ public final class CounterexampleSearch {
     private static final int FIRST_GUESSES = 3;
     /** The budget allows for this many candidates whose nodes loop or hang until a watchdog stops them. */
     private static final int MAX_STOPPED_RUNS = 3;
+    /** If a bug needs a size, finding that size to within a factor of two costs as much as this many whole runs. */
+    private static final int THRESHOLD_RUNS = 6;
 
     private final RecordedRun large;
     /** The large run as a scenario. */
@@ -59,8 +61,10 @@ public final class CounterexampleSearch {
 
     /** A search that ends after an estimated processor time, and so finds the same on every machine. */
     public static CounterexampleSearch withWork(RecordedRun large, Player player, Listener listener, CostModel costs) {
+        double budgetMillis = !large.test().allowsSlow() ? costs.shrinkMillis()
+                : Math.max(costs.shrinkMillis(), THRESHOLD_RUNS * costs.millis(large.result()));
         return new CounterexampleSearch(large, player, listener,
-                run -> run.wasStopped() ? 1.0 / MAX_STOPPED_RUNS : costs.millis(run) / costs.shrinkMillis(),
+                run -> run.wasStopped() ? 1.0 / MAX_STOPPED_RUNS : costs.millis(run) / budgetMillis,
                 () -> false);
     }
 

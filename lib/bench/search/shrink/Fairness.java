@@ -12,6 +12,7 @@ import bench.workload.Workload.Invocation;
 /**
  * Keeps a part of a run a fair test, which a correct node passes. Nodes and checkers rely on what every whole run has:
  * nodes are numbered without gaps, faults end, and after a time to recover, clients look at what the nodes have kept.
+ * With {@code --allow-slow}, only the final reads that a scenario has are judged, so any part of them is fair.
  */
 public final class Fairness {
 
@@ -57,6 +58,9 @@ public final class Fairness {
      * final operations depend on each other and on the work before them, so {@link #complete} makes them again.
      */
     static TestOptions shrinkablePart(TestOptions scenario) {
+        if (scenario.allowsSlow()) {
+            return scenario;
+        }
         List<Plan.Call> calls = scenario.plan().calls();
         int start = IntStream.range(1, calls.size())
                 .filter(i -> calls.get(i).nanos() - calls.get(i - 1).nanos() >= MIN_QUIET_NANOS).max()
@@ -124,6 +128,6 @@ public final class Fairness {
 
     private static List<Invocation> finalOperations(TestOptions scenario) {
         List<Invocation> work = scenario.plan().calls().stream().map(Plan.Call::invocation).toList();
-        return work.isEmpty() ? List.of() : scenario.newWorkload().finalOperations(work);
+        return work.isEmpty() || scenario.allowsSlow() ? List.of() : scenario.newWorkload().finalOperations(work);
     }
 }

@@ -1,13 +1,17 @@
 package bench.search.shrink;
 
 import module java.base;
+import bench.check.KeyAccess;
 import bench.check.RequestExpectation;
+import bench.history.History;
+import bench.history.Op;
 import bench.history.Partition;
 import bench.history.format.Edn;
 import bench.net.nemesis.CausalMishap;
 import bench.net.nemesis.Fingerprint;
 import bench.run.Plan;
 import bench.run.StartTimes;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.scenario.ScenarioValidator;
@@ -16,6 +20,8 @@ import bench.workload.Workload.Invocation;
 /** The ways to make a scenario smaller. None of them runs it. */
 final class Reductions {
     private static final long MILLI = 1_000_000;
+    /** A quarter of it has several parts. */
+    private static final int LONG_LIST = 8;
 
     private Reductions() {
     }
@@ -124,6 +130,23 @@ final class Reductions {
         return scenario.withPlan(plan.withCalls(calls).withCausalMishaps(mishaps));
     }
 
+    /** Gives the operations of each node to its first few clients, and leaves out the added ones that remain idle. */
+    static TestOptions withClients(TestOptions scenario, int count) {
+        Map<String, SortedSet<Integer>> workers = new HashMap<>();
+        scenario.plan().calls()
+                .forEach(call -> workers.computeIfAbsent(call.node(), _ -> new TreeSet<>()).add(call.worker()));
+        List<Plan.Call> calls = scenario.plan().calls().stream().map(call -> new Plan.Call(call.nanos(), call.node(),
+                workers.get(call.node()).headSet(call.worker()).size() % count, call.invocation())).toList();
+        int own = scenario.settings().ownClients() / scenario.settings().nodes().size();
+        return scenario.withPlan(scenario.plan().withCalls(calls))
+                .with(TestOption.ADDED_CLIENTS, Math.clamp(count - own, 0, scenario.get(TestOption.ADDED_CLIENTS)));
+    }
+
+    static boolean isWrite(Plan.Call call) {
+        Op op = new Op(0, 0, Op.Type.INVOKE, 0, call.invocation().f(), call.invocation().value(), null, List.of());
+        return KeyAccess.of(new History(List.of(op)), op).stream().anyMatch(KeyAccess::isWrite);
+    }
+
     /** Lets a node take the last final read. The scenario stays as it is if it has no such read, or no such node. */
     static TestOptions withFinalReadAt(TestOptions scenario, String node) {
         List<Plan.Call> calls = new ArrayList<>(scenario.plan().calls());
@@ -156,7 +179,20 @@ final class Reductions {
         boolean canBeShorter = scenario.newWorkload().operations().stream()
                 .filter(example -> example.startsWith(invocation.f() + " ["))
                 .anyMatch(example -> ScenarioValidator.hasAnyLength((List<?>) Edn.read(example.split(" ", 2)[1])));
-        return canBeShorter ? withoutOne(invocation.value()) : Stream.empty();
+        return canBeShorter ? Stream.concat(withoutAQuarter(invocation.value()), withoutOne(invocation.value()))
+                : Stream.empty();
+    }
+
+    /** A long list without each quarter of its parts in turn. */
+    private static Stream<?> withoutAQuarter(Object value) {
+        if (!(value instanceof List<?> list) || list.size() < LONG_LIST) {
+            return Stream.empty();
+        }
+        return IntStream.range(0, 4).mapToObj(quarter -> {
+            List<?> rest = new ArrayList<>(list);
+            rest.subList(quarter * list.size() / 4, (quarter + 1) * list.size() / 4).clear();
+            return rest;
+        });
     }
 
     /** A list or a map without each of its parts in turn, if it has several. */

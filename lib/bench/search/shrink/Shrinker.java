@@ -1,6 +1,7 @@
 package bench.search.shrink;
 
 import module java.base;
+import bench.run.Plan;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.TestRun;
@@ -18,6 +19,8 @@ public final class Shrinker {
     private static final int FEW_OPERATIONS = 3;
     /** A run with more operations costs as much as many small ones. */
     private static final int MANY_OPERATIONS = 100;
+    /** A bug that needs no particular size mostly shows within this many operations around its proof. */
+    private static final int SMALL_SLICE = 20;
     /** These find what happens once in twenty runs. */
     private static final int OTHER_SEEDS = 40;
 
@@ -45,6 +48,9 @@ public final class Shrinker {
         if (keepsAllRequests(failing)) {
             fewerFaults();
             return smallest;
+        }
+        if (failing.allowsSlow()) {
+            findThreshold();
         }
         guess();
         if (!TestRun.hasFixedLatency(smallest) && operations(smallest) > FEW_OPERATIONS
@@ -76,6 +82,51 @@ public final class Shrinker {
         attemptFirst(Stream.concat(Stream.concat(small.stream(), reseeded), slices.stream().skip(small.size())));
     }
 
+    /**
+     * A bug that needs a size needs nearly all writes up to it, which is the worst case of delta debugging. So this
+     * searches for the shortest beginning of the run that fails: by doubling, and then by bisection.
+     */
+    private void findThreshold() {
+        attemptFirst(WitnessSlices.of(smallest, evidence).takeWhile(slice -> operations(slice) <= SMALL_SLICE));
+        attemptFirst(IntStream.iterate(SMALL_SLICE, count -> count < operations(smallest), count -> 2 * count)
+                .mapToObj(this::withFirstOperations));
+        attempt(Reductions.withMishaps(smallest, List.of()));
+        attempt(Reductions.withFaults(smallest, List.of()));
+        usualOptions();
+        attempt(withoutCalls(outsideProof().stream().filter(call -> !Reductions.isWrite(call(call))
+                && !call(call).isFinal()).toList()));
+        attemptFirst(WitnessSlices.of(smallest, evidence).reduce((_, wider) -> wider).stream());
+        for (int step = Integer.highestOneBit(work().size()) / 2; step >= 1; step /= 2) {
+            attempt(withFirstOperations(Math.max(0, work().size() - step)));
+        }
+    }
+
+    private Plan.Call call(int index) {
+        return smallest.plan().calls().get(index);
+    }
+
+    /** The calls that are neither final nor part of the proof. */
+    private List<Integer> work() {
+        return outsideProof().stream().filter(call -> !call(call).isFinal()).toList();
+    }
+
+    private TestOptions withFirstOperations(int count) {
+        return withoutCalls(work().stream().skip(count).toList());
+    }
+
+    /** Does without slow services, and with as few clients on each node as possible. */
+    private void usualOptions() {
+        if (smallest.has(TestOption.SERVICE_LATENCY)) {
+            TestOptions quick = smallest.reset(TestOption.SERVICE_LATENCY);
+            attemptFirst(Stream.of(quick, Reductions.retimed(quick, _ -> 0))); // requests must be closer to overlap
+        }
+        if (smallest.allowsSlow()) {
+            int clients = Math.ceilDiv(smallest.settings().concurrency(), smallest.settings().nodes().size());
+            attemptFirst(IntStream.rangeClosed(1, clients).mapToObj(count -> Reductions.withClients(smallest, count))
+                    .takeWhile(fewer -> !fewer.equals(smallest)));
+        }
+    }
+
     private void minimize() {
         for (TestOptions before = null; !smallest.equals(before) && !isOver.getAsBoolean();) {
             before = smallest;
@@ -83,6 +134,7 @@ public final class Shrinker {
             fewerAskedNodes();
             fewerFaults();
             fewerParts();
+            usualOptions();
             attempt(smallest.reset(TestOption.STRESS));
         }
     }
@@ -120,8 +172,7 @@ public final class Shrinker {
     /** Leaves out a random quarter of the operations outside the proof. Odd seeds also draw other pauses. */
     private TestOptions withOtherSeed(long seed) {
         RandomGenerator random = new SplittableRandom(seed);
-        List<Integer> others = new ArrayList<>(outsideProof());
-        others.removeIf(call -> smallest.plan().calls().get(call).isFinal());
+        List<Integer> others = new ArrayList<>(work());
         if (others.isEmpty()) {
             return smallest;
         }
@@ -147,7 +198,8 @@ public final class Shrinker {
 
     /** Goes on from another scenario, which need not be smaller, if it fails. */
     private boolean switchTo(TestOptions candidate) {
-        boolean lacksFinalRead = smallest.plan().endsWithFinalRead() && !candidate.plan().endsWithFinalRead();
+        boolean lacksFinalRead = smallest.plan().endsWithFinalRead() && !candidate.plan().endsWithFinalRead()
+                && !candidate.allowsSlow();
         if (candidate.equals(smallest) || lacksFinalRead || isOver.getAsBoolean()) {
             return false;
         }

@@ -27,9 +27,17 @@ public final class WitnessSlices {
         List<Integer> proof = evidence.proof().stream().filter(call -> call < calls.size()).toList();
         List<Integer> provingReads = proof.stream().filter(this::isFinal).toList();
         this.suspects = proof.stream().filter(call -> !isFinal(call)).toList();
-        this.finals = !provingReads.isEmpty() ? provingReads
+        this.finals = !provingReads.isEmpty() || scenario.allowsSlow() ? withPreparations(provingReads)
                 : IntStream.range(suspects.isEmpty() ? 0 : suspects.getLast(), calls.size())
                         .dropWhile(call -> !isFinal(call)).takeWhile(this::isFinal).boxed().toList();
+    }
+
+    /** Adds the final operations of other kinds that lead up to these reads, as an assignment does to a poll. */
+    private List<Integer> withPreparations(List<Integer> reads) {
+        return IntStream.range(0, calls.size()).filter(this::isFinal).filter(call -> reads.stream().anyMatch(read ->
+                call == read || call < read && calls.get(call).node().equals(calls.get(read).node())
+                        && !calls.get(call).invocation().f().equals(calls.get(read).invocation().f())))
+                .boxed().toList();
     }
 
     /** Smaller scenarios that may fail in the same way, the smallest first. */

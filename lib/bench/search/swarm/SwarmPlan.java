@@ -33,6 +33,11 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, List<Inte
     private static final double CHAOS_EFFORT = 0.5;
     private static final int FEWEST_RUNS = 2;
 
+    /** The shares of a budget for the {@link WideRuns}. Only nodes that are slow to start use up the first one. */
+    private static final double ENDS_EFFORT = 0.6;
+    private static final double DRAWS_EFFORT = 0.12;
+    private static final int MAX_DRAWS = 10;
+
     /** Seeds are short, because people type them. */
     private static final int SEEDS = 1_000_000;
 
@@ -43,7 +48,8 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, List<Inte
     public static SwarmPlan of(TestOptions official, RunsPerWorkload mix, CostModel costs) {
         long officialRuns = official.rate() * official.timeLimitSeconds() > MAX_REPEATED_OPERATIONS ? 0
                 : Math.min(MORE_OFFICIAL_RUNS, (long) (costs.searchMillis() / costs.millis(official)));
-        List<TestOptions> all = Stream.of(shared(mix.tests(), official.newWorkload().searchEffort(), costs),
+        List<TestOptions> usual = shared(mix.tests(), official.newWorkload().searchEffort(), costs).toList();
+        List<TestOptions> all = Stream.of(withWideRuns(usual, mix, new WideRuns(official), costs),
                 shared(mix.chaos(), CHAOS_EFFORT, costs),
                 RequirementRuns.of(official).stream(), Stream.generate(() -> official).limit(officialRuns))
                 .flatMap(part -> part).toList();
@@ -55,6 +61,21 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, List<Inte
         return new SwarmPlan(official, tests, order, countWithin(earlyMillis, tests, costs));
     }
 
+    /** The ends of the ranges follow the first run of each test, whose failures are simpler. Drawn sizes come last. */
+    private static Stream<TestOptions> withWideRuns(List<TestOptions> usual, RunsPerWorkload mix, WideRuns wide,
+                                                    CostModel costs) {
+        if (!wide.exist()) {
+            return usual.stream();
+        }
+        List<TestOptions> ends = wide.toTheEnds();
+        List<TestOptions> all = new ArrayList<>(usual);
+        all.addAll(Math.min(mix.tests().size(), usual.size()),
+                ends.subList(0, countWithin(ENDS_EFFORT * costs.searchMillis(), ends, costs)));
+        int draws = (int) (DRAWS_EFFORT * costs.searchMillis() / costs.millis(wide.typical()));
+        all.addAll(Collections.nCopies(Math.min(draws, MAX_DRAWS), wide.typical()));
+        return all.stream();
+    }
+
     /** The runs that these tests get of one budget. */
     private static Stream<TestOptions> shared(List<TestOptions> mix, double effort, CostModel costs) {
         double share = costs.searchMillis() * effort / mix.size();
@@ -62,6 +83,10 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, List<Inte
                 .sorted(Comparator.comparingDouble(Slot::position)).map(Slot::test).toList();
         int affordable = countWithin(MAX_BUDGETS * costs.searchMillis(), ordered, costs);
         return ordered.stream().limit(Math.max(FEWEST_RUNS, affordable));
+    }
+
+    WideRuns wide() {
+        return new WideRuns(official);
     }
 
     /** How many runs a whole search has. */
@@ -98,12 +123,15 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, List<Inte
         if (!test.stress()) {
             return test;
         }
-        StressConfiguration.Ranges ranges = test.newWorkload().stressRanges();
-        double rate = Math.min(rounded(test.rate() * ranges.rate().draw(random)),
+        if (wide().include(test)) {
+            return wide().draw(test, random);
+        }
+        // The factors let runs fall differently between a node's timers, at about the same cost.
+        double rate = Math.min(rounded(test.rate() * random.nextDouble(0.7, 1.3)),
                 Math.max(test.rate(), official.rate()));
         double interval = test.nemesisIntervalSeconds();
         return test.stressed(test.timeLimitSeconds(), rate, interval == StressConfiguration.UNBROKEN ? interval
-                : rounded(interval * ranges.faultInterval().draw(random)));
+                : rounded(interval * random.nextDouble(0.7, 1.5)));
     }
 
     /** Two digits, which read well in a command. */

@@ -4,6 +4,7 @@ import module java.base;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.search.RecordedRun;
+import bench.workload.range.Sizes;
 
 /**
  * What randomized runs have shown so far.
@@ -11,12 +12,15 @@ import bench.search.RecordedRun;
  * @param played   how many runs have ended
  * @param unjudged how many of them came to no verdict
  * @param givenUp  how many of those the simulator gave up on
+ * @param cutShort how many of those were stopped for their cost
+ * @param reached  the largest sizes of the valid runs
  * @param failures the runs that failed, in the order of the plan
+ * @param warnings the {@link WideRuns} that failed, if they do not decide the test
  * @param isChance whether a correct node can fail that often, too
  * @param shortIds evidence against the node that needs no failing run
  */
-public record SwarmResult(int played, int unjudged, int givenUp, List<Failure> failures, boolean isChance,
-                          Optional<IdEntropyEstimator> shortIds) {
+public record SwarmResult(int played, int unjudged, int givenUp, int cutShort, Sizes reached, List<Failure> failures,
+                          List<Failure> warnings, boolean isChance, Optional<IdEntropyEstimator> shortIds) {
 
     /** @param number which run it was, from 1 */
     public record Failure(int number, RecordedRun run) {
@@ -27,7 +31,7 @@ public record SwarmResult(int played, int unjudged, int givenUp, List<Failure> f
     }
 
     public int valid() {
-        return played - unjudged - failures.size();
+        return played - unjudged - failures.size() - warnings.size();
     }
 
     public boolean showsBug() {
@@ -44,12 +48,20 @@ public record SwarmResult(int played, int unjudged, int givenUp, List<Failure> f
         return isChance ? failures.stream().findFirst() : Optional.empty();
     }
 
+    /** The first failure that only a run beyond the test's sizes has shown, if such runs do not decide. */
+    public Optional<Failure> warning() {
+        return warnings.stream().findFirst();
+    }
+
     /** What speaks most against the node. It is an error if it {@linkplain #showsBug shows a bug}. */
     public Optional<Finding> evidence() {
         return failure().map(run -> Finding.of(Code.RANDOMIZED_RUN_FAILS).with("number", run.number))
                 .or(() -> suspect().map(run -> Finding.of(Code.SUSPECT_RUN).with("number", run.number)
                         .with("cause", run.run.result().cause())))
                 .or(() -> shortIds.map(ids -> Finding.of(Code.SHORT_IDS).with("odds", ids.describe())))
+                .or(() -> warning().map(run -> Finding.of(Code.WIDE_RUN_FAILS).with("number", run.number)
+                        .with("cause", run.run.result().cause())
+                        .with("sizes", run.run.result().describeSizes().orElse("other sizes"))))
                 .map(finding -> showsBug() ? finding.with(Finding.Severity.ERROR) : finding);
     }
 }

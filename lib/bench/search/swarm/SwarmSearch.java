@@ -4,13 +4,18 @@ import module java.base;
 import bench.check.Status;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
+import bench.history.Journal;
+import bench.node.NodeFailure;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
+import bench.run.result.ServiceUseChecker;
 import bench.search.RecordedRun;
 import bench.search.SearchProgress;
 import bench.search.pool.SimulationPool;
 import bench.search.swarm.SwarmResult.Failure;
+import bench.workload.range.Dimension;
+import bench.workload.range.Sizes;
 
 /**
  * Looks for a failure that the official run of a test misses, in the runs of a {@link SwarmPlan}. Several run at a
@@ -24,16 +29,23 @@ public final class SwarmSearch {
     /** How many runs may end before an earlier one does. */
     private static final int WINDOW = 64;
 
+    /** What one of the {@link WideRuns} may cost, as a share of the budget: to the end of a range, and drawn. */
+    private static final double END_LIMIT = 0.75;
+    private static final double DRAW_LIMIT = 0.15;
+
     private final RunsPerWorkload mix;
     private final SwarmPlan plan;
     private final CostModel costs;
     private final WorkBudget budget;
     private final List<Failure> failures = new ArrayList<>();
+    private final List<Failure> warnings = new ArrayList<>();
     /** The index in the plan of the next run that counts. */
     private int next;
     private int played;
     private int unjudged;
     private int givenUp;
+    private int cutShort;
+    private Sizes reached = Sizes.NONE;
 
     /** What ends a search before its last run. */
     public enum Until {
@@ -43,7 +55,13 @@ public final class SwarmSearch {
     }
 
     /** @param run is kept only if it failed */
-    private record Ended(Status status, boolean gaveUp, double millis, Optional<RecordedRun> run) {
+    private record Ended(Status status, boolean gaveUp, boolean isCutShort, double millis, Sizes sizes,
+                         Optional<RecordedRun> run) {
+
+        /** A run that was stopped for its cost. */
+        static Ended cutShort(double millis) {
+            return new Ended(Status.UNKNOWN, false, true, millis, Sizes.NONE, Optional.empty());
+        }
     }
 
     /** @param official its seed decides the search */
@@ -70,9 +88,10 @@ public final class SwarmSearch {
                 () -> until == Until.FAILURE && soFar().failure().isPresent(), pool, progress);
     }
 
-    /** Of this many runs of the plan, plays only those in which goroutines can stall. */
+    /** Of this many runs of the plan, plays only those of the usual sizes in which goroutines can stall. */
     public SwarmResult playStressedRuns(int count, SimulationPool pool) throws InterruptedException {
-        return play(count, test -> test.stress() && budget.allows(test), () -> false, pool, (_, _) -> { });
+        return play(count, test -> test.stress() && !plan.wide().include(test) && budget.allows(test), () -> false,
+                pool, (_, _) -> { });
     }
 
     /** Goes on until this many runs have ended in all, whatever they cost, or until one has a wrong answer. */
@@ -119,7 +138,13 @@ public final class SwarmSearch {
         played++;
         unjudged += ended.status() == Status.UNKNOWN ? 1 : 0;
         givenUp += ended.gaveUp() ? 1 : 0;
+        cutShort += ended.isCutShort() ? 1 : 0;
         budget.charge(test, ended.millis());
+        reached = ended.status() == Status.VALID ? reached.max(ended.sizes()) : reached;
+        if (plan.wide().include(test) && !plan.wide().decide()) {
+            ended.run().ifPresent(run -> warnings.add(new Failure(played, run)));
+            return;
+        }
         ended.run().map(run -> new Failure(played, run))
                 .filter(failure -> !failure.isOnlyLimits() || failures.isEmpty()).ifPresent(failures::add);
     }
@@ -127,14 +152,50 @@ public final class SwarmSearch {
     private SwarmResult soFar() {
         boolean isChance = failures.size() < mix.fewestFailures()
                 && failures.stream().allMatch(failure -> RunsPerWorkload.canBeChance(failure.run().result()));
-        return new SwarmResult(played, unjudged, givenUp, List.copyOf(failures), isChance, mix.shortIds());
+        return new SwarmResult(played, unjudged, givenUp, cutShort, reached, List.copyOf(failures),
+                List.copyOf(warnings), isChance, mix.shortIds());
     }
 
     private Ended playOne(int index, Player player) {
-        RecordedRun run = RecordedRun.of(plan.run(index), player);
+        TestOptions test = plan.run(index);
+        if (!plan.wide().include(test)) {
+            RecordedRun run = RecordedRun.of(test, player);
+            return ended(run, costs.millis(run.result()), run.result().sizes());
+        }
+        return plan.test(index).equals(plan.wide().typical()) ? playWithin(DRAW_LIMIT, test, player)
+                : playAsFarAsPossible(test, player);
+    }
+
+    private Ended playAsFarAsPossible(TestOptions test, Player player) {
+        Ended ended = playWithin(END_LIMIT, test, player);
+        Optional<TestOptions> smaller = plan.wide().smaller(test);
+        return ended.isCutShort() && smaller.isPresent() ? playAsFarAsPossible(smaller.get(), player) : ended;
+    }
+
+    private Ended playWithin(double share, TestOptions test, Player player) {
+        CostLimit limit = new CostLimit(costs, share * costs.searchMillis() + costs.millis(test));
+        ServiceUseChecker services = new ServiceUseChecker();
+        try {
+            RecordedRun run = RecordedRun.of(test, player, Journal.all(List.of(limit, services)));
+            if (isOverwhelmed(run.result())) {
+                return Ended.cutShort(limit.millis());
+            }
+            return ended(run, limit.millis(), run.result().sizes()
+                    .only(dimension -> dimension != Dimension.SERVICE_LATENCY || services.violation().isPresent()));
+        } catch (CostLimit.ExceededException _) {
+            return Ended.cutShort(limit.millis());
+        }
+    }
+
+    private Ended ended(RecordedRun run, double millis, Sizes sizes) {
         Status status = status(run.result(), plan.official());
-        return new Ended(status, status == Status.UNKNOWN && run.result().failure().isPresent(),
-                costs.millis(run.result()), status.isFailure() ? Optional.of(run) : Optional.empty());
+        return new Ended(status, status == Status.UNKNOWN && run.result().failure().isPresent(), false, millis, sizes,
+                status.isFailure() ? Optional.of(run) : Optional.empty());
+    }
+
+    /** Whether nodes that may be slow were stopped for their traffic. A large backlog can look like a storm. */
+    private static boolean isOverwhelmed(RunResult run) {
+        return run.test().allowsSlow() && run.failure().filter(NodeFailure::isAboutTraffic).isPresent();
     }
 
     /**
@@ -147,6 +208,7 @@ public final class SwarmSearch {
 
     public static Status status(RunResult run) {
         boolean isLivelock = run.isRunaway() && run.test().get(TestOption.CHAOS); // only safety counts there
-        return run.gaveUp() || isLivelock || run.hasNothingToJudge() ? Status.UNKNOWN : run.reason().ending();
+        return run.gaveUp() || isLivelock || isOverwhelmed(run) || run.hasNothingToJudge() ? Status.UNKNOWN
+                : run.reason().ending();
     }
 }

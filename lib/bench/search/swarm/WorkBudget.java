@@ -20,6 +20,9 @@ final class WorkBudget {
      */
     private static final int FEWEST_RUNS = 6;
 
+    /** Drawn sizes differ a hundredfold, so the first run may cost as much as all were meant to. */
+    private static final int FEWEST_WIDE_RUNS = 3;
+
     // The threads that play runs read both maps.
     private final Map<TestOptions, Integer> runs = new ConcurrentHashMap<>();
     private final Map<TestOptions, Double> millisLeft = new ConcurrentHashMap<>();
@@ -30,7 +33,8 @@ final class WorkBudget {
 
     /** Once this is false for a test, it stays false. */
     boolean allows(TestOptions test) {
-        return runs.getOrDefault(test, 0) < FEWEST_RUNS || millisLeft.get(test) > 0;
+        return runs.getOrDefault(test, 0) < (test.allowsSlow() ? FEWEST_WIDE_RUNS : FEWEST_RUNS)
+                || millisLeft.get(test) > 0;
     }
 
     /** @param millis the cost of a run that was drawn from this test */

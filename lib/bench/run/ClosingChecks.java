@@ -1,0 +1,158 @@
+package bench.run;
+
+import module java.base;
+import bench.check.KeyAccess;
+import bench.check.Status;
+import bench.check.Verdict;
+import bench.check.Violation;
+import bench.finding.Finding;
+import bench.history.History;
+import bench.history.Journal;
+import bench.net.EventLoop;
+import bench.run.client.RpcClient;
+import bench.run.result.Judge;
+import bench.run.stress.Stress;
+import bench.workload.Backlog;
+import bench.workload.ReplicaAudit;
+import bench.workload.Workload;
+
+/** The phases after a test's last operation, in which the bench asks the nodes questions of its own. */
+final class ClosingChecks {
+
+    /** An hour of audits. Nodes whose answers keep changing for so long do not converge. */
+    private static final int MAX_AUDITS = 360;
+
+    private final TestOptions options;
+    private final Workload workload;
+    private final EventLoop loop;
+    private final Supplier<RpcClient> clients;
+    private final Consumer<String> beginPhase;
+    private final FailedRequests failedRequests = new FailedRequests();
+    private final Set<String> auditedAnswers = new HashSet<>();
+    private final List<Finding> notes = new ArrayList<>();
+    private List<Violation> stillMissing = List.of();
+    private ClosingAudit.Result audited = ClosingAudit.Result.NONE;
+    private Optional<Violation> stuck = Optional.empty();
+
+    /** @param beginPhase gets the name of each phase that has anything to ask */
+    ClosingChecks(TestOptions options, Workload workload, EventLoop loop, Supplier<RpcClient> clients,
+                  Consumer<String> beginPhase) {
+        this.options = options;
+        this.workload = workload;
+        this.loop = loop;
+        this.clients = clients;
+        this.beginPhase = beginPhase;
+    }
+
+    /** What must get the events of the run. */
+    Journal journal() {
+        return options.allowsSlow() ? failedRequests : Journal.NOBODY;
+    }
+
+    /** The probes come last, because they may write. */
+    void run(History history, Runnable next) {
+        catchUp(history, () -> audit(history, () -> probe(history, next)));
+    }
+
+    /** Waits for nodes whose final reads lack values, unless the workload's checker fails the run anyway. */
+    private void catchUp(History history, Runnable next) {
+        List<Backlog> backlogs = canRecover() ? workload.backlogs(history) : List.of();
+        if (backlogs.isEmpty() || Judge.checkWorkload(options, history).valid() == Status.INVALID) {
+            next.run();
+            return;
+        }
+        beginPhase.accept("waiting for nodes that lag");
+        new CatchUp(loop, workload.timeoutMillis(), newTimeout(history), backlogs, violations -> {
+            stillMissing = violations;
+            next.run();
+        }).start(clients);
+    }
+
+    /** A scenario may end before its faults do, or have requests of its own whose effects nobody knows. */
+    private boolean canRecover() {
+        boolean hasFaultsLeft = options.hasPlan() && (!options.plan().faultsAt(loop.now()).isEmpty()
+                || options.plan().faults().stream().anyMatch(change -> change.nanos() > loop.now()));
+        return !hasFaultsLeft && !options.hasOwnRequests();
+    }
+
+    private ProgressTimeout newTimeout(History history) {
+        return new ProgressTimeout(loop, options.allowsSlow(), history.invocations().count());
+    }
+
+    /** Runs the workload's audit, if it has one. */
+    private void audit(History history, Runnable next) {
+        ReplicaAudit audit = workload.audit(history);
+        if (audit == null) {
+            next.run();
+            return;
+        }
+        beginPhase.accept("auditing");
+        audit(audit, newTimeout(history), 1, next);
+    }
+
+    /** Nodes that may be slow are audited again, for as long as their answers change. */
+    private void audit(ReplicaAudit audit, ProgressTimeout timeout, int round, Runnable next) {
+        notes.clear();
+        loop.after(Stress.of(options).recoveryNanos(), () ->
+                new ClosingAudit(loop, clients, workload, audit, notes::add).ask(nodes(), result -> {
+                    audited = result;
+                    if (auditedAnswers.addAll(result.answers())) {
+                        timeout.noteProgress();
+                    }
+                    if (options.allowsSlow() && result.mayLag() && !timeout.isOver() && round < MAX_AUDITS) {
+                        audit(audit, timeout, round + 1, next);
+                    } else {
+                        next.run();
+                    }
+                }));
+    }
+
+    private void probe(History history, Runnable next) {
+        if (failedRequests.all().isEmpty() || !canRecover()) {
+            next.run();
+            return;
+        }
+        beginPhase.accept("repeating failed requests");
+        long largestValue = history.invocations().flatMap(op -> KeyAccess.of(history, op).stream())
+                .mapToLong(access -> access.value() instanceof Long value ? value : 0).max().orElse(0);
+        probe(history, failedRequests.all().iterator(), new AtomicLong(largestValue)::incrementAndGet, next);
+    }
+
+    /** Repeats one request after the other, up to the first that is never served. */
+    private void probe(History history, Iterator<FailedRequests.Request> rest, LongSupplier unusedValues,
+                       Runnable next) {
+        if (stuck.isPresent() || !rest.hasNext()) {
+            next.run();
+            return;
+        }
+        new ProgressProbe(loop, workload, nodes(), clients.get(), newTimeout(history), rest.next(), unusedValues,
+                violation -> {
+                    stuck = violation;
+                    probe(history, rest, unusedValues, next);
+                }).start();
+    }
+
+    private List<String> nodes() {
+        return options.settings().nodes();
+    }
+
+    List<Finding> notes() {
+        return notes;
+    }
+
+    Map<String, Verdict> auditVerdicts() {
+        return audited.verdicts();
+    }
+
+    /** The verdict that replaces the checks of liveness and of final reads, if nodes may be slow. */
+    Map<String, Verdict> progressVerdict() {
+        return !options.allowsSlow() ? Map.of() : Map.of("progress",
+                Verdict.of(Map.of(), Stream.concat(stuck.stream(), stillMissing.stream()).toList()));
+    }
+
+    /** The violations that count only in a test that requires safety. */
+    List<Violation> safetyViolations() {
+        return options.allowsSlow() ? audited.lostWrites()
+                : Stream.concat(stillMissing.stream(), audited.lostWrites().stream()).toList();
+    }
+}

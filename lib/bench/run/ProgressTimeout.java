@@ -1,0 +1,49 @@
+package bench.run;
+
+import module java.base;
+import bench.net.EventLoop;
+import bench.workload.model.QuietClient;
+
+/** Decides how long the bench waits for nodes that lag after a test. */
+final class ProgressTimeout {
+
+    /** A node may go through all that it has before it sends what is missing. Level 3c allows this much per value. */
+    private static final long NANOS_PER_OPERATION = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final EventLoop loop;
+    private final boolean allowsSlow;
+    private final long beginNanos;
+    private final long minNanos;
+    private long endNanos;
+
+    /** Begins now, and lasts as long as the quiet run would wait. If nodes may be slow, it grows with the run. */
+    ProgressTimeout(EventLoop loop, boolean allowsSlow, long operations) {
+        this.loop = loop;
+        this.allowsSlow = allowsSlow;
+        this.beginNanos = loop.now();
+        this.minNanos = Math.max(QuietClient.MAX_WAIT_NANOS, operations * NANOS_PER_OPERATION);
+        this.endNanos = beginNanos + QuietClient.MAX_WAIT_NANOS;
+        noteProgress();
+    }
+
+    /** Gives slow nodes at least as long again as the run has taken, which a node with exponential backoff needs. */
+    void noteProgress() {
+        if (allowsSlow) {
+            endNanos = loop.now() + Math.max(minNanos, loop.now());
+        }
+    }
+
+    boolean isOver() {
+        return loop.now() >= endNanos;
+    }
+
+    /** The time from its beginning to its end. */
+    long nanos() {
+        return endNanos - beginNanos;
+    }
+
+    /** The timeout of the next request. A slow node gets longer and longer, because its inbox may be full. */
+    long requestMillis(long usualMillis) {
+        return allowsSlow ? Math.max(usualMillis, TimeUnit.NANOSECONDS.toMillis(loop.now() - beginNanos)) : usualMillis;
+    }
+}

@@ -1,0 +1,157 @@
+package bench.search.swarm;
+
+import module java.base;
+import bench.check.liveness.Coordination;
+import bench.run.TestOption;
+import bench.run.TestOptions;
+import bench.workload.StressConfiguration;
+import bench.workload.Workload.Settings;
+import bench.workload.range.Dimension;
+import bench.workload.range.LogScale;
+import bench.workload.range.Sizes;
+
+/**
+ * The runs that go beyond the sizes of a test, within its workload's {@link Ranges}. They keep its nodes and its kinds
+ * of faults, and have {@code --allow-slow}. Some go to the end of a range, and the others draw every size.
+ */
+public record WideRuns(TestOptions official) {
+
+    /** Operations per second: about what one client can do, so that a long run takes little virtual time. */
+    private static final int RATE = 1_000;
+    private static final int MIN_RATE = 30;
+
+    private static final int MIN_WRITES = 10;
+    /** About ten bursts. Only runs up to this size have slow services: a poll may need a request for each message. */
+    private static final int FEW_WRITES = 60;
+    /** The mean of the draws. */
+    private static final int TYPICAL_WRITES = 200;
+
+    /** The time limit has room for an election, and then for a node that takes this few writes per second. */
+    private static final int SLOW_RATE = 20;
+    private static final int ELECTION_SECONDS = 10;
+
+    /** A test that already has such options keeps them, and the search of version 1 has no such runs. */
+    public boolean exist() {
+        return official.simVersion() >= 2 && ends().has(Dimension.OVERLAP) && official.rate() > 0
+                && official.wideningOption().isEmpty();
+    }
+
+    /** Whether a run of the search is one of these. */
+    public boolean include(TestOptions run) {
+        return run.allowsSlow() && !official.allowsSlow();
+    }
+
+    /** Whether their failures fail the test. A test without requirements keeps upstream Maelstrom's verdict. */
+    boolean decide() {
+        return !official.required().isEmpty();
+    }
+
+    private Sizes ends() {
+        return official.ranges().ends();
+    }
+
+    /** The runs that together reach the end of each range. A costly node gets only the first ones. */
+    List<TestOptions> toTheEnds() {
+        Sizes ends = ends();
+        List<TestOptions> runs = new ArrayList<>();
+        TestOptions overlapping = withOverlap(sized(FEW_WRITES), ends.get(Dimension.OVERLAP))
+                .with(TestOption.SERVICE_LATENCY, ends.get(Dimension.SERVICE_LATENCY));
+        runs.add(hasLeader() ? overlapping : withHotNode(overlapping));
+        if (ends.has(Dimension.KEY_WRITES)) {
+            TestOptions longest = withTxnLength(sized(ends.get(Dimension.KEY_WRITES)), 1);
+            // Later writes to one key would cover up what a fault has lost.
+            TestOptions manyKeys = withKeys(longest, ends.get(Dimension.KEYS));
+            if (ends.has(Dimension.BACKLOG)) {
+                runs.add(withHotNode(withFaults(manyKeys, List.of("partition"))));
+            }
+            runs.add(longest);
+            List<String> otherFaults = official.nemesis().stream()
+                    .filter(fault -> !fault.equals("partition") || !ends.has(Dimension.BACKLOG)).toList();
+            if (!otherFaults.isEmpty() || ends.has(Dimension.KEYS) && !ends.has(Dimension.BACKLOG)) {
+                runs.add(withFaults(manyKeys, otherFaults));
+            }
+        }
+        if (ends.has(Dimension.TXN_LENGTH)) {
+            runs.add(withTxnLength(withKeys(sized(FEW_WRITES), ends.get(Dimension.KEYS)),
+                    ends.get(Dimension.TXN_LENGTH)));
+        }
+        return runs;
+    }
+
+    /** Where nodes agree on an order, a hot node may be a follower that refuses everything. */
+    private boolean hasLeader() {
+        return official.newWorkload().coordination() == Coordination.CONSENSUS;
+    }
+
+    /** Stands in a plan for each run whose sizes are drawn, and costs about as much. */
+    TestOptions typical() {
+        return sized(ends().has(Dimension.KEY_WRITES) ? TYPICAL_WRITES : FEW_WRITES);
+    }
+
+    /** Draws a run for one of {@link #toTheEnds}, or for {@link #typical}. */
+    TestOptions draw(TestOptions planned, RandomGenerator random) {
+        TestOptions run = planned.equals(typical()) ? drawSizes(random) : planned;
+        Settings settings = run.settings();
+        return run.hotNode().isEmpty() ? run
+                : run.with(TestOption.HOT_NODE, settings.nodes().get(random.nextInt(settings.nodesWithClients())));
+    }
+
+    private TestOptions drawSizes(RandomGenerator random) {
+        Sizes ends = ends();
+        ToIntFunction<Dimension> size = dimension -> LogScale.draw(random, 1, Math.max(1, ends.get(dimension)));
+        int steps = LogScale.draw(random, MIN_WRITES, Math.max(FEW_WRITES, ends.get(Dimension.KEY_WRITES)));
+        int txnLength = size.applyAsInt(Dimension.TXN_LENGTH);
+        TestOptions run = withTxnLength(sized(Math.max(MIN_WRITES, steps / txnLength)), txnLength)
+                .with(TestOption.RATE, (double) LogScale.draw(random, MIN_RATE, RATE));
+        run = withKeys(run, LogScale.draw(random, 1, Math.clamp(ends.get(Dimension.KEYS), 1, steps)));
+        run = withOverlap(run, LogScale.draw(random, 2, ends.get(Dimension.OVERLAP))); // other runs have one client
+        if (steps <= FEW_WRITES && random.nextBoolean()) {
+            run = run.with(TestOption.SERVICE_LATENCY, size.applyAsInt(Dimension.SERVICE_LATENCY));
+        }
+        if (random.nextBoolean()) {
+            run = withFaults(run, official.get(TestOption.NEMESIS));
+        }
+        return random.nextBoolean() && !ChaosRuns.needsConsensus(run) ? withHotNode(run) : run;
+    }
+
+    /** What to try if a run to the end of a range costs too much; empty if it is small already. */
+    Optional<TestOptions> smaller(TestOptions run) {
+        int writes = run.get(TestOption.WRITES) / 4;
+        return writes < MIN_WRITES ? Optional.empty() : Optional.of(withWrites(run, writes));
+    }
+
+    /** A run on one key, without faults. */
+    private TestOptions sized(int writes) {
+        return withWrites(official.withoutFaults().stressed(1, RATE, 1), writes).with(TestOption.ALLOW_SLOW, true)
+                .reset(TestOption.AVAILABILITY, TestOption.KEY_COUNT, TestOption.MAX_WRITES_PER_KEY);
+    }
+
+    private static TestOptions withWrites(TestOptions run, int writes) {
+        return run.with(TestOption.WRITES, writes)
+                .with(TestOption.TIME_LIMIT, (long) ELECTION_SECONDS + writes / SLOW_RATE);
+    }
+
+    private static TestOptions withOverlap(TestOptions run, int clients) {
+        int own = Math.ceilDiv(run.settings().ownClients(), run.get(TestOption.NODE_COUNT));
+        return run.with(TestOption.ADDED_CLIENTS, Math.max(0, clients - own));
+    }
+
+    private static TestOptions withKeys(TestOptions run, int keys) {
+        return keys > 1 ? run.with(TestOption.KEY_COUNT, keys) : run;
+    }
+
+    private TestOptions withTxnLength(TestOptions run, int steps) {
+        return ends().has(Dimension.TXN_LENGTH) ? run.with(TestOption.MAX_TXN_LENGTH, steps) : run;
+    }
+
+    private static TestOptions withHotNode(TestOptions run) {
+        List<String> nodes = run.settings().nodes();
+        return nodes.size() > 1 ? run.with(TestOption.HOT_NODE, nodes.getFirst()) : run;
+    }
+
+    /** A partition lasts, so that a backlog grows. Other faults change each second, so that nodes restart with data. */
+    private static TestOptions withFaults(TestOptions run, List<String> faults) {
+        return run.with(TestOption.NEMESIS, faults).with(TestOption.NEMESIS_INTERVAL,
+                faults.equals(List.of("partition")) ? StressConfiguration.UNBROKEN : 1.0);
+    }
+}

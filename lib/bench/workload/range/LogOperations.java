@@ -1,0 +1,110 @@
+package bench.workload.range;
+
+import module java.base;
+import bench.check.kafka.OpRecords;
+import bench.history.Op;
+import bench.workload.Kafka;
+import bench.workload.Workload.Generator;
+import bench.workload.Workload.Invocation;
+import bench.workload.Workload.Settings;
+
+/** The operations on logs. Readers often crash and begin again at offset 0, so some are always far behind. */
+public final class LogOperations implements Operations {
+
+    private static final Invocation CRASH = new Invocation("crash", null);
+    private static final double CRASH_PROBABILITY = 1.0 / 8;
+    private static final int MAX_ASSIGNED_KEYS = 4;
+
+    private final Settings settings;
+    private final Keys keys;
+    private final RandomGenerator random;
+    private final Map<Integer, Reader> readers = new HashMap<>();
+
+    private enum Reader {
+        UNASSIGNED,
+        POLLING,
+        /** Its commit has failed, so the history lacks what it has polled. Its next poll would seem to skip that. */
+        SPOILED
+    }
+
+    public LogOperations(Settings settings, Keys keys, RandomGenerator random) {
+        this.settings = settings;
+        this.keys = keys;
+        this.random = random;
+    }
+
+    @Override
+    public Invocation write() {
+        return Kafka.send(keys.write());
+    }
+
+    @Override
+    public Invocation read(int thread) {
+        return switch (readers.getOrDefault(thread, Reader.UNASSIGNED)) {
+            case UNASSIGNED -> assign(LongStream.generate(keys::used).limit(MAX_ASSIGNED_KEYS).distinct());
+            case POLLING -> random.nextDouble() < CRASH_PROBABILITY ? CRASH : Kafka.POLL;
+            case SPOILED -> CRASH;
+        };
+    }
+
+    private static Invocation assign(LongStream some) {
+        return new Invocation("assign", some.mapToObj(Long::toString).toList());
+    }
+
+    @Override
+    public void update(int thread, Op end) {
+        if (end.isInfo()) { // the thread gets a new client
+            readers.put(thread, Reader.UNASSIGNED);
+        } else if (end.isOk() && end.f().equals("assign")) {
+            readers.put(thread, Reader.POLLING);
+        } else if (end.isFail() && end.f().equals("poll")) {
+            readers.put(thread, Reader.SPOILED);
+        }
+    }
+
+    @Override
+    public Optional<Generator> finalReads() {
+        return Optional.of(new FinalPolls());
+    }
+
+    /** A new client of each node polls all logs from their beginnings, until a poll brings no new message. */
+    private final class FinalPolls implements Generator {
+
+        /** The next operation of each thread that is not done. */
+        private final Map<Integer, Invocation> due = new HashMap<>();
+        private final Map<Integer, Set<Map.Entry<String, Long>>> reachedOffsets = new HashMap<>();
+
+        FinalPolls() {
+            IntStream.range(0, settings.nodesWithClients()).forEach(thread -> due.put(thread, CRASH));
+        }
+
+        @Override
+        public Invocation next(int thread, long nowNanos) {
+            return due.containsKey(thread) ? due.get(thread).asFinal() : null;
+        }
+
+        @Override
+        public void update(int thread, Op op) {
+            if (op.isInvoke()) {
+                return;
+            }
+            if (op.f().equals("crash")) {
+                due.put(thread, assign(keys.allUsed()));
+            } else if (op.f().equals("assign") || advances(thread, op)) {
+                due.put(thread, Kafka.POLL);
+            } else {
+                due.remove(thread);
+            }
+        }
+
+        private boolean advances(int thread, Op poll) {
+            return reachedOffsets.computeIfAbsent(thread, _ -> new HashSet<>())
+                    .addAll(OpRecords.of(poll).maxOffsets().entrySet());
+        }
+
+        @Override
+        public boolean isDone() {
+            return due.isEmpty();
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package bench.workload.range;
+
+import module java.base;
+import bench.workload.Workload.Generator;
+import bench.workload.Workload.Invocation;
+import bench.workload.Workload.Settings;
+
+/**
+ * The operations on a set or a counter: clients add a number, or read what all numbers have come to.
+ *
+ * @param add the name of the operation that adds
+ */
+public record NumberOperations(Settings settings, String add, LongSupplier numbers) implements Operations {
+
+    /** Adds 0, 1, 2, … */
+    public static NumberOperations ofSet(Settings settings, String add) {
+        return new NumberOperations(settings, add, new AtomicLong()::getAndIncrement);
+    }
+
+    @Override
+    public Invocation write() {
+        return new Invocation(add, numbers.getAsLong());
+    }
+
+    @Override
+    public Invocation read(int thread) {
+        return new Invocation("read", null);
+    }
+
+    @Override
+    public Optional<Generator> finalReads() {
+        return Optional.of(new FinalReads(settings, List.of(Invocation.FINAL_READ)));
+    }
+}
