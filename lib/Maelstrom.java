@@ -200,7 +200,9 @@ public final class Maelstrom {
                 case Collection<?> _, Map<?, ?> _ -> Object.class;
                 default -> example.getClass().isInstance(changed) ? example.getClass() : Object.class;
             };
-            if (countTokens(JSON.writeValueAsString(value(exact, type))) < countTokens(json)) {
+            Predicate<JsonNode> losesItems =
+                    tree -> countTokens(JSON.writeValueAsString(value(tree, type))) < countTokens(json);
+            if (losesItems.test(exact) && losesItems.test(JSON.readTree(json))) { // only a double has a -0.0
                 throw new IllegalArgumentException(json + " has an item twice: give update the type");
             }
             return changed;

@@ -120,6 +120,7 @@ class TypesTest {
         return Stream.of(Map.of("tea", price), Map.of("a", List.of(Map.of("b", price), Map.of("b", price))),
                 Set.of(price, 1.0f, 0.1f, 1e21, new BigDecimal("1.000E+30"), new BigDecimal("0E-10"), 1),
                 Set.of(new BigDecimal("0.10000000000000000001"), new BigDecimal("0.10000000000000000002")),
+                Set.of(0.0, -0.0),
                 List.of(1, 1L), new TreeMap<>(Map.of(1, price)).keySet(), new Box<>(Set.of(price)), "no collection");
     }
 
