@@ -5,8 +5,8 @@ import bench.base.Context;
 import bench.check.Status;
 import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.FindingPrinter;
+import bench.cli.print.InvestigationPrinter;
 import bench.cli.print.ProfilePrinter;
-import bench.cli.print.ProgressPrinter;
 import bench.cli.print.WhyPrinter;
 import bench.report.RunReport;
 import bench.run.TestOptions;
@@ -30,13 +30,15 @@ public final class FailingRun {
 
     private final Context context;
     private final TestSpec spec;
+    private final InvestigationPrinter progress;
     private final Investigation investigation;
     private final CounterexamplePrinter printer;
 
     public FailingRun(TestService service, TestPlan test) {
         this.context = service.engines().context();
         this.spec = test.spec();
-        this.investigation = service.investigate(test, new ProgressPrinter(context));
+        this.progress = new InvestigationPrinter(context, test);
+        this.investigation = service.investigate(test, progress);
         this.printer = new CounterexamplePrinter(context);
     }
 
@@ -97,7 +99,7 @@ public final class FailingRun {
     }
 
     private TestOptions smallest(RecordedRun run) {
-        ShrinkResult shrunk = investigation.shrink(run);
+        ShrinkResult shrunk = progress.follow(run.result(), () -> investigation.shrink(run));
         printer.shrunk(shrunk);
         return shrunk.after();
     }

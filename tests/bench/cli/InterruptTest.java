@@ -8,6 +8,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ctrl-C, which reaches the bench and its nodes at once, ends a test with one plain line, and blames no node. */
 @Tag("slow")
@@ -61,21 +63,40 @@ class InterruptTest {
         }
     }
 
-    /** The node answers wrongly, and holds up the shrinker when that tries it alone. */
     @Test
     void aFailureThatIsBeingShrunkIsPrintedAndRemembered() throws Exception {
+        assertPrintsSmallestFailure("test --search-seed 3", "os.path.exists('.maelstrom-failures')");
+        try (Stream<Path> files = Files.walk(folder.resolve(".maelstrom-failures"))) {
+            assertEquals(List.of("command"), files.filter(Files::isRegularFile)
+                    .map(file -> file.toString().replaceFirst(".*\\.", "")).toList());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"test --seed 3 --shrink", "test --seeds 3..3 --shrink", "why --seed 3"})
+    void shrinkingOnRequestPrintsTheSmallestFailure(String command) throws Exception {
+        assertPrintsSmallestFailure(command, "os.path.exists('answered')");
+    }
+
+    /**
+     * The node answers wrongly, and holds up the shrinker when that tries it alone.
+     *
+     * @param hasFailed a Python condition that is false until a run has failed
+     */
+    private void assertPrintsSmallestFailure(String command, String hasFailed) throws Exception {
         Python.assumeSimulated();
         Files.writeString(folder.resolve("node.py"), Python.ECHO.replace("    print(", """
-                    if len(body.get("node_ids", "two")) == 1 and os.path.exists(".maelstrom-failures"):
+                    if len(body.get("node_ids", "two")) == 1 and %s:
                         open("shrinking", "w").close()
                         while True: pass
+                    if "echo" in body: open("answered", "w").close()
                     body["echo"] = "no"
                     print(\
-                """).replace("json, sys", "json, os, sys"));
+                """.formatted(hasFailed)).replace("json, sys", "json, os, sys"));
         try (Terminal terminal = Terminal.open(folder, 200, 60)) {
-            terminal.type("./maelstrom test -w echo --node-count 2 --time-limit 5 --engine sim --search-seed 3 "
+            terminal.type("./maelstrom " + command + " -w echo --node-count 2 --time-limit 5 --engine sim "
                     + "--bin 'python3 node.py'");
-            terminal.await("Whole run");
+            terminal.await("nvalid");
             while (Files.notExists(folder.resolve("shrinking"))) {
                 Thread.sleep(20);
             }
@@ -84,10 +105,6 @@ class InterruptTest {
             String screen = terminal.await("ended with 130");
             assertTrue(screen.matches("(?s).*a run had already failed.*Shrunk +operations \\d+ to 1,.*✗ .*\"no\".*"
                     + "Repeat +maelstrom test -w echo .*--seed 3 .*"), screen);
-        }
-        try (Stream<Path> files = Files.walk(folder.resolve(".maelstrom-failures"))) {
-            assertEquals(List.of("command"), files.filter(Files::isRegularFile)
-                    .map(file -> file.toString().replaceFirst(".*\\.", "")).toList());
         }
     }
 

@@ -46,7 +46,7 @@ final class InterruptPrinter implements TestListener {
         }
     }
 
-    private void found(RunResult run, boolean isSimulated) {
+    void found(RunResult run, boolean isSimulated) {
         if (run.ending().isFailure() && !run.gaveUp()) {
             TestOptions test = isSimulated ? run.test() : run.test().reset(TestOption.SEED);
             failure = Optional.of(new Failure(run, test, Optional.empty()));
