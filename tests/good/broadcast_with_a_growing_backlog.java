@@ -1,0 +1,15 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.2.4
+//SOURCES ../../lib/Maelstrom.java
+//SOURCES ../broken/Messages.java
+//SOURCES ../broken/Retry.java
+//SOURCES ../broken/QueuedMessages.java
+
+// level: 3c
+//
+// The backlog for a peer grows as long as a partition lasts.
+
+void main() {
+    Maelstrom.serve(node -> new QueuedMessages(node));
+}
