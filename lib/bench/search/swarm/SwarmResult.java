@@ -18,8 +18,11 @@ import bench.search.RecordedRun;
 public record SwarmResult(int played, int unjudged, int givenUp, List<Failure> failures, boolean isChance,
                           Optional<IdEntropyEstimator> shortIds) {
 
-    /** @param number which run it was, from 1 */
-    public record Failure(int number, RecordedRun run) {
+    /**
+     * @param number which run it was, from 1
+     * @param index  its index in the {@link SwarmPlan}, which also counts the runs that the budget left out
+     */
+    public record Failure(int number, int index, RecordedRun run) {
 
         boolean isOnlyLimits() {
             return run.result().cause().isOnlyLimits();

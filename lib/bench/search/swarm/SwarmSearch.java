@@ -120,7 +120,7 @@ public final class SwarmSearch {
         unjudged += ended.status() == Status.UNKNOWN ? 1 : 0;
         givenUp += ended.gaveUp() ? 1 : 0;
         budget.charge(test, ended.millis());
-        ended.run().map(run -> new Failure(played, run))
+        ended.run().map(run -> new Failure(played, next, run))
                 .filter(failure -> !failure.isOnlyLimits() || failures.isEmpty()).ifPresent(failures::add);
     }
 
