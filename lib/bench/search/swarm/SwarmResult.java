@@ -22,8 +22,11 @@ import bench.workload.range.Sizes;
 public record SwarmResult(int played, int unjudged, int givenUp, int cutShort, Sizes reached, List<Failure> failures,
                           List<Failure> warnings, boolean isChance, Optional<IdEntropyEstimator> shortIds) {
 
-    /** @param number which run it was, from 1 */
-    public record Failure(int number, RecordedRun run) {
+    /**
+     * @param number which run it was, from 1
+     * @param index  its index in the {@link SwarmPlan}, which also counts the runs that the budget left out
+     */
+    public record Failure(int number, int index, RecordedRun run) {
 
         boolean isOnlyLimits() {
             return run.result().cause().isOnlyLimits();

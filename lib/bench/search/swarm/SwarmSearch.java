@@ -142,10 +142,10 @@ public final class SwarmSearch {
         budget.charge(test, ended.millis());
         reached = ended.status() == Status.VALID ? reached.max(ended.sizes()) : reached;
         if (plan.wide().include(test) && !plan.wide().decide()) {
-            ended.run().ifPresent(run -> warnings.add(new Failure(played, run)));
+            ended.run().ifPresent(run -> warnings.add(new Failure(played, next, run)));
             return;
         }
-        ended.run().map(run -> new Failure(played, run))
+        ended.run().map(run -> new Failure(played, next, run))
                 .filter(failure -> !failure.isOnlyLimits() || failures.isEmpty()).ifPresent(failures::add);
     }
 
