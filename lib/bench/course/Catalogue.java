@@ -99,7 +99,7 @@ public final class Catalogue {
 
         /** The test that this node must pass. */
         public TestSpec spec(String bin) {
-            return TestSpec.of(bin, test()).withLevel(level);
+            return TestSpec.of(bin, test().withLatestSimVersion()).withLevel(level);
         }
 
         /** The test of a program on the bench's own engines, with the arguments that it gets at this level. */

@@ -7,6 +7,7 @@ import bench.base.shell.Arguments;
 import bench.course.Catalogue.Challenge;
 import bench.engine.EngineKind;
 import bench.program.ShellWords;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.scenario.CommandReader;
 import bench.search.seeds.Series;
@@ -20,8 +21,10 @@ import bench.verify.TestSpec;
  * @param bin        empty for the solution in this repository
  * @param faults     those to try besides the level's; empty for all faults and latencies
  * @param searchSeed the seed of the level's search. Without one, the runs are fixed variants of the official run
+ * @param simVersion the version of its runs, and so of its search
  */
-public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> faults, Optional<String> searchSeed) {
+public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> faults, Optional<String> searchSeed,
+                        int simVersion) {
 
     public static final String DEFAULT_SEED = "1";
 
@@ -29,21 +32,26 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
     public static Optional<LevelSoak> parse(List<String> command) {
         Arguments words = new Arguments(command);
         return command.stream().skip(1).findFirst().flatMap(Catalogue::named).map(level ->
-                new LevelSoak(level, words.value("--bin"), words.value("--nemesis"), words.value("--search-seed")));
+                new LevelSoak(level, words.value("--bin"), words.value("--nemesis"), words.value("--search-seed"),
+                        CommandReader.optionsIn(words.without("--nemesis", "--bin").all()).simVersion()));
     }
 
-    /** Such as {@code soak echo --nemesis kill --bin my_echo.java --search-seed 1}. */
+    /** Such as {@code soak echo --nemesis kill --bin my_echo.java --search-seed 1 --sim-version 2}. */
     public List<String> command() {
         List<String> words = new ArrayList<>(List.of("soak", level.name()));
         faults.ifPresent(list -> words.addAll(List.of("--nemesis", list)));
         bin.ifPresent(program -> words.addAll(List.of("--bin", program)));
         searchSeed.ifPresent(seed -> words.addAll(List.of("--search-seed", seed)));
+        if (simVersion > 1) {
+            words.addAll(List.of("--sim-version", Integer.toString(simVersion)));
+        }
         return words;
     }
 
-    /** The same soak as versions up to 6 ran it. */
-    public LevelSoak withoutSearch() {
-        return new LevelSoak(level, bin, faults, Optional.empty());
+    /** This soak, and then what earlier releases ran for the same command. The first of them had no search. */
+    public Stream<LevelSoak> withEarlierVersions() {
+        return Stream.of(this, new LevelSoak(level, bin, faults, searchSeed, 1),
+                new LevelSoak(level, bin, faults, Optional.empty(), 1));
     }
 
     /** What a table calls it. */
@@ -58,8 +66,9 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
     public TestSpec spec(Context context) throws IOException {
         String solution = Platform.relative(context.absoluteFolder(),
                 context.home().toAbsolutePath().resolve(level.script()));
-        return level.benchSpec(context, bin.orElse(ShellWords.join(List.of(solution))),
-                Long.parseLong(searchSeed.orElse(DEFAULT_SEED))).withEngine(EngineKind.SIM)
+        TestSpec test = level.benchSpec(context, bin.orElse(ShellWords.join(List.of(solution))),
+                Long.parseLong(searchSeed.orElse(DEFAULT_SEED)));
+        return test.withOptions(test.options().with(TestOption.SIM_VERSION, simVersion)).withEngine(EngineKind.SIM)
                 .with(TestSpec.Policy.STATELESS);
     }
 
@@ -74,7 +83,7 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
     }
 
     private TestOptions official() {
-        return CommandReader.parse(level.options());
+        return CommandReader.parse(level.options()).with(TestOption.SIM_VERSION, simVersion);
     }
 
     private SequencedSet<String> furtherFaults() {

@@ -44,7 +44,13 @@ public record FailureMemory(Context context, Path folder, List<String> names, Li
         }
 
         boolean isOf(TestOptions test) {
-            return run.filter(own -> own.seed() == test.seed() && own.identity().equals(test.identity())).isPresent();
+            return isOfAnySeed(test) && run.orElseThrow().seed() == test.seed();
+        }
+
+        /** Whether some seed of this test gives the run. */
+        boolean isOfAnySeed(TestOptions test) {
+            return run.filter(own -> own.simVersion() == test.simVersion() && own.identity().equals(test.identity()))
+                    .isPresent();
         }
     }
 

@@ -77,8 +77,7 @@ final class Planner {
     }
 
     private Optional<FailureMemory.Entry> likeOfficialRun(FailureMemory memory) {
-        return memory.recalled().stream().filter(entry ->
-                entry.run().map(TestOptions::identity).equals(Optional.of(spec.options().identity()))).findFirst();
+        return memory.recalled().stream().filter(entry -> entry.isOfAnySeed(spec.options())).findFirst();
     }
 
     /** The steps on the simulator. If they only warn, the official run is left to upstream Maelstrom. */

@@ -186,7 +186,7 @@ class PlannerTest {
             case "watch" -> level.benchSpec(context, ECHO, 1);
             case "scorecard" -> spec.thorough();
             case "scorecard CLASS", "Levels" -> spec.with(Policy.STATELESS);
-            case "soak" -> new LevelSoak(level, Optional.of(ECHO), Optional.of(""), Optional.of("1")).spec(context);
+            case "soak" -> new LevelSoak(level, Optional.of(ECHO), Optional.of(""), Optional.of("1"), 2).spec(context);
             default -> throw new IllegalArgumentException(command);
         };
     }

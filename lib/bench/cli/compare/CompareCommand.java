@@ -25,6 +25,7 @@ import bench.program.BuildException;
 import bench.program.Program;
 import bench.program.ShellWords;
 import bench.run.Plan;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.Judge;
 import bench.scenario.Steps;
@@ -163,7 +164,10 @@ public final class CompareCommand extends Subcommand {
         if (chosen.equals("sim")) {
             Player player = cli.engines.sim().player(request);
             own = play(player, options, runs == null ? SIM_RUNS : runs);
-            replays = store.isPresent() ? play(player, options.withPlan(plan(options, store.get())), REPLAYS) : replays;
+            if (store.isPresent()) { // Maelstrom's first operations leave no time for staggered starts
+                replays = play(player, options.reset(TestOption.SIM_VERSION).withPlan(plan(options, store.get())),
+                        REPLAYS);
+            }
         } else {
             for (int run = 1; run <= (runs == null ? LIVE_RUNS : runs); run++) {
                 own.add(judgement(test(subject, EngineKind.LIVE)));

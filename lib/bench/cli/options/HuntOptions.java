@@ -39,8 +39,8 @@ public final class HuntOptions {
     private String otherRuns;
 
     @Option(names = "--search-seed", paramLabel = "N", description = OURS + "the seed that determines the official run "
-            + "and all randomized runs, on every machine. Default: random, or " + FIXED_SEED
-            + " where the variable CI is set.")
+            + "and all randomized runs, on every machine with this version of the bench. Default: random, or "
+            + FIXED_SEED + " where the variable CI is set.")
     private Long searchSeed;
 
     @Option(names = "--grade", hidden = true, description = OURS + "grades a submission: the search has a fixed seed, "
@@ -155,6 +155,10 @@ public final class HuntOptions {
 
     public boolean keepsGoing() {
         return keepGoing;
+    }
+
+    public boolean hasSeedsOrScenario() {
+        return seeds != null || scenario != null;
     }
 
     /** The stdout of a shard is JSON, so nothing else may be printed there. */

@@ -48,7 +48,7 @@ final class InterruptPrinter implements TestListener {
 
     private void found(RunResult run, boolean isSimulated) {
         if (run.ending().isFailure() && !run.gaveUp()) {
-            TestOptions test = isSimulated ? run.test() : run.test().reset(TestOption.SEED);
+            TestOptions test = isSimulated ? run.test() : run.test().reset(TestOption.SEED, TestOption.SIM_VERSION);
             failure = Optional.of(new Failure(run, test, Optional.empty()));
         }
     }

@@ -25,6 +25,7 @@ import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
 import bench.report.explain.trace.Trace;
 import bench.run.TestOption;
+import bench.run.TestOptions;
 import bench.run.result.Judge;
 import bench.run.result.RunResult;
 import bench.verify.SearchResult;
@@ -107,12 +108,13 @@ public final class TestPrinter implements TestListener {
         }
         RunResult run = result.run().orElseThrow();
         if (run.test().isQuietRun() && !run.test().hasPlan()) {
-            out.println("Repeat      " + new SearchPrinter(context, test.spec())
-                    .command(result.ranOn(EngineKind.SIM) ? run.test() : run.test().reset(TestOption.SEED)));
+            TestOptions repeated = result.ranOn(EngineKind.SIM) ? run.test()
+                    : run.test().reset(TestOption.SEED, TestOption.SIM_VERSION);
+            out.println("Repeat      " + new SearchPrinter(context, test.spec()).command(repeated));
         } else if (result.ranOn(EngineKind.SIM) && !run.test().hasPlan() && run.failure().isEmpty()
                 && !Judge.exceedsOnlyLimits(result.results())) {
             out.println("Find the step that caused it:  "
-                    + ShellWords.join(why.with(List.of("--seed", Long.toString(run.test().seed()))).all()));
+                    + ShellWords.join(why.with(SeedText.arguments(run.test())).all()));
         }
     }
 
@@ -237,8 +239,9 @@ public final class TestPrinter implements TestListener {
             out.println("Quiet run: no faults, and one request at a time");
         }
         switch (engine) {
-            case SimEngine sim -> out.printf("Engine: sim (%svirtual time; --seed %d %s this run)%n",
-                    sim.sharesJvm(request) ? "in this JVM, " : "", request.options().seed(),
+            case SimEngine sim -> out.printf("Engine: sim (%svirtual time; %s %s this run)%n",
+                    sim.sharesJvm(request) ? "in this JVM, " : "",
+                    String.join(" ", SeedText.arguments(request.options())),
                     sim.isDeterministic(request) ? "repeats" : "may not repeat");
             case JepsenEngine jepsen -> jepsen.maelstrom().ifPresent(installed -> {
                 out.println("Engine: jepsen (upstream Maelstrom, " + installed + ")");

@@ -45,11 +45,11 @@ public final class WhyPrinter {
     /** Says how the run ended that is to be explained. */
     public static void replayed(PrintStream out, TestOptions test, Reason cause) {
         if (cause.isValid()) {
-            out.println("Seed " + test.seed() + " is valid: there is nothing to explain. "
+            out.println("Seed " + SeedText.describe(test) + " is valid: there is nothing to explain. "
                     + "--seeds 1..1000 looks for one that is not.");
             return;
         }
-        out.println((test.hasPlan() ? "The scenario is " : "Seed " + test.seed() + " is ") + cause);
+        out.println((test.hasPlan() ? "The scenario is " : "Seed " + SeedText.describe(test) + " is ") + cause);
         if (cause.isOnlyLimits()) {
             out.println("No single step decides whether a run stays within its limits.");
         }

@@ -96,7 +96,7 @@ public final class ChallengeCommand extends Subcommand {
         return change.isEmpty() ? Optional.of(challenge.level()) : Optional.empty();
     }
 
-    /** The first option that makes the test differ from the level's. The seed and further requirements are free. */
+    /** The first option that makes the test differ from the level's. Seed, version and added requirements do not. */
     private Optional<String> change(TestOptions official) {
         TestOptions test = flags.test.over(official).validated();
         if (!test.required().containsAll(official.required())) {

@@ -43,7 +43,7 @@ record ManyRuns(RootCommand cli, TestPlan test, HuntOptions search, Arguments co
         } else if (search.seeds().isEmpty()) {
             DeterminismCheck check = DeterminismCheck.run(() -> pool(Series.of(Variants.only(options))),
                     options.seed());
-            new DeterminismPrinter(cli.context.out()).print(check);
+            new DeterminismPrinter(cli.context.out()).print(check, options);
             return check.status();
         }
         Swept swept = sweep();

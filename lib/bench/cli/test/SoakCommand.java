@@ -20,6 +20,7 @@ import bench.course.Catalogue;
 import bench.course.LevelSoak;
 import bench.finding.Finding;
 import bench.net.nemesis.Faults;
+import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.search.pool.SeedPool;
 import bench.search.seeds.Seeds;
@@ -82,6 +83,10 @@ public final class SoakCommand extends Subcommand {
     @Option(names = "--search-seed", paramLabel = "N", defaultValue = LevelSoak.DEFAULT_SEED,
             description = "The seed of the search, as for challenge. Default: ${DEFAULT-VALUE}.")
     private long searchSeed;
+
+    @Option(names = "--sim-version", paramLabel = "N", description = "The version of the runs and of the search, as "
+            + "for challenge. Default: " + TestOptions.LATEST_SIM_VERSION + ", or the one that began the --out file.")
+    private Integer simVersion;
 
     @Option(names = "--shard", paramLabel = "PART", description = "Runs one shard, such as 3/16, and prints JSON "
             + "lines.")
@@ -150,12 +155,14 @@ public final class SoakCommand extends Subcommand {
         faults.stream().flatMap(list -> Stream.of(list.split(","))).map(String::strip).filter(fault -> !fault.isEmpty())
                 .forEach(fault -> requireOneOf("--nemesis", fault,
                         Stream.concat(Faults.NAMES.stream(), Stream.of(ALL)).toList()));
+        int version = Objects.requireNonNullElse(simVersion, TestOptions.LATEST_SIM_VERSION);
+        requireRange("--sim-version", version, 1, TestOptions.LATEST_SIM_VERSION);
         Validation test = new Validation(spec.root().subcommands().get("test").getCommandSpec(), context());
         Optional.ofNullable(bin).flatMap(program -> test.quotedOptions(program, new Arguments(List.of())))
                 .ifPresent(note -> context().err().println("Note: " + note));
         return (levels.isEmpty() ? Catalogue.challenges().stream() : levels.stream().map(Catalogue::require))
                 .map(level -> new LevelSoak(level, Optional.ofNullable(bin), faults,
-                        faults.map(_ -> Long.toString(searchSeed)))).toList();
+                        faults.map(_ -> Long.toString(searchSeed)), version)).toList();
     }
 
     /** Builds the nodes now; otherwise many processes would build them at once. */
@@ -163,10 +170,12 @@ public final class SoakCommand extends Subcommand {
         TestService service = new TestService(cli.engines);
         Set<Finding> fallbacks = new LinkedHashSet<>();
         for (LevelSoak asked : soaks) {
-            LevelSoak soak = ledger.has(asked.withoutSearch().command()) ? asked.withoutSearch() : asked;
+            LevelSoak soak = asked.withEarlierVersions()
+                    .filter(each -> simVersion == null || each.simVersion() == simVersion)
+                    .filter(each -> ledger.has(each.command())).findFirst().orElse(asked);
             if (!soak.equals(asked)) {
                 context().err().println(("Note: an earlier version began the soak of %s in %s, so it goes on with that "
-                        + "version's runs. A new file gets the level's search.").formatted(soak.title(), out));
+                        + "version's runs. A new file gets the current runs.").formatted(soak.title(), out));
             }
             TestPlan plan = service.prepare(soak.spec(context()));
             tasks.put(soak.command(), new SoakTask(soak.command(), plan.spec().bin(), plan.spec().args(),

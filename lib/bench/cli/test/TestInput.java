@@ -29,6 +29,8 @@ final class TestInput {
     final Arguments typed;
     private TestOptions defaults;
     private List<String> nodeArgs;
+    /** The options that a scenario or a test line gives, even with their default values. */
+    private List<TestOption<?>> givenInFile = List.of();
 
     TestInput(TestFlags flags, String bin, Arguments typed) {
         this(flags, bin, typed, TestOptions.DEFAULTS, flags.args);
@@ -82,6 +84,7 @@ final class TestInput {
     private String addDefaults(String source, List<String> arguments, Context context) {
         TestFlags file = TestFlags.parse(source, arguments, context);
         flags.fillFrom(file);
+        givenInFile = file.test.given();
         try {
             defaults = file.test.over(defaults);
         } catch (UsageException e) {
@@ -97,6 +100,15 @@ final class TestInput {
 
     boolean has(TestOption<?> option) {
         return flags.test.over(defaults).has(option);
+    }
+
+    boolean namesSimVersion() {
+        return flags.test.given().contains(TestOption.SIM_VERSION) || givenInFile.contains(TestOption.SIM_VERSION);
+    }
+
+    /** A seed or a scenario without a version means version 1, so that it gives the same run in every release. */
+    private boolean getsLatestSimVersion() {
+        return !namesSimVersion() && !has(TestOption.SEED) && !flags.search.hasSeedsOrScenario();
     }
 
     /** The first option that only the simulator understands. */
@@ -116,6 +128,7 @@ final class TestInput {
      */
     TestSpec toSpec(Optional<String> simOnly, Context context) throws IOException {
         TestOptions base = has(TestOption.WORKLOAD) ? defaults : defaults.with(TestOption.WORKLOAD, "own");
+        base = getsLatestSimVersion() ? base.withLatestSimVersion() : base;
         // The steps decide whether the workload may have any name, and are then checked against the valid options.
         Plan unchecked = flags.search.scenario(null).map(Scenario::plan).orElse(null);
         TestOptions given = flags.test.over(base).withPlan(unchecked).validated().withPlan(null);

@@ -24,6 +24,7 @@ import bench.engine.EngineKind;
 import bench.program.Program;
 import bench.program.ShellWords;
 import bench.run.TestOption;
+import bench.run.TestOptions;
 import bench.scenario.Scenario;
 import bench.verify.TestPlan;
 import bench.verify.TestResult;
@@ -54,7 +55,7 @@ final class TestInvocation {
     }
 
     private Arguments whyCommand() {
-        return argumentsOfOneRun("--seed", "--watch", "--junit", "--json", "--test-count")
+        return argumentsOfOneRun("--seed", "--sim-version", "--watch", "--junit", "--json", "--test-count")
                 .startingWith("maelstrom", "why");
     }
 
@@ -129,6 +130,7 @@ final class TestInvocation {
             return Status.VALID.status();
         }
         TestResult result = new FailingRun(service, failing.get()).explain();
+        noteLockstep(test.spec().options());
         input.flags.output.publish(context, result);
         return result.ending().status();
     }
@@ -154,8 +156,19 @@ final class TestInvocation {
                 Levels.conclude(context, level, Program.parse(spec.bin(), context).file(), result));
         if (input.has(TestOption.SEED) && result.ranOn(EngineKind.LIVE)) {
             new Summary(context).note("--seed cannot replay a run on live, which uses real time; use --engine sim");
+        } else if (result.ranOn(EngineKind.SIM)) {
+            noteLockstep(spec.options());
         }
         input.flags.output.publish(context, result);
+    }
+
+    /** Somebody who tunes latency with a fixed seed would not notice that the seed selects version 1. */
+    private void noteLockstep(TestOptions test) {
+        boolean limitsLatency = test.has(TestOption.MAX_MEDIAN) || test.has(TestOption.MAX_LATENCY);
+        if (limitsLatency && input.has(TestOption.SEED) && !input.namesSimVersion() && !test.hasPlan()) {
+            context.err().println("Note: with --seed alone, all nodes start in the same instant, which can distort "
+                    + "latencies. Add --sim-version " + TestOptions.LATEST_SIM_VERSION + " to stagger their starts.");
+        }
     }
 
     private void announce(String notes) {

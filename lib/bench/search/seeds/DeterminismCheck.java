@@ -12,11 +12,11 @@ import bench.search.pool.SeedPool;
  * @param first  the lines of one run's {@code history.edn}
  * @param second those of the other run
  */
-public record DeterminismCheck(long seed, List<String> first, List<String> second) {
+public record DeterminismCheck(List<String> first, List<String> second) {
 
     /** @param pools makes a pool, whose processes are new */
     public static DeterminismCheck run(Supplier<SeedPool> pools, long seed) throws IOException, InterruptedException {
-        return new DeterminismCheck(seed, history(pools, seed), history(pools, seed));
+        return new DeterminismCheck(history(pools, seed), history(pools, seed));
     }
 
     private static List<String> history(Supplier<SeedPool> pools, long seed) throws IOException, InterruptedException {
