@@ -70,7 +70,7 @@ public final class TestRun {
     private final Fates fates;
     private final Stress stress;
     private final DeliveryCost deliveryCost;
-    private final Network network;
+    final Network network;
     final Cluster cluster;
     private final RandomGenerator random;
     private final Fates.Dice serviceDice;

@@ -60,7 +60,7 @@ public final class RpcClient {
     }
 
     /** The client's name in the network, such as {@code c7}. */
-    String id() {
+    public String id() {
         return id;
     }
 
