@@ -8,12 +8,15 @@ import bench.net.nemesis.CausalMishap;
 import bench.net.nemesis.CausalMishap.Kind;
 import bench.net.nemesis.Fingerprint;
 import bench.run.Fingerprinter;
+import bench.run.StartTimes;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 
 /** Records what happens to the messages of a replay, and knows each by its fingerprint. */
 final class MishapRecorder implements Journal {
     private final Fingerprinter fingerprinter;
+    /** A scenario cannot delay what is sent before the last node starts. */
+    private final long startNanos;
     private final SequencedMap<Long, Sent> messages = new LinkedHashMap<>();
     /** The clients' requests that are under way, each with the index of its call. */
     private final Map<Long, Integer> requests = new HashMap<>();
@@ -38,6 +41,7 @@ final class MishapRecorder implements Journal {
 
     MishapRecorder(TestOptions test) {
         this.fingerprinter = new Fingerprinter(test);
+        this.startNanos = StartTimes.lastNanos(test);
     }
 
     @Override
@@ -70,8 +74,8 @@ final class MishapRecorder implements Journal {
     }
 
     Timetable timetable() {
-        return new Timetable(messages.values().stream().flatMap(sent -> mishap(sent, sent.arrivalNanos >= 0).stream())
-                .toList(), callNanos);
+        return new Timetable(messages.values().stream().filter(sent -> sent.nanos >= startNanos)
+                .flatMap(sent -> mishap(sent, sent.arrivalNanos >= 0).stream()).toList(), callNanos);
     }
 
     private static Optional<CausalMishap> mishap(Sent sent, boolean isDelayed) {
