@@ -32,6 +32,9 @@ public final class Network {
     private final Map<String, Long> lastLate = new HashMap<>();
     /** For each node that has not started yet, what other nodes have sent to it. */
     private final Map<String, List<Message>> early = new HashMap<>();
+    /** For each link that is held, by sender and receiver, the messages that wait. */
+    private final Map<List<String>, List<Message>> held = new HashMap<>();
+    private final Set<String> droppedTypes = new HashSet<>();
     private Stats stats = Stats.NONE;
     private int waitingMessages;
     private long waitingCharacters;
@@ -111,6 +114,14 @@ public final class Network {
             inbox.put(message, loop.dueNanos());
             return;
         }
+        if (isDropping() && droppedTypes.contains(message.body().type())) {
+            lose(message, Event.Cause.LOSS);
+            return;
+        }
+        if (isHeld(src, dest)) {
+            held.get(List.of(src, dest)).add(message);
+            return;
+        }
         Fates.Fate fate = fates.next(src, dest);
         if (fate.lost()) {
             lose(message, Event.Cause.LOSS);
@@ -168,6 +179,33 @@ public final class Network {
 
     public void heal() {
         cuts.clear();
+    }
+
+    /** Holds back what one server sends to another, until {@link #release}. */
+    public void hold(String src, String dest) {
+        held.putIfAbsent(List.of(src, dest), new ArrayList<>());
+    }
+
+    public boolean isHeld(String src, String dest) {
+        return !held.isEmpty() && held.containsKey(List.of(src, dest));
+    }
+
+    /** Sends on the messages of a link that is held. */
+    public void release(String src, String dest) {
+        held.remove(List.of(src, dest)).forEach(this::route);
+    }
+
+    /** Loses the messages of this type that servers send to each other, until {@link #stopDropping}. */
+    public void drop(String type) {
+        droppedTypes.add(type);
+    }
+
+    public boolean isDropping() {
+        return !droppedTypes.isEmpty();
+    }
+
+    public void stopDropping() {
+        droppedTypes.clear();
     }
 
     Load load() {

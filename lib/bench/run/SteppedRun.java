@@ -19,17 +19,18 @@ import tools.jackson.databind.node.ObjectNode;
 /** A simulation whose caller takes the place of the workload and the nemesis. Time stands still between two calls. */
 public final class SteppedRun implements AutoCloseable {
 
-    /** The caller's client is the first that joins the network. */
-    private static final String CLIENT_ID = "c0";
-
     private final NodeDisks disks = NodeDisks.temporary();
     private final SimulatedLauncher launcher;
     private final EventLoop loop;
     private final Journal journal;
     private final TestRun test;
-    private final RpcClient client;
+    private final Deque<Client> idleClients = new ArrayDeque<>();
     private final Set<String> killed = new HashSet<>();
-    private int process;
+    private int processes;
+
+    /** A client in the network, with its process in the history. */
+    private record Client(RpcClient rpc, int process) {
+    }
 
     /** A node has crashed, is stuck, or floods the network, so the simulation cannot go on. */
     public static final class BrokenException extends RuntimeException {
@@ -45,7 +46,7 @@ public final class SteppedRun implements AutoCloseable {
         loop = launcher.loop;
         journal = Journal.all(List.of(events, launcher.budget, launcher.invariants));
         test = new TestRun(options, loop, launcher, launcher.wallClocks, true, journal, TestRun.Observer.NOBODY);
-        client = test.newClient();
+        idleClients.push(newClient());
     }
 
     /** Launches the nodes, and waits until they have answered {@code init}. */
@@ -60,32 +61,85 @@ public final class SteppedRun implements AutoCloseable {
         runUntilStopped(() -> loop.after(time.toNanos(), loop::stop));
     }
 
-    /** Sends a client's request, and runs until the answer or the timeout. */
-    public RpcClient.Answer request(String node, ObjectNode body, Duration timeout) {
+    /** Sends a request from a client that has no other one under way. No time passes. */
+    public CompletableFuture<RpcClient.Answer> send(String node, ObjectNode body, Duration timeout) {
         String type = body.path("type").asString();
         CompletableFuture<RpcClient.Answer> result = new CompletableFuture<>();
-        runUntilStopped(() -> {
-            record(node, Op.Type.INVOKE, type, body, null);
-            client.call(node, body, timeout.toMillis(), answer -> {
+        runNow(() -> {
+            Client client = idleClients.isEmpty() ? newClient() : idleClients.pop();
+            record(client, node, Op.Type.INVOKE, type, body, null);
+            client.rpc.call(node, body, timeout.toMillis(), answer -> {
                 switch (answer) {
-                    case RpcClient.Reply reply -> record(node, Op.Type.OK, type, reply.body(), null);
+                    case RpcClient.Reply reply -> record(client, node, Op.Type.OK, type, reply.body(), null);
                     case RpcClient.Failure(int code, String text) ->
-                            record(node, Op.Type.INFO, type, body, new OpError.Reply(code, text));
-                    case RpcClient.Silence _ -> record(node, Op.Type.INFO, type, body, new OpError.Timeout());
+                            record(client, node, Op.Type.INFO, type, body, new OpError.Reply(code, text));
+                    case RpcClient.Silence _ -> record(client, node, Op.Type.INFO, type, body, new OpError.Timeout());
                 }
+                // As in Jepsen, a process does not go on after an unknown outcome.
+                idleClients.push(answer instanceof RpcClient.Reply ? client : new Client(client.rpc, processes++));
                 result.complete(answer);
-                loop.stop();
             });
         });
-        return result.resultNow();
+        return result;
     }
 
-    private void record(String node, Op.Type type, String f, ObjectNode body, OpError error) {
+    /** Runs until a request has its answer, or has timed out. */
+    public RpcClient.Answer await(CompletableFuture<RpcClient.Answer> answer) {
+        runUntilStopped(() -> answer.thenRun(loop::stop));
+        return answer.resultNow();
+    }
+
+    private Client newClient() {
+        return new Client(test.newClient(), processes++);
+    }
+
+    private void record(Client client, String node, Op.Type type, String f, ObjectNode body, OpError error) {
         String fields = body.deepCopy().remove(List.of("type", "msg_id", "in_reply_to")).toString();
-        Op op = test.recorder.add(loop.now(), type, process, f, fields, error, List.of());
-        journal.record(loop.now(), new Event.Operation(op, node, CLIENT_ID));
-        if (type == Op.Type.INFO) {
-            process++; // as in Jepsen, a process does not go on after an unknown outcome
+        Op op = test.recorder.add(loop.now(), type, client.process, f, fields, error, List.of());
+        journal.record(loop.now(), new Event.Operation(op, node, client.rpc.id()));
+    }
+
+    /** Holds back the messages of a link until {@link #release}. */
+    public void hold(String src, String dest) {
+        runNow(() -> {
+            if (!test.network.isHeld(src, dest)) {
+                test.network.hold(src, dest);
+                test.noteFault(new Event.Fault(holdFault(src, dest), true, FaultTarget.ALL));
+            }
+        });
+    }
+
+    public void release(String src, String dest) {
+        if (!test.network.isHeld(src, dest)) {
+            throw new IllegalStateException("the messages from " + src + " to " + dest + " are not held");
+        }
+        runNow(() -> {
+            test.noteFault(new Event.Fault(holdFault(src, dest), false, FaultTarget.ALL));
+            test.network.release(src, dest);
+        });
+    }
+
+    /** Each link is a fault of its own, because it ends by itself. The name must be a keyword of EDN. */
+    private static String holdFault(String src, String dest) {
+        return "hold-" + src + "->" + dest;
+    }
+
+    /** Drops the messages of this type between servers, until {@link #stopDropping}. */
+    public void drop(String type) {
+        runNow(() -> {
+            if (!test.network.isDropping()) {
+                test.noteFault(new Event.Fault("drop", true, FaultTarget.ALL));
+            }
+            test.network.drop(type);
+        });
+    }
+
+    public void stopDropping() {
+        if (test.network.isDropping()) {
+            runNow(() -> {
+                test.network.stopDropping();
+                test.noteFault(new Event.Fault("drop", false, FaultTarget.ALL));
+            });
         }
     }
 

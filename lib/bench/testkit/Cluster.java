@@ -2,20 +2,17 @@ package bench.testkit;
 
 import module java.base;
 import bench.history.Partition;
+import bench.net.Service;
 import bench.node.NodeFactory;
 import bench.run.SteppedRun;
-import bench.run.client.RpcClient;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Simulated nodes {@code n0}, {@code n1}, … that a test controls step by step. Time is virtual, and passes only in
- * {@link #request} and {@link #advance}. Only one thread at a time may use a cluster. See lib/docs/junit.md.
+ * {@link #request}, {@link PendingRequest#await} and {@link #advance}. Only one thread at a time may use a cluster.
+ * See lib/docs/junit.md.
  */
 public final class Cluster implements AutoCloseable {
-
-    /** As long as Maelstrom's clients wait. */
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
     private final ClusterRun run;
     /** For each node, the nodes whose messages do not reach it. */
@@ -52,24 +49,18 @@ public final class Cluster implements AutoCloseable {
      * @throws RequestFailedException if the node replies with an error, or not within 5 s
      */
     public JsonNode request(String node, Record request) {
-        ObjectNode body = Bodies.encode(request);
-        String type = Bodies.typeOf(request.getClass());
-        ObjectNode reply = switch (steps().request(known(node), body, REQUEST_TIMEOUT)) {
-            case RpcClient.Reply answer -> answer.body();
-            case RpcClient.Failure(int code, String text) -> throw new RequestFailedException(code,
-                    "%s answered %s with error %d: %s".formatted(node, type, code, text));
-            case RpcClient.Silence _ -> throw new RequestFailedException(RequestFailedException.TIMEOUT,
-                    "%s did not answer %s within %d s".formatted(node, type, REQUEST_TIMEOUT.toSeconds()));
-        };
-        if (!reply.path("type").asString("").equals(type + "_ok")) {
-            throw new AssertionError("%s answered with %s, whose type is not \"%s_ok\"".formatted(node, reply, type));
-        }
-        return reply;
+        return send(node, request).await();
     }
 
     /** Sends a request like {@link #request(String, Record)}, and returns the reply as a record. */
     public <R extends Record> R request(String node, Record request, Class<R> replyType) {
-        return Bodies.decode(request(node, request), replyType);
+        return send(node, request).await(replyType);
+    }
+
+    /** Starts a request, and returns before any time passes. Requests that overlap come from different clients. */
+    public PendingRequest send(String node, Record request) {
+        return new PendingRequest(this, node, Bodies.typeOf(request.getClass()),
+                steps().send(known(node), Bodies.encode(request), PendingRequest.TIMEOUT));
     }
 
     /** Lets virtual time pass: timers fire, and messages arrive. */
@@ -91,21 +82,48 @@ public final class Cluster implements AutoCloseable {
         separate(List.of(known(one)), List.of(known(other)));
     }
 
+    /** Drops the messages from one node to another until {@link #heal}. Those in the other direction still arrive. */
+    public void partitionOneWay(String from, String to) {
+        block(known(to), List.of(known(from)));
+        applyDrops();
+    }
+
     private void separate(List<String> left, List<String> right) {
-        left.forEach(node -> drop(node, right));
-        right.forEach(node -> drop(node, left));
+        left.forEach(node -> block(node, right));
+        right.forEach(node -> block(node, left));
         applyDrops();
     }
 
     /** Makes a new set, because the journal keeps the old one. */
-    private void drop(String receiver, List<String> senders) {
+    private void block(String receiver, List<String> senders) {
         Set<String> all = new TreeSet<>(drops.getOrDefault(receiver, Set.of()));
         all.addAll(senders);
         drops.put(receiver, all);
     }
 
-    /** Ends all partitions. The messages that they have dropped stay lost. */
+    /** Drops the messages of this record's type that nodes and services send to each other, until {@link #heal}. */
+    public void drop(Class<? extends Record> type) {
+        drop(Bodies.typeOf(type));
+    }
+
+    /** Drops messages like {@link #drop(Class)}, by the name of their type, such as {@code cas_ok}. */
+    public void drop(String type) {
+        steps().drop(Objects.requireNonNull(type));
+    }
+
+    /** Holds back what one node or service sends to another from now on, until {@link #release}. */
+    public void hold(String from, String to) {
+        steps().hold(knownServer(from), knownServer(to));
+    }
+
+    /** Ends a {@link #hold}. The messages go on in their order, as if they were sent now. */
+    public void release(String from, String to) {
+        steps().release(knownServer(from), knownServer(to));
+    }
+
+    /** Ends all partitions and drops. Dropped messages stay lost, and held ones stay held. */
     public void heal() {
+        steps().stopDropping();
         drops.clear();
         applyDrops();
     }
@@ -145,12 +163,20 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    private SteppedRun steps() {
+    SteppedRun steps() {
         if (isClosed) {
             throw new IllegalStateException("the cluster is closed");
         }
         ReportOnFailure.noteUse(run);
         return run.steps();
+    }
+
+    private String knownServer(String name) {
+        if (!nodes().contains(name) && !Service.NAMES.contains(name)) {
+            throw new IllegalArgumentException("there is no node or service %s; the nodes are %s, and the services %s"
+                    .formatted(name, nodes(), new TreeSet<>(Service.NAMES)));
+        }
+        return name;
     }
 
     private String known(String node) {

@@ -40,6 +40,16 @@ public final class ClusterBuilder {
         return this;
     }
 
+    /** As {@code --sim-version}: with 2, nodes start at different times. Default: 1, so that a test keeps its run. */
+    public ClusterBuilder simVersion(int version) {
+        if (version < 1 || version > TestOptions.LATEST_SIM_VERSION) {
+            throw new IllegalArgumentException(
+                    "simVersion(%d): the versions are 1 to %d".formatted(version, TestOptions.LATEST_SIM_VERSION));
+        }
+        options = options.with(TestOption.SIM_VERSION, version);
+        return this;
+    }
+
     /** How long a message between two nodes takes, in whole milliseconds. */
     public ClusterBuilder latency(Duration latency) {
         options = options.with(TestOption.LATENCY, latency.toMillis());

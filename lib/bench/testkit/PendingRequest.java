@@ -1,0 +1,54 @@
+package bench.testkit;
+
+import module java.base;
+import bench.run.client.RpcClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A client's request that {@link Cluster#send} has started. */
+public final class PendingRequest {
+
+    /** As long as Maelstrom's clients wait. */
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private final Cluster cluster;
+    private final String node;
+    private final String type;
+    private final CompletableFuture<RpcClient.Answer> answer;
+
+    PendingRequest(Cluster cluster, String node, String type, CompletableFuture<RpcClient.Answer> answer) {
+        this.cluster = cluster;
+        this.node = node;
+        this.type = type;
+        this.answer = answer;
+    }
+
+    /** Whether the node has replied, or the request has timed out. No time passes. */
+    public boolean isDone() {
+        return answer.isDone();
+    }
+
+    /**
+     * Lets time pass until the request is done, and returns the reply.
+     *
+     * @throws RequestFailedException if the node replies with an error, or not within 5 s of the request
+     */
+    public JsonNode await() {
+        ObjectNode reply = switch (cluster.steps().await(answer)) {
+            case RpcClient.Reply(ObjectNode body) -> body;
+            case RpcClient.Failure(int code, String text) -> throw new RequestFailedException(code,
+                    "%s answered %s with error %d: %s".formatted(node, type, code, text));
+            case RpcClient.Silence _ -> throw new RequestFailedException(RequestFailedException.TIMEOUT,
+                    "%s did not answer %s within %d s".formatted(node, type, TIMEOUT.toSeconds()));
+        };
+        if (!reply.path("type").asString("").equals(type + "_ok")) {
+            throw new AssertionError("%s answered with %s, whose type is not \"%s_ok\"".formatted(node, reply, type));
+        }
+        return reply;
+    }
+
+    /** Waits like {@link #await()}, and returns the reply as a record. */
+    public <R extends Record> R await(Class<R> replyType) {
+        return Bodies.decode(await(), replyType);
+    }
+}
