@@ -28,6 +28,7 @@ final class CausalNemesis implements Journal {
     private final Map<List<Object>, Optional<Long>> matchedTimers = new HashMap<>();
     private final Map<List<String>, Link> links = new HashMap<>();
     private final boolean hasFixedLatency;
+    private final long startNanos;
     private final long minTransitNanos;
     private final long maxTransitNanos;
 
@@ -41,6 +42,7 @@ final class CausalNemesis implements Journal {
         this.fates = fates;
         this.fingerprinter = new Fingerprinter(test);
         this.hasFixedLatency = TestRun.hasFixedLatency(test);
+        this.startNanos = StartTimes.lastNanos(test);
         this.minTransitNanos = TestRun.minTransitNanos(test);
         List<CausalMishap> all = test.plan().causalMishaps();
         this.maxTransitNanos = all.stream().mapToLong(CausalMishap::transitNanos)
@@ -61,6 +63,9 @@ final class CausalNemesis implements Journal {
     private void decide(long nanos, Fingerprint message) {
         Link link = links.computeIfAbsent(List.of(message.src(), message.dest()), _ -> new Link());
         long number = ++link.messages;
+        if (nanos < startNanos) {
+            return; // the numbered mishaps of a scenario could not repeat this one
+        }
         CausalMishap mishap = inOriginalRun(message).map(mishaps::get).orElse(null);
         Kind kind = mishap == null ? null : mishap.kind();
         if (kind == Kind.LOSS) {

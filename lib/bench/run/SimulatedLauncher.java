@@ -82,6 +82,10 @@ public final class SimulatedLauncher implements Node.Launcher {
     private Dice nextDice(String id) {
         Dice own = Dice.of(~options.seed(), id + " " + starts.merge(id, 1, Integer::sum));
         own.avoid(dice);
+        Plan.Fork fork = options.hasPlan() ? options.plan().fork() : null;
+        if (fork != null && fork.nanos() <= loop.now() && StartTimes.areStaggered(options)) {
+            own.reseed(fork.seed() ^ dice.size()); // the fork has reached only the nodes that had started
+        }
         dice.add(own);
         return own;
     }

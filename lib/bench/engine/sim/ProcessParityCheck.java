@@ -19,6 +19,7 @@ import bench.node.live.ProcessNode;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.java.Build;
+import bench.run.StartTimes;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.TestRun;
@@ -186,7 +187,7 @@ public final class ProcessParityCheck implements AutoCloseable {
     }
 
     /** What nodes do wrong in a run, each thing once, and the operations that they were asked for, and could do. */
-    private static final class Behaviour implements Journal {
+    private final class Behaviour implements Journal {
 
         private static final String STATE = "state";
 
@@ -222,7 +223,7 @@ public final class ProcessParityCheck implements AutoCloseable {
                     asked.add(op.f());
                     hasTimeout |= op.error() instanceof OpError.Timeout;
                     answered += op.isInvoke() || hasTimeout ? 0 : 1;
-                    answeredEarly = nanos <= WORK_NANOS ? answered : answeredEarly;
+                    answeredEarly = nanos <= StartTimes.lastNanos(options) + WORK_NANOS ? answered : answeredEarly;
                     if (op.isOk()) {
                         done.add(op.f());
                     }

@@ -9,6 +9,7 @@ import bench.history.Op;
 import bench.net.Message;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.Plan;
+import bench.run.StartTimes;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.result.Reason;
@@ -25,8 +26,8 @@ import bench.search.pool.SimulationPool;
  * the order of time: a message is taken away when it is sent, and it may be given back at a later moment. A run shows
  * which choices can follow its own last one. So the runs form a tree, and each is reached once.
  *
- * <p>Messages are lost or late only while Maelstrom would inject faults: up to the quiet period before the final
- * operations, or up to the end of the last operation.
+ * <p>Messages are lost or late only while Maelstrom would inject faults: once all nodes have started, and up to the
+ * quiet period before the final operations, or up to the end of the last operation.
  *
  * @param options    the scenario's, with its plan
  * @param isTimeOver says when to stop
@@ -146,7 +147,8 @@ public record Exhaustive(SimulationPool pool, TestOptions options, BooleanSuppli
             Choices choices = new Choices();
             RunResult run = player.play(options.withPlan(plan), choices);
             long endNanos = Math.min(options.plan().finalNanos() - TestRun.RECOVERY_NANOS, choices.endNanos);
-            List<Choices.Arrival> sent = choices.arrivals(branch.id(), branch.nanos(), endNanos);
+            long beginNanos = Math.max(branch.nanos(), StartTimes.lastNanos(options));
+            List<Choices.Arrival> sent = choices.arrivals(branch.id(), beginNanos, endNanos);
             if (left == 0) {
                 search.take(branches, plan, run, sent.size(), choices.count());
             }

@@ -7,6 +7,7 @@ import bench.history.Journal;
 import bench.net.Message;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.Plan;
+import bench.run.StartTimes;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.search.exhaustive.Exhaustive;
@@ -48,8 +49,8 @@ public final class SingleFaultMutations implements Journal {
     private static List<TestOptions> all(TestOptions scenario, Player player) {
         SingleFaultMutations calm = overhear(scenario.withSeed(1), player);
         Plan plan = scenario.plan();
-        return Stream.concat(Stream.of(scenario), calm
-                .mishaps(Math.min(plan.finalNanos() - TestRun.RECOVERY_NANOS, calm.endNanos))
+        long limitNanos = Math.min(plan.finalNanos() - TestRun.RECOVERY_NANOS, calm.endNanos);
+        return Stream.concat(Stream.of(scenario), calm.mishaps(StartTimes.lastNanos(scenario), limitNanos)
                 .map(mishap -> scenario.withPlan(plan.withMishaps(
                         Stream.concat(plan.mishaps().stream(), Stream.of(mishap)).toList())))).toList();
     }
@@ -79,13 +80,13 @@ public final class SingleFaultMutations implements Journal {
         }
     }
 
-    private Stream<Mishap> mishaps(long limitNanos) {
+    private Stream<Mishap> mishaps(long beginNanos, long limitNanos) {
         RandomGenerator random = new SplittableRandom(messages.size());
         List<Long> moments = List.copyOf(this.moments.headSet(limitNanos));
         int most = messages.values().stream().mapToInt(List::size).max().orElse(0);
         return IntStream.range(0, most).boxed()
                 .flatMap(i -> messages.values().stream().filter(same -> i < same.size()).map(same -> same.get(i)))
-                .filter(sent -> sent.nanos < limitNanos)
+                .filter(sent -> sent.nanos >= beginNanos && sent.nanos < limitNanos)
                 .flatMap(sent -> Stream.of(sent.loss, late(sent, moments, random)));
     }
 
