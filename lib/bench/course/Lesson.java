@@ -7,6 +7,7 @@ import bench.base.text.LineWrapper;
 import bench.check.Requirement;
 import bench.run.TestOption;
 import bench.run.TestOptions;
+import bench.workload.range.Ranges;
 
 /** What a learner is told about a level, from {@code levels.txt} and {@code statements.txt}. No hint is a solution. */
 public record Lesson(String level, String title, String asks, List<String> hints) {
@@ -48,9 +49,15 @@ public record Lesson(String level, String title, String asks, List<String> hints
                         rule("Nodes exchange fewer than %s messages per operation.", test.limits().maxMsgsPerOp(), 1),
                         rule("The median latency is below %s ms.", test.limits().maxMedianMillis(), 1),
                         rule("The largest latency is below %s ms.", test.limits().maxLatencyMillis(), 1),
-                        test.required().stream().sorted().map(Requirement::rule))
+                        test.required().stream().sorted().map(Requirement::rule), ranges(test.ranges()))
                 .flatMap(rules -> rules).map(rule -> LineWrapper.wrap(" ".repeat(INDENT) + rule, INDENT, COLUMNS))
                 .collect(Collectors.joining("\n")).replaceFirst(" {8}", "Checked:");
+    }
+
+    private static Stream<String> ranges(Ranges ranges) {
+        String ends = ranges.describeRuns(ranges.ends());
+        return ends.isEmpty() ? Stream.empty()
+                : Stream.of("Some runs have up to " + ends + ". There, a node may be slow, but not wrong.");
     }
 
     private static Stream<String> rule(String text, Double limit, int factor) {

@@ -142,9 +142,10 @@ final class Reductions {
                 .with(TestOption.ADDED_CLIENTS, Math.clamp(count - own, 0, scenario.get(TestOption.ADDED_CLIENTS)));
     }
 
-    static boolean isWrite(Plan.Call call) {
+    static List<Object> writtenKeys(Plan.Call call) {
         Op op = new Op(0, 0, Op.Type.INVOKE, 0, call.invocation().f(), call.invocation().value(), null, List.of());
-        return KeyAccess.of(new History(List.of(op)), op).stream().anyMatch(KeyAccess::isWrite);
+        return KeyAccess.of(new History(List.of(op)), op).stream().filter(KeyAccess::isWrite).map(KeyAccess::key)
+                .toList();
     }
 
     /** Lets a node take the last final read. The scenario stays as it is if it has no such read, or no such node. */

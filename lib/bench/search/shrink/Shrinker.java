@@ -93,11 +93,17 @@ public final class Shrinker {
         attempt(Reductions.withMishaps(smallest, List.of()));
         attempt(Reductions.withFaults(smallest, List.of()));
         usualOptions();
-        attempt(withoutCalls(outsideProof().stream().filter(call -> !Reductions.isWrite(call(call))
-                && !call(call).isFinal()).toList()));
+        fewerAskedNodes();
+        attempt(withoutWork(evidence.otherKeys()::contains));
+        attempt(withoutWork(call -> Reductions.writtenKeys(call(call)).isEmpty()));
+        Set<Object> written = new HashSet<>();
+        attempt(withoutWork(call -> !written.addAll(Reductions.writtenKeys(call(call))))); // one write for each key
         attemptFirst(WitnessSlices.of(smallest, evidence).reduce((_, wider) -> wider).stream());
-        for (int step = Integer.highestOneBit(work().size()) / 2; step >= 1; step /= 2) {
-            attempt(withFirstOperations(Math.max(0, work().size() - step)));
+        for (int tooFew = 0; work().size() > tooFew + 1;) {
+            int count = (tooFew + work().size()) / 2;
+            if (!attempt(withFirstOperations(count))) {
+                tooFew = count;
+            }
         }
     }
 
@@ -108,6 +114,10 @@ public final class Shrinker {
     /** The calls that are neither final nor part of the proof. */
     private List<Integer> work() {
         return outsideProof().stream().filter(call -> !call(call).isFinal()).toList();
+    }
+
+    private TestOptions withoutWork(Predicate<Integer> isDropped) {
+        return withoutCalls(work().stream().filter(isDropped).toList());
     }
 
     private TestOptions withFirstOperations(int count) {

@@ -64,7 +64,9 @@ public record WideRuns(TestOptions official) {
             if (ends.has(Dimension.BACKLOG)) {
                 runs.add(withHotNode(withFaults(manyKeys, List.of("partition"))));
             }
-            runs.add(longest);
+            // Without partitions, this is the run in which one node takes them all.
+            boolean lacksBacklog = !ends.equals(official.newWorkload().ranges().ends());
+            runs.add(lacksBacklog ? withHotNode(longest) : longest);
             List<String> otherFaults = official.nemesis().stream()
                     .filter(fault -> !fault.equals("partition") || !ends.has(Dimension.BACKLOG)).toList();
             if (!otherFaults.isEmpty() || ends.has(Dimension.KEYS) && !ends.has(Dimension.BACKLOG)) {
