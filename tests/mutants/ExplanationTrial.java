@@ -115,7 +115,8 @@ final class ExplanationTrial {
     private Original original(String level) throws IOException {
         if (!originals.containsKey(level)) {
             String script = Shell.home().resolve(Solution.of(level).script()).toString();
-            TestPlan plan = service.prepare(Catalogue.require(level).benchSpec(context, script, SEED)
+            TestSpec spec = Catalogue.require(level).benchSpec(context, script, SEED);
+            TestPlan plan = service.prepare(spec.withOptions(spec.options().withLatestSimVersion())
                     .withEngine(EngineKind.SIM).with(TestSpec.Policy.STATELESS).withRandomizedRuns(RANDOMIZED_RUNS));
             Player player = service.engines().sim().player(plan.request());
             compareWithProcess(withClasses(plan, List.of()).request(), player);

@@ -22,7 +22,7 @@ record LevelTrial(TestOptions level, String script, PrintStream out) {
 
     private String verdict(long seed, Path classes) {
         Player player = Scripts.in(classes).player(script);
-        TestOptions official = level.withSeed(seed);
+        TestOptions official = level.withSeed(seed).withLatestSimVersion();
         SwarmPlan search = SwarmPlan.of(official, RunsPerWorkload.of(official, player), CostModel.IN_JVM);
         Map<String, TestOptions> runs = new LinkedHashMap<>();
         runs.put("the quiet run", official.with(TestOption.QUIET_RUN, true));

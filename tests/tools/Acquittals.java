@@ -1,40 +1,77 @@
 //RUNTIME_OPTIONS -Djdk.virtualThreadScheduler.parallelism=1 -Djdk.trackAllThreads=false -XX:+UseSerialGC
 
 import bench.program.ShellWords;
+import bench.run.TestOption;
+import bench.run.TestOptions;
 import bench.scenario.CommandWriter;
+import bench.search.RecordedRun;
 import bench.search.pool.SimulationPool;
 import bench.search.swarm.IdEntropyEstimator;
-import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
 
-// Gives right nodes a whole search, and then more randomized runs up to the given number. None may
-// fail. For each that does, this prints the command that repeats it, and ends with 1.
+// Gives each correct node a whole search with each of the first seeds, one by default. No run may fail. For each that
+// does, this prints the command that repeats it, and exits with 1.
 //
-//     lib/bin/jbang tests/tools/Run.java Acquittals [runs, 1000 by default] [folders and files ...]
+//     lib/bin/jbang tests/tools/Run.java Acquittals [--sim-version N] [--seeds N] [runs] [folders and files ...]
+//
+// A search keeps to its budget, as in `maelstrom challenge`. With a number of runs, it makes all runs of its plan and
+// at least that many, whatever they cost. To use more processors, run several folders side by side.
+
+static final List<String> CORRECT_NODES = List.of(".", "lib/records", "lib/examples", "tests/good");
+static final String BUGGY_EXAMPLE = "lucky_counter.java";
+
+int simVersion;
+int seeds;
+OptionalInt runs;
 
 void main(String... args) throws Exception {
-    int runs = args.length > 0 ? Integer.parseInt(args[0]) : 1_000;
-    boolean areAllAcquitted = true;
-    IO.println("| node | level | runs | failed |");
-    IO.println("| --- | --- | --- | --- |");
-    for (NodeAtLevel node : NodeAtLevel.in(args.length > 1 ? List.of(args).subList(1, args.length)
-            : List.of(".", "lib/records", "tests/good"))) {
-        areAllAcquitted &= isAcquitted(node, runs);
+    ToolArguments arguments = new ToolArguments(args);
+    simVersion = arguments.takeOption("--sim-version", TestOptions.LATEST_SIM_VERSION);
+    seeds = arguments.takeOption("--seeds", 1);
+    runs = arguments.takeNumber();
+    List<String> places = arguments.restOr(CORRECT_NODES);
+    boolean allPass = true;
+    IO.println("| node | level | runs | failed searches |");
+    IO.println("| --- | --- | ---: | ---: |");
+    for (String place : places) {
+        for (NodeAtLevel node : NodeAtLevel.in(place)) {
+            if (!node.file().endsWith(BUGGY_EXAMPLE)) {
+                allPass &= passes(node);
+            }
+        }
     }
-    System.exit(areAllAcquitted ? 0 : 1);
+    System.exit(allPass ? 0 : 1);
 }
 
-boolean isAcquitted(NodeAtLevel node, int count) throws InterruptedException {
-    SwarmSearch search = new SwarmSearch(node.test(), RunsPerWorkload.of(node.test(), node.player()), node.costs());
-    try (SimulationPool pool = node.pool()) {
-        SwarmResult result = search.playUntil(Math.max(count, search.plan().size()), pool, (_, _) -> { });
-        IO.println("| %s | %s | %d | %d |".formatted(node.file().normalize(), node.challenge().level(), result.played(),
-                result.failures().size()));
-        result.failures().stream().map(SwarmResult.Failure::run).forEach(run -> IO.println(run.result().cause()
-                + ":  maelstrom " + ShellWords.join(CommandWriter.write(run.test(), true,
-                        List.of("--bin", node.file().toString()), List.of()))));
-        result.shortIds().filter(IdEntropyEstimator::areProven).map(IdEntropyEstimator::odds).ifPresent(IO::println);
-        return !result.showsBug();
+boolean passes(NodeAtLevel node) throws IOException, InterruptedException {
+    BuiltNode built = node.build();
+    List<SwarmResult> results = new ArrayList<>();
+    for (int seed = 1; seed <= seeds; seed++) {
+        results.add(search(built, node.test().with(TestOption.SIM_VERSION, simVersion).withSeed(seed)));
     }
+    long failed = results.stream().filter(SwarmResult::showsBug).count();
+    IO.println("| %s | %s | %d | %d/%d |".formatted(node.file(), node.level(),
+            results.stream().mapToInt(SwarmResult::played).sum(), failed, seeds));
+    for (SwarmResult result : results) {
+        printFailures(node, result);
+    }
+    return failed == 0;
+}
+
+SwarmResult search(BuiltNode node, TestOptions official) throws InterruptedException {
+    SwarmSearch search = node.search(official);
+    OptionalInt count = runs.isEmpty() ? runs : OptionalInt.of(Math.max(runs.getAsInt(), search.plan().size()));
+    try (SimulationPool pool = node.pool()) {
+        return search.play(count, SwarmSearch.Until.FAILURE, pool, (_, _) -> { });
+    }
+}
+
+void printFailures(NodeAtLevel node, SwarmResult result) throws IOException {
+    for (SwarmResult.Failure failure : result.failures()) {
+        RecordedRun run = failure.run();
+        IO.println(run.result().cause() + ":  maelstrom " + ShellWords.join(
+                CommandWriter.write(run.test(), true, List.of("--bin", node.file().toString()), node.args())));
+    }
+    result.shortIds().filter(IdEntropyEstimator::areProven).map(IdEntropyEstimator::odds).ifPresent(IO::println);
 }

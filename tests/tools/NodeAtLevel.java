@@ -1,94 +1,102 @@
 import module java.base;
 import bench.base.io.FileTree;
-import bench.base.shell.Arguments;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
+import bench.course.Solution;
 import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.Engines;
-import bench.engine.sim.Player;
 import bench.node.jvm.NodeConsole;
+import bench.program.java.Sources;
 import bench.run.TestOptions;
-import bench.search.pool.SimulationPool;
 
 /**
- * A node, and a level that it plays: the one that a line {@code // level: 3c} names, or each level of the script that
- * has the same name.
+ * A node, and a level at which it is tested: the one that a line {@code // level: 3c} names, or each that it solves.
+ *
+ * @param challenge empty for a node that has only a {@code // test:} line
  */
-record NodeAtLevel(Path file, Challenge challenge) {
+record NodeAtLevel(Path file, Optional<Challenge> challenge) {
 
-    private static final Pattern LEVEL = Pattern.compile("(?://|#) level: ([1-9][a-e]?)\\b");
-    private static final Engines ENGINES = engines();
-    /** Each node is built once. */
-    private static final Map<NodeAtLevel, Request> REQUESTS = new HashMap<>();
+    private static final Pattern LEVEL = Pattern.compile("(?m)^(?://|#) level: ([1-9][a-e]?)\\b");
+    private static final Pattern TEST = Pattern.compile("(?m)^(?://|#) test: ");
+    /** The levels of the correct alternatives in lib/examples/README.md. */
+    private static final Map<String, String> ALTERNATIVES = Map.of("stored_logs.java", "5b", "raft.java", "7c");
+    private static final Path CACHE = temporaryFolder();
+    private static final Engines ENGINES = new Engines(Contexts.builder(CACHE, Shell.home().resolve("lib/bin/jbang")),
+            Optional.empty(), () -> { });
 
-    private static Engines engines() {
+    static {
         NodeConsole.install();
+    }
+
+    /** A new folder that is deleted when the tool ends. */
+    private static Path temporaryFolder() {
         try {
-            Path cache = Files.createTempDirectory("nodes");
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> FileTree.delete(cache)));
-            return new Engines(Contexts.builder(cache, Shell.home().resolve("lib/bin/jbang")), Optional.empty(),
-                    () -> { });
+            Path folder = Files.createTempDirectory("nodes");
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> FileTree.delete(folder)));
+            return folder;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** The nodes that these files are, and those in these folders. */
-    static List<NodeAtLevel> in(List<String> places) throws IOException {
+    /** The node in this file, or those in this folder. Ends the tool if there is none. */
+    static List<NodeAtLevel> in(String place) throws IOException {
         List<NodeAtLevel> nodes = new ArrayList<>();
-        for (String place : places) {
-            try (Stream<Path> files = Files.walk(Path.of(place), 1)) {
-                for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                    levelsOf(file).forEach(level -> nodes.add(new NodeAtLevel(file, level)));
-                }
+        try (Stream<Path> files = Files.walk(Path.of(place), 1)) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                nodes.addAll(of(file.normalize()));
             }
         }
         if (nodes.isEmpty()) {
-            System.err.println("No node in " + String.join(", ", places) + " names its level, as in: // level: 3c");
+            System.err.println("No node in " + place + " names its level or its test, as in: // level: 3c");
             System.exit(2);
         }
         return nodes;
     }
 
-    private static Stream<Challenge> levelsOf(Path file) throws IOException {
-        Matcher line = LEVEL.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
-        return line.find() ? Catalogue.named(line.group(1)).stream()
-                : Catalogue.challenges().stream().filter(each -> file.endsWith(each.script()));
-    }
-
-    /** The official test of the level. */
-    TestOptions test() {
-        return Scripts.parse(new Arguments(challenge.options()).with(challenge.requireOption()).options(), 1);
-    }
-
-    CostModel costs() {
-        return CostModel.of(ENGINES.sim(), request());
-    }
-
-    /** Builds the node, if that has not happened yet. */
-    Player player() {
-        return ENGINES.sim().player(request());
-    }
-
-    /** A pool for all cores. The node is built before it begins. */
-    SimulationPool pool() {
-        int cores = Runtime.getRuntime().availableProcessors();
-        Queue<Player> players = Stream.generate(this::player).limit(cores)
-                .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
-        return new SimulationPool(cores, players::remove);
-    }
-
-    private Request request() {
-        return REQUESTS.computeIfAbsent(this, NodeAtLevel::build);
-    }
-
-    private Request build() {
-        try {
-            Arguments words = challenge.optionsFor(Shell.home(), file);
-            return Request.of(file.toString(), ENGINES.builder(), words.args(), test());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    private static List<NodeAtLevel> of(Path file) throws IOException {
+        String source = Files.readString(file, StandardCharsets.ISO_8859_1);
+        Matcher line = LEVEL.matcher(source);
+        List<Challenge> levels = line.find() ? List.of(Catalogue.require(line.group(1)))
+                : Catalogue.levels().stream().filter(level -> solves(file, level)).toList();
+        if (levels.isEmpty() && TEST.matcher(source).find()) {
+            return List.of(new NodeAtLevel(file, Optional.empty()));
         }
+        return levels.stream().map(level -> new NodeAtLevel(file, Optional.of(level))).toList();
+    }
+
+    private static boolean solves(Path file, Challenge level) {
+        return file.endsWith(level.script()) || file.endsWith(Solution.of(level.level()).script())
+                || level.level().equals(ALTERNATIVES.get(file.getFileName().toString()));
+    }
+
+    String level() {
+        return challenge.map(Challenge::level).orElse("own test");
+    }
+
+    /** The official test of the level, or the node's own test. */
+    TestOptions test() {
+        return challenge.map(Challenge::test).orElseGet(() -> Scripts.parse(Specimen.of(file).options(), 1))
+                .withSeed(1).withLatestSimVersion();
+    }
+
+    List<String> args() throws IOException {
+        return challenge.isPresent() ? challenge.get().argsFor(Shell.home(), file) : List.of();
+    }
+
+    BuiltNode build() throws IOException {
+        if (file.toString().endsWith(".java") && file.toAbsolutePath().startsWith(Shell.home().resolve("tests"))) {
+            return BuiltNode.of(file, compile()); // JBang would take longer than most searches of a buggy node
+        }
+        Request request = Request.of(file.toString(), ENGINES.builder(), args(), test());
+        return new BuiltNode(ENGINES.sim().player(request), CostModel.of(ENGINES.sim(), request));
+    }
+
+    /** Compiles a script on the helper in this JVM. Returns a new folder with its classes. */
+    Path compile() throws IOException {
+        Path classes = Files.createTempDirectory(CACHE, "classes");
+        Scripts.compile(List.copyOf(Sources.mentionedBy(file.toAbsolutePath(), ENGINES.builder().context())), classes);
+        return classes;
     }
 }

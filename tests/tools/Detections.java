@@ -1,0 +1,137 @@
+//DEPS org.pitest:pitest-command-line:1.30.2
+//RUNTIME_OPTIONS -Djdk.virtualThreadScheduler.parallelism=1 -Djdk.trackAllThreads=false -XX:+UseSerialGC
+
+import bench.course.Catalogue;
+import bench.course.Solution;
+import bench.run.TestOption;
+import bench.run.TestOptions;
+import bench.run.result.RunResult;
+import bench.search.pool.SimulationPool;
+import bench.search.swarm.SwarmPlan;
+import bench.search.swarm.SwarmResult;
+import bench.search.swarm.SwarmSearch;
+
+// Measures how soon a search detects each buggy node and each mutant, and which kinds of runs do so.
+//
+//     lib/bin/jbang tests/tools/Run.java Detections [--sim-version N] [seeds, 10 by default] [targets ...]
+//
+// A target is a file, a folder, or a level whose simple solution is mutated. A leading number is the number of seeds,
+// so level 4 alone is `10 4`. To use more processors, run several targets side by side.
+//
+// The official run is made only with the seeds whose search misses the bug. A mutant gets no search if it fails the
+// quiet run, or if tests/mutants/equivalent_levels.txt lists it.
+
+static final List<String> ALL_TARGETS = List.of("tests/broken", "3b", "3c", "4", "5b", "6c", "7a");
+
+/** @param run the number of the first failing run, from 1 */
+record Detection(int run, String kind) {
+}
+
+/** By level and cost model, which together decide a plan. */
+final Map<String, RunKinds> tables = new TreeMap<>();
+int simVersion;
+int seeds;
+
+void main(String... args) throws Exception {
+    ToolArguments arguments = new ToolArguments(args);
+    simVersion = arguments.takeOption("--sim-version", TestOptions.LATEST_SIM_VERSION);
+    seeds = arguments.takeNumber().orElse(10);
+    IO.println("| node | level | quiet run | detected | median run | latest run | official run detects | kinds |");
+    IO.println("| --- | --- | --- | ---: | ---: | ---: | ---: | --- |");
+    for (String target : arguments.restOr(ALL_TARGETS)) {
+        if (target.matches("[1-9][a-e]?")) {
+            measureMutants(Catalogue.require(target));
+        } else {
+            for (NodeAtLevel node : NodeAtLevel.in(target)) {
+                BuiltNode built = node.build();
+                measure(node.file().getFileName().toString(), node, built, failsQuietRun(node, built));
+            }
+        }
+    }
+    tables.forEach((title, kinds) -> IO.print("\n" + title + "\n\n" + kinds.table()));
+    System.exit(0);
+}
+
+void measureMutants(Catalogue.Challenge level) throws IOException, InterruptedException {
+    Path script = Shell.home().resolve(Solution.of(level.level()).script());
+    NodeAtLevel node = new NodeAtLevel(script, Optional.of(level));
+    Path originals = node.compile();
+    Path classes = node.compile();
+    List<MutatedClass> mutants = new PitEngine(originals, "DEFAULTS")
+            .mutantsOf(script.getFileName().toString().replace(".java", ""));
+    KnownEquivalents equivalents = KnownEquivalents.in(Shell.home().resolve("tests/mutants/equivalent_levels.txt"));
+    List<String> keys = KnownEquivalents.keys(mutants.stream().map(MutatedClass::mutant).toList(),
+            List.of(script.getParent()));
+    for (int i = 0; i < mutants.size(); i++) {
+        MutatedClass mutated = mutants.get(i);
+        String name = "mutant " + (i + 1) + ", " + mutated.mutant();
+        mutated.putInto(classes);
+        BuiltNode built = BuiltNode.of(script, classes);
+        if (failsQuietRun(node, built)) {
+            IO.println("| %s | %s | fails | - | - | - | - | |".formatted(name, node.level()));
+        } else if (equivalents.reason(keys.get(i)).isPresent()) {
+            IO.println("| %s | %s | passes | equivalent | - | - | - | |".formatted(name, node.level()));
+        } else {
+            measure(name, node, built, false);
+        }
+        mutated.restore(originals, classes);
+    }
+}
+
+void measure(String name, NodeAtLevel node, BuiltNode built, boolean failsQuietRun) throws InterruptedException {
+    RunKinds kinds = node.challenge().isEmpty() ? new RunKinds() // a node's own test gets no table
+            : tables.computeIfAbsent("Level " + node.level() + ", " + built.costs(), _ -> new RunKinds());
+    List<Detection> detections = new ArrayList<>();
+    int officialFailures = 0;
+    for (int seed = 1; seed <= seeds; seed++) {
+        TestOptions official = officialTest(node).withSeed(seed);
+        Optional<Detection> detection = search(name, built, official, kinds);
+        if (detection.isPresent()) {
+            detections.add(detection.get());
+        } else if (fails(built.run(official))) {
+            officialFailures++;
+        }
+    }
+    List<Integer> runs = detections.stream().map(Detection::run).sorted().toList();
+    int misses = seeds - runs.size();
+    IO.println("| %s | %s | %s | %d/%d | %s | %s | %s | %s |".formatted(name, node.level(),
+            failsQuietRun ? "fails" : "passes", runs.size(), seeds,
+            runs.isEmpty() ? "-" : runs.get(runs.size() / 2), runs.isEmpty() ? "-" : runs.getLast(),
+            misses == 0 ? "-" : officialFailures + "/" + misses, describeKinds(detections)));
+}
+
+Optional<Detection> search(String name, BuiltNode node, TestOptions official, RunKinds kinds)
+        throws InterruptedException {
+    SwarmSearch search = node.search(official);
+    SwarmPlan plan = search.plan();
+    kinds.addSearch(plan, node.costs());
+    try (SimulationPool pool = node.pool()) {
+        SwarmResult result = search.play(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> { });
+        if (result.failure().isEmpty()) {
+            return result.showsBug() ? Optional.of(new Detection(result.played(), "short ids")) : Optional.empty();
+        }
+        SwarmResult.Failure failure = result.failure().get();
+        kinds.addDetection(name, plan, failure.index());
+        return Optional.of(new Detection(failure.number(), RunKinds.name(plan.tests().get(failure.index()), official)));
+    }
+}
+
+TestOptions officialTest(NodeAtLevel node) {
+    return node.test().with(TestOption.SIM_VERSION, simVersion);
+}
+
+boolean failsQuietRun(NodeAtLevel node, BuiltNode built) {
+    return fails(built.run(officialTest(node).withoutFaults().withoutLimits().with(TestOption.QUIET_RUN, true)));
+}
+
+boolean fails(RunResult run) {
+    return run.failure().isPresent() || SwarmSearch.status(run).isFailure();
+}
+
+/** Each kind with its number of detections, the most frequent first. */
+String describeKinds(List<Detection> detections) {
+    Map<String, Long> counts = detections.stream()
+            .collect(Collectors.groupingBy(Detection::kind, TreeMap::new, Collectors.counting()));
+    return counts.entrySet().stream().sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+            .map(kind -> kind.getValue() + " by " + kind.getKey()).collect(Collectors.joining("; "));
+}
