@@ -67,10 +67,10 @@ public record Broadcast(Settings settings) implements Workload {
 
     @Override
     public List<StressConfiguration> stressConfigurations(OfficialTest official) {
-        StressConfiguration brief = StressConfiguration.of(2, 100, 1);
+        StressConfiguration brief = StressConfiguration.of(2, 100, 1).atMost(12);
         return official.extend(brief, official.hasLimits() ? new StressConfiguration.Shortened(2, false) : brief,
-                StressConfiguration.of(1, 10, 10),
-                StressConfiguration.of(10, 100, 20)); // fills queues of a hundred values
+                StressConfiguration.of(1, 10, 10).atMost(official.faults().isEmpty() ? 10 : 80),
+                StressConfiguration.of(10, 100, 20).atMost(1)); // fills queues of a hundred values
     }
 
     @Override

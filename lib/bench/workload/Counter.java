@@ -73,7 +73,7 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
 
     @Override
     public List<StressConfiguration> stressConfigurations(OfficialTest official) {
-        StressConfiguration brief = StressConfiguration.of(1, 20, 1); // with its rounds, it is eight runs in one
+        StressConfiguration brief = StressConfiguration.of(1, 20, 1).atMost(48); // with its rounds, eight runs in one
         return official.extend(brief, brief, brief, brief);
     }
 

@@ -105,7 +105,8 @@ public final class Kafka implements Workload {
     @Override
     public List<StressConfiguration> stressConfigurations(OfficialTest official) {
         StressConfiguration brief = StressConfiguration.of(1, 100, 1);
-        return official.extend(StressConfiguration.of(1, 20, 10).withOneKey(), brief.withOneKey(), brief);
+        return official.extend(StressConfiguration.of(1, 20, 10).withOneKey().atMost(40),
+                brief.withOneKey().atMost(30), brief.atMost(10));
     }
 
     @Override

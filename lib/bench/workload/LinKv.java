@@ -31,6 +31,8 @@ public record LinKv(Settings settings) implements Workload {
 
     private static final int PROCESSES_PER_KEY = 20;
     private static final int VALUES = 5;
+    /** Of each kind. Bugs of consensus are rare enough to need all runs, but they need faults, too. */
+    private static final int MAX_RUNS_WITHOUT_FAULTS = 10;
 
     /** @throws IllegalArgumentException if the threads cannot form such groups */
     public LinKv {
@@ -141,11 +143,13 @@ public record LinKv(Settings settings) implements Workload {
 
     @Override
     public List<StressConfiguration> stressConfigurations(OfficialTest official) {
+        int maxRuns = official.faults().isEmpty() ? MAX_RUNS_WITHOUT_FAULTS : Integer.MAX_VALUE;
         // What a time-out leaves open shows later: clients wait for a second, and then read.
         return official.faults().contains("kill")
                 ? List.of(StressConfiguration.of(5, 100, 0.3), StressConfiguration.of(5, 50, 0.5))
                 : Stream.concat(Stream.of(StressConfiguration.of(2, 100, 1), StressConfiguration.of(5, 50, 1),
-                        StressConfiguration.of(10, 50, 2)), official.reordered().stream()).toList();
+                        StressConfiguration.of(10, 50, 2)).map(kind -> kind.atMost(maxRuns)),
+                        official.reordered().stream()).toList();
     }
 
     @Override

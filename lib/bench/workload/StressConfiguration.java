@@ -59,6 +59,27 @@ public sealed interface StressConfiguration {
         }
     }
 
+    /**
+     * A kind of which a search makes at most this many runs, because further ones add nothing. The caps are a few times
+     * the runs that any node of {@code tests/broken} needs, as {@code Detections} measures. Version 1 ignores them.
+     */
+    record Capped(StressConfiguration kind, int maxRuns) implements StressConfiguration {
+
+        @Override
+        public boolean hasOneKey() {
+            return kind.hasOneKey();
+        }
+
+        @Override
+        public Capped withOneKey() {
+            return new Capped(kind.withOneKey(), maxRuns);
+        }
+    }
+
+    default StressConfiguration atMost(int runs) {
+        return new Capped(this, runs);
+    }
+
     /** Whether all clients use the same key, so that their operations conflict. */
     boolean hasOneKey();
 

@@ -97,6 +97,16 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
         return new Mop(Keyword.of(f), key, value).toList();
     }
 
+    /** Some anomalies need thousands of transactions. Brief runs must add up to those unless the test has them. */
+    @Override
+    public List<StressConfiguration> stressConfigurations(OfficialTest official) {
+        if (!official.isBusy()) {
+            return Workload.super.stressConfigurations(official);
+        }
+        return official.extend(StressConfiguration.of(2, 100, 1).atMost(8),
+                StressConfiguration.of(1, 20, 10).atMost(20));
+    }
+
     @Override
     public Coordination coordination() {
         return Coordination.CONSENSUS;

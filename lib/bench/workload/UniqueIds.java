@@ -52,8 +52,8 @@ public record UniqueIds(Settings settings) implements Workload {
     /** Ids that depend on the clock need many requests at once. */
     private static List<StressConfiguration> withDenseRuns(int count, int seconds) {
         StressConfiguration dense = StressConfiguration.of(seconds, 100_000, 1);
-        return Stream.concat(Stream.of(StressConfiguration.of(2, 100, 1)), Collections.nCopies(count, dense).stream())
-                .toList();
+        return Stream.concat(Stream.of(StressConfiguration.of(2, 100, 1).atMost(6)),
+                Collections.nCopies(count, dense).stream()).toList();
     }
 
     @Override

@@ -14,15 +14,16 @@ import bench.workload.Workload;
  * The tests that a search draws its runs from: the {@link Workload#stressConfigurations} of the official test.
  *
  * @param tests          each gets the same share of the work
+ * @param maxRuns        for some of them, the number of runs beyond which they add nothing
  * @param chaos          the {@link ChaosRuns}, which have a budget of their own
  * @param fewestFailures how many runs must fail before the node is to blame
  * @param shortIds       what speaks against the node even if no run fails
  */
-public record RunsPerWorkload(List<TestOptions> tests, List<TestOptions> chaos, int fewestFailures,
-                              Optional<IdEntropyEstimator> shortIds) {
+public record RunsPerWorkload(List<TestOptions> tests, Map<TestOptions, Integer> maxRuns, List<TestOptions> chaos,
+                              int fewestFailures, Optional<IdEntropyEstimator> shortIds) {
 
     public RunsPerWorkload(List<TestOptions> tests, int fewestFailures) {
-        this(tests, List.of(), fewestFailures, Optional.empty());
+        this(tests, Map.of(), List.of(), fewestFailures, Optional.empty());
     }
 
     /** Whether a correct node can fail like this, however rarely. */
@@ -39,12 +40,23 @@ public record RunsPerWorkload(List<TestOptions> tests, List<TestOptions> chaos, 
         boolean hasIds = workload instanceof UniqueIds;
         Optional<IdEntropyEstimator> shortIds = hasIds ? IdEntropyEstimator.of(test, player) : Optional.empty();
         if (shortIds.isPresent()) {
-            return new RunsPerWorkload(apply(UniqueIds.forShortIds(), test), List.of(), 1, shortIds);
+            return new RunsPerWorkload(apply(UniqueIds.forShortIds(), test), Map.of(), List.of(), 1, shortIds);
         }
         OfficialTest official = new OfficialTest(test.rate(), test.nemesis(), !test.limits().none(),
                 test.settings().nodes().size() > 1);
-        return new RunsPerWorkload(apply(workload.stressConfigurations(official), test), ChaosRuns.of(test, player),
-                hasIds ? 2 : 1, Optional.empty());
+        List<StressConfiguration> kinds = workload.stressConfigurations(official);
+        return new RunsPerWorkload(apply(kinds, test), test.simVersion() >= 2 ? caps(kinds, test) : Map.of(),
+                ChaosRuns.of(test, player), hasIds ? 2 : 1, Optional.empty());
+    }
+
+    private static Map<TestOptions, Integer> caps(List<StressConfiguration> kinds, TestOptions official) {
+        Map<TestOptions, Integer> caps = new HashMap<>();
+        for (StressConfiguration kind : kinds) {
+            if (kind instanceof StressConfiguration.Capped capped) {
+                caps.merge(apply(kind, official), capped.maxRuns(), Math::max);
+            }
+        }
+        return caps;
     }
 
     private static List<TestOptions> apply(List<StressConfiguration> configurations, TestOptions official) {
@@ -53,6 +65,7 @@ public record RunsPerWorkload(List<TestOptions> tests, List<TestOptions> chaos, 
 
     private static TestOptions apply(StressConfiguration configuration, TestOptions official) {
         TestOptions test = switch (configuration) {
+            case StressConfiguration.Capped capped -> apply(capped.kind(), official);
             case StressConfiguration.Shortened shortened -> official.shortened(shortened.seconds());
             case StressConfiguration.Reordered reordered -> withRandomLatency(official.withoutFaults())
                     .stressed(1, reordered.rate(), official.nemesisIntervalSeconds());

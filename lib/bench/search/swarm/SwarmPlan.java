@@ -7,9 +7,9 @@ import bench.workload.StressConfiguration;
 
 /**
  * The runs of a search, in order. Run <i>i</i> depends only on the official test, its seed, the kind of node and
- * <i>i</i>. Each test of the mix gets the same share of the work, so a cheap one runs more often. The official test
- * comes last, on other seeds, unless it is large. The runs for a majority come first, because no others can show that
- * it is missing, and a short search would not reach them.
+ * <i>i</i>. Each test of the mix gets the same share of the work, so a cheap one runs more often, up to its cap. The
+ * {@link WideRuns} join them. The official test comes last, on other seeds, unless it is large. The runs for a majority
+ * come first, because no others can show that it is missing, and a short search would not reach them.
  *
  * @param tests     what the runs are drawn from, one for each run
  * @param streams   for each run, the number of its stream of random numbers
@@ -24,6 +24,8 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, List<Inte
 
     /** Whatever its bug is, a node that passes half of the official runs passes five of them once in 32 tries. */
     private static final int MORE_OFFICIAL_RUNS = 4;
+    /** Their share of a budget. They detect nothing that denser runs miss, except for an exceeded limit. */
+    private static final double REPEAT_EFFORT = 0.05;
     /** A larger official test is not repeated: the mix has denser runs, which find more for the same work. */
     private static final int MAX_REPEATED_OPERATIONS = 10_000;
 
@@ -46,13 +48,9 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, List<Inte
     }
 
     public static SwarmPlan of(TestOptions official, RunsPerWorkload mix, CostModel costs) {
-        long officialRuns = official.rate() * official.timeLimitSeconds() > MAX_REPEATED_OPERATIONS ? 0
-                : Math.min(MORE_OFFICIAL_RUNS, (long) (costs.searchMillis() / costs.millis(official)));
-        List<TestOptions> usual = shared(mix.tests(), official.newWorkload().searchEffort(), costs).toList();
-        List<TestOptions> all = Stream.of(withWideRuns(usual, mix, new WideRuns(official), costs),
-                shared(mix.chaos(), CHAOS_EFFORT, costs),
-                RequirementRuns.of(official).stream(), Stream.generate(() -> official).limit(officialRuns))
-                .flatMap(part -> part).toList();
+        List<TestOptions> all = Stream.of(usualAndWide(official, mix, costs),
+                shared(mix.chaos(), Map.of(), CHAOS_EFFORT, 0, costs), RequirementRuns.of(official),
+                Collections.nCopies(officialRuns(official, costs), official)).flatMap(List::stream).toList();
         List<TestOptions> leading = RequirementRuns.forMajority(official);
         List<Integer> order = IntStream.range(0, all.size()).boxed()
                 .sorted(Comparator.comparing(index -> !leading.contains(all.get(index)))).toList();
@@ -61,28 +59,56 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, List<Inte
         return new SwarmPlan(official, tests, order, countWithin(earlyMillis, tests, costs));
     }
 
-    /** The ends of the ranges follow the first run of each test, whose failures are simpler. Drawn sizes come last. */
-    private static Stream<TestOptions> withWideRuns(List<TestOptions> usual, RunsPerWorkload mix, WideRuns wide,
-                                                    CostModel costs) {
-        if (!wide.exist()) {
-            return usual.stream();
+    private static int officialRuns(TestOptions official, CostModel costs) {
+        if (official.rate() * official.timeLimitSeconds() > MAX_REPEATED_OPERATIONS) {
+            return 0;
         }
-        List<TestOptions> ends = wide.toTheEnds();
-        List<TestOptions> all = new ArrayList<>(usual);
-        all.addAll(Math.min(mix.tests().size(), usual.size()),
-                ends.subList(0, countWithin(ENDS_EFFORT * costs.searchMillis(), ends, costs)));
-        int draws = (int) (DRAWS_EFFORT * costs.searchMillis() / costs.millis(wide.typical()));
-        all.addAll(Collections.nCopies(Math.min(draws, MAX_DRAWS), wide.typical()));
-        return all.stream();
+        double effort = official.simVersion() >= 2 && official.limits().none() ? REPEAT_EFFORT : 1;
+        return Math.min(MORE_OFFICIAL_RUNS, (int) (effort * costs.searchMillis() / costs.millis(official)));
     }
 
-    /** The runs that these tests get of one budget. */
-    private static Stream<TestOptions> shared(List<TestOptions> mix, double effort, CostModel costs) {
+    /** The ends of the ranges follow the first run of each test, whose failures are simpler. Drawn sizes come last. */
+    private static List<TestOptions> usualAndWide(TestOptions official, RunsPerWorkload mix, CostModel costs) {
+        WideRuns wide = new WideRuns(official);
+        List<TestOptions> ends = !wide.exist() ? List.of() : within(ENDS_EFFORT, wide.toTheEnds(), costs);
+        List<TestOptions> draws = !wide.exist() ? List.of()
+                : within(DRAWS_EFFORT, Collections.nCopies(MAX_DRAWS, wide.typical()), costs);
+        double wideMillis = Stream.concat(ends.stream(), draws.stream()).mapToDouble(costs::millis).sum();
+        List<TestOptions> all = new ArrayList<>(
+                shared(mix.tests(), mix.maxRuns(), official.newWorkload().searchEffort(), wideMillis, costs));
+        all.addAll(Set.copyOf(all).size(), ends);
+        all.addAll(draws);
+        return all;
+    }
+
+    /**
+     * The runs that these tests get of one budget. A test that is listed twice gets two shares.
+     *
+     * @param spentMillis what other runs take of the work that costly tests may do beyond their shares
+     */
+    private static List<TestOptions> shared(List<TestOptions> mix, Map<TestOptions, Integer> maxRuns, double effort,
+                                            double spentMillis, CostModel costs) {
         double share = costs.searchMillis() * effort / mix.size();
-        List<TestOptions> ordered = mix.stream().flatMap(test -> slots(test, (int) (share / costs.millis(test))))
-                .sorted(Comparator.comparingDouble(Slot::position)).map(Slot::test).toList();
-        int affordable = countWithin(MAX_BUDGETS * costs.searchMillis(), ordered, costs);
-        return ordered.stream().limit(Math.max(FEWEST_RUNS, affordable));
+        List<Slot> slots = new ArrayList<>();
+        for (int i = 0; i < mix.size(); i++) {
+            TestOptions test = mix.get(i);
+            int count = (int) (share / costs.millis(test));
+            if (!maxRuns.containsKey(test)) {
+                slots(test, count).forEach(slots::add);
+            } else if (mix.indexOf(test) == i && maxRuns.get(test) > 0) {
+                int shares = Collections.frequency(mix, test);
+                slots(test, Math.min(Math.max(1, count) * shares, maxRuns.get(test))).forEach(slots::add);
+            }
+        }
+        List<TestOptions> ordered = slots.stream().sorted(Comparator.comparingDouble(Slot::position)).map(Slot::test)
+                .toList();
+        int affordable = countWithin(MAX_BUDGETS * costs.searchMillis() - spentMillis, ordered, costs);
+        return ordered.stream().limit(Math.max(FEWEST_RUNS, affordable)).toList();
+    }
+
+    /** The first tests that cost no more than this share of a budget together. */
+    private static List<TestOptions> within(double effort, List<TestOptions> tests, CostModel costs) {
+        return tests.subList(0, countWithin(effort * costs.searchMillis(), tests, costs));
     }
 
     WideRuns wide() {

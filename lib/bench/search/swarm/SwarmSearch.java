@@ -69,7 +69,7 @@ public final class SwarmSearch {
         this.mix = mix;
         this.plan = SwarmPlan.of(official, mix, costs);
         this.costs = costs;
-        this.budget = new WorkBudget(plan, costs);
+        this.budget = new WorkBudget(plan, mix, costs);
     }
 
     public SwarmPlan plan() {

@@ -27,8 +27,12 @@ final class WorkBudget {
     private final Map<TestOptions, Integer> runs = new ConcurrentHashMap<>();
     private final Map<TestOptions, Double> millisLeft = new ConcurrentHashMap<>();
 
-    WorkBudget(SwarmPlan plan, CostModel costs) {
+    /** A test with a cap keeps its whole share of the work, so a costly node loses no runs to the cap. */
+    WorkBudget(SwarmPlan plan, RunsPerWorkload mix, CostModel costs) {
         plan.tests().forEach(test -> millisLeft.merge(test, TOLERANCE * costs.millis(test), Double::sum));
+        double share = costs.searchMillis() * plan.official().newWorkload().searchEffort() / mix.tests().size();
+        mix.maxRuns().keySet().forEach(test ->
+                millisLeft.merge(test, TOLERANCE * share * Collections.frequency(mix.tests(), test), Math::max));
     }
 
     /** Once this is false for a test, it stays false. */

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Randomized runs detect buggy nodes. {@code Convictions.java} tries those of fly.io's levels. */
+/** Randomized runs detect buggy nodes. {@code Detections.java} tries those of fly.io's levels. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RunsPerWorkloadTest {
 

@@ -7,7 +7,6 @@ import bench.engine.CostModel;
 import bench.run.TestOptions;
 import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmPlan;
-import bench.workload.StressConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,17 +30,16 @@ class SwarmPlanTest {
     }
 
     @Test
-    void runsFillTheRangesOfTheirWorkload() {
+    void runsVaryAroundTheirTest() {
         TestOptions official = official("6c");
         SwarmPlan plan = new SwarmPlan(official, List.of(official.stressed(1, 10, 1)), List.of(0), 0);
         List<TestOptions> runs = IntStream.range(0, 1_000).mapToObj(plan::run).toList();
-        StressConfiguration.Ranges ranges = official.newWorkload().stressRanges();
-        assertEquals(ranges.rate(), rangeOf(runs, run -> run.rate() / 10));
-        assertEquals(ranges.faultInterval(), rangeOf(runs, TestOptions::nemesisIntervalSeconds));
+        assertEquals(List.of(0.7, 1.3), rangeOf(runs, run -> run.rate() / 10));
+        assertEquals(List.of(0.7, 1.5), rangeOf(runs, TestOptions::nemesisIntervalSeconds));
     }
 
-    private static StressConfiguration.Range rangeOf(List<TestOptions> runs, ToDoubleFunction<TestOptions> factor) {
+    private static List<Double> rangeOf(List<TestOptions> runs, ToDoubleFunction<TestOptions> factor) {
         DoubleSummaryStatistics all = runs.stream().mapToDouble(factor).summaryStatistics();
-        return new StressConfiguration.Range(all.getMin(), all.getMax());
+        return List.of(all.getMin(), all.getMax());
     }
 }
