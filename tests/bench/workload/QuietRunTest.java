@@ -103,7 +103,7 @@ class QuietRunTest {
                     on(Read.class, ReadOk.class, _ -> new ReadOk(values,
                             (is("distinct") ? Set.copyOf(values) : values).stream().reduce(0L, Long::sum)));
                     on(Send.class, SendOk.class, send -> {
-                        long at = offset += is("one-offset") ? 0 : 7;
+                        long at = offset += is("one-offset") ? 0 : is("high-offsets") ? 60_000_000 : 7;
                         return store(() -> logs.computeIfAbsent(send.key(), _ -> new TreeMap<>()).put(at, send.msg()),
                                 new SendOk(at));
                     });
@@ -186,6 +186,7 @@ class QuietRunTest {
             4,  followers,    failed-requests
             5a, refuses-some, failed-requests
             5a, one-offset,   wrong-reply
+            5a, high-offsets, unusable-reply
             5a, from-commit,  wrong-reply
             5a, first-commit, wrong-reply
             5b, alone,        wrong-reply

@@ -23,7 +23,7 @@ public final class KafkaChecker implements Checker {
      * Jepsen keeps a list as long as the highest offset of a key. Far beyond this limit it runs out of memory, and the
      * test ends as unknown. A node that uses milliseconds of its clock as offsets gets there at once.
      */
-    private static final long HIGHEST_OFFSET = 100_000_000;
+    public static final long HIGHEST_OFFSET = 100_000_000;
 
     /** The number of cases shown of each type; all are counted. */
     private static final int SHOWN = 8;
@@ -71,8 +71,9 @@ public final class KafkaChecker implements Checker {
         for (OpRecords end : evidence.ends) {
             for (var offset : end.maxOffsets().entrySet()) {
                 if (offset.getValue() > HIGHEST_OFFSET) {
-                    return Optional.of("Key %s has offset %d. With offsets that high, Maelstrom runs out of memory."
-                            .formatted(Json.write(offset.getKey()), offset.getValue()));
+                    return Optional.of(("Key %s has offset %d, but only offsets up to %d can be checked: Maelstrom "
+                            + "runs out of memory on high ones.")
+                            .formatted(Json.write(offset.getKey()), offset.getValue(), HIGHEST_OFFSET));
                 }
             }
             for (var seen : end.messages().entrySet()) {

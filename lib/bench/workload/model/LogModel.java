@@ -3,6 +3,7 @@ package bench.workload.model;
 import static bench.workload.model.QuietClient.body;
 
 import module java.base;
+import bench.check.kafka.KafkaChecker;
 import bench.workload.model.Expected.Description;
 import bench.workload.model.Expected.Kind;
 
@@ -115,7 +116,9 @@ public final class LogModel implements Model {
         long lowest = log.polledEnds.values().stream().reduce(0L, Math::max);
         return Optional.of(Expected.like(Kind.CHANGE, "offset",
                 new Description("an unused offset from " + lowest + " on"),
-                value -> value instanceof Long offset && offset >= lowest && !log.messages.containsKey(offset)));
+                value -> value instanceof Long offset && offset >= lowest && !log.messages.containsKey(offset))
+                .inForm(new Description("an offset of at most " + KafkaChecker.HIGHEST_OFFSET),
+                        value -> !(value instanceof Long offset) || offset <= KafkaChecker.HIGHEST_OFFSET));
     }
 
     private Optional<Expected> expectPoll(Request request) {
