@@ -95,6 +95,12 @@ class SimVersionTest {
         assertTrue(fixed.contains("failure is fixed") && fixed.contains(VERSION_2), fixed);
     }
 
+    @Test
+    void aTraceShowsStaggeredStartsAsOneStep() {
+        String out = run(1, IDS + " --search-seed 1").out();
+        assertTrue(out.contains("bench → n0,n1  init ⇒ ok (the last at 1.000)"), out);
+    }
+
     @Tag("slow")
     @Test
     void aRunInRealTimeHasNoVersion() throws IOException {

@@ -83,7 +83,11 @@ final class Folder {
         return folds.getLast();
     }
 
+    /** Nodes may start at different times, but those that answer init share one step. */
     private static List<Object> multicast(Entry entry, Key key) {
+        if (entry.isInit() && entry.reply != null) {
+            return key.rest;
+        }
         return List.of(entry.isSetup ? "" : key.src, key.rest, entry.sentNanos);
     }
 

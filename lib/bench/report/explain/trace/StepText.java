@@ -161,13 +161,19 @@ final class StepText {
         Entry first = fold.first();
         Set<Long> counts = Set.copyOf(fold.entries.stream()
                 .collect(Collectors.groupingBy(entry -> entry.dest, Collectors.counting())).values());
-        String repetitions = counts.equals(Set.of(1L)) ? ""
+        String repetitions = counts.equals(Set.of(1L)) ? lastStart(fold)
                 : (counts.size() == 1 ? counts.iterator().next() + "×" : fold.entries.size() + " in all")
                 + " until " + Times.exact(fold.entries.getLast().nanos);
         return Printable.text(Stream.of(first.isMessage() ? fate(first) : "", first.surprise,
                         StepLines.ignoredAt(fold).isPresent() ? "changes nothing" : "",
                         first.tries > 0 ? "the last of " + first.tries + " tries" : "", repetitions)
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining("; ")));
+    }
+
+    /** Empty unless the step is the init of nodes that started at different times. */
+    private static String lastStart(Fold fold) {
+        String last = Times.exact(fold.entries.getLast().nanos);
+        return fold.first().isInit() && !last.equals(Times.exact(fold.first().nanos)) ? "the last at " + last : "";
     }
 
     private String fate(Entry message) {
