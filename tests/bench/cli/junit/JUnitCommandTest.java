@@ -30,6 +30,34 @@ class JUnitCommandTest {
         assertTrue(Files.readString(reports.getLast()).contains("aValueCrossesAHealedPartition() failed: expected"));
     }
 
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            kv.write("sum", kv.readOr("sum", 0L) + add.delta())                          | expected: <3> but was: <2>
+            node.withLock(1, () -> kv.write("sum", kv.readOr("sum", 0L) + add.delta()))  | 1 passed, 0 failed
+            """)
+    void theManualsLostUpdateNeedsALock(String addition, String expected) throws IOException {
+        JUnitExample.writeTo(folder, UnaryOperator.identity());
+        String records = "record Add(long delta) {} record AddOk() {} record Read() {} record ReadOk(long value) {}";
+        Files.writeString(folder.resolve("my_counter.java"), """
+                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //SOURCES lib/Maelstrom.java
+                %s
+                void main() {
+                    Maelstrom.serve(node -> {
+                        var kv = node.seqKv();
+                        node.on(Add.class, add -> { %s; return new AddOk(); });
+                        node.on(Read.class, _ -> new ReadOk(kv.readOr("sum", 0L)));
+                    });
+                }
+                """.formatted(records, addition));
+        String[] parts = JUnitExample.page().split("```(java)?\n");
+        Files.writeString(folder.resolve("CounterTest.java"), "%s class CounterTest { %s @Test void adds() { %s } }"
+                .formatted(parts[1].split("class BroadcastTest")[0], records, parts[3]));
+        Shell.Result result = MaelstromCommand.alone(Shell.in(folder), "junit", "CounterTest.java");
+        assertTrue(result.out().contains(expected), result::toString);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             MyTest.java | class MyTest {}        | MyTest.java: there is no method with @Test
