@@ -132,6 +132,12 @@ record Specimen(Path file, List<String> options, String crime) {
         return Optional.of(header(file, "twin")).filter(name -> !name.isEmpty());
     }
 
+    /** The fewest operations that show a bug which needs a size or overlapping requests, after {@code // needs:}. */
+    Optional<Integer> neededOperations() {
+        return Optional.of(header(file, "needs")).filter(text -> !text.isEmpty())
+                .map(text -> Integer.valueOf(text.split(" ")[0]));
+    }
+
     String name() {
         return file.getFileName().toString().replace(".java", "");
     }

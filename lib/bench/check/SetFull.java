@@ -50,6 +50,11 @@ public record SetFull(String add) implements Checker {
         return Verdict.of(details, lost.isEmpty() ? List.of() : List.of(violation(history, lost)));
     }
 
+    /** Whether a verdict is that of this checker on a history in which no element is stable. */
+    public static boolean hasNoStableElement(Verdict verdict) {
+        return Integer.valueOf(0).equals(verdict.fields().get("stable-count"));
+    }
+
     private static List<Element> those(Outcome outcome, List<Element> elements) {
         return elements.stream().filter(element -> element.outcome() == outcome).toList();
     }

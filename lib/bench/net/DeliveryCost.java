@@ -8,7 +8,7 @@ import bench.history.Op;
 /**
  * The time that a simulated receiver needs to take one message, on top of its latency, so that nothing takes zero time.
  *
- * <p>The normal cost is too high in one situation. Kafka's final polls ask for whole logs, and some nodes read each
+ * <p>The normal cost is too high for bulk traffic. Kafka's final polls ask for whole logs, and some nodes read each
  * message from a store: upstream Maelstrom answers 21,000 such reads in little more than a second. So during the final
  * operations, messages to and from services become cheaper once there were very many of them, or once an operation has
  * failed after many.
@@ -25,8 +25,12 @@ public final class DeliveryCost implements Journal {
     private static final int MANY_REQUESTS = 1_000;
     private static final int UPSTREAM_FACTOR = 5;
 
+    /** These take 30 ms at the normal cost, which is less than the usual timeout of a retry. */
+    private static final int LONG_INBOX = 100;
+
     private final long nanos;
     private final Predicate<Op> beginsFinalPhase;
+    private boolean drainsLongInboxes;
     private boolean isInFinalPhase;
     private boolean isFinal;
     private long finalRequests;
@@ -56,6 +60,19 @@ public final class DeliveryCost implements Journal {
     /** Whether a final operation has failed, and there were so many requests that the services may be to blame. */
     public boolean mayHaveCausedFailure() {
         return hasFinalError && finalRequests > MANY_REQUESTS && nanos > 0;
+    }
+
+    /**
+     * From now on, a receiver takes messages faster while many wait. At the normal cost, the acknowledgements of a
+     * large backlog all come after their timeouts, and a correct node's retries never end.
+     */
+    public void drainLongInboxes() {
+        drainsLongInboxes = true;
+    }
+
+    /** @param waiting how many messages are behind this one in the inbox */
+    long nanos(Message message, int waiting) {
+        return drainsLongInboxes && waiting > LONG_INBOX ? nanos / CATCH_UP_FACTOR : nanos(message);
     }
 
     long nanos(Message message) {

@@ -258,7 +258,7 @@ public final class Network {
                 if (receiver != null) {
                     receiver.expect(due.message, due.nanos);
                 }
-                loop.at(Math.max(due.nanos, loop.now()) + cost.nanos(due.message), delivery);
+                loop.at(Math.max(due.nanos, loop.now()) + cost.nanos(due.message, queue.size()), delivery);
             }
         }
 

@@ -132,6 +132,9 @@ public final class TestRun {
         this.fates = new Fates(options.latency(), seeds.nextLong());
         fates.delayServices(options.get(TestOption.SERVICE_LATENCY));
         this.deliveryCost = new DeliveryCost(isSimulated ? SIMULATED_DELIVERY_NANOS : 0, workload::beginsFinalPhase);
+        if (options.allowsSlow()) {
+            deliveryCost.drainLongInboxes();
+        }
         this.safety = workload.safetyChecker();
         Journal causalNemesis = options.hasPlan() && !options.plan().causalMishaps().isEmpty()
                 ? new CausalNemesis(options, fates) : Journal.NOBODY;

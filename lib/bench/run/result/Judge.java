@@ -4,6 +4,7 @@ import module java.base;
 import bench.check.Checker;
 import bench.check.DurabilityChecker;
 import bench.check.Requirement;
+import bench.check.SetFull;
 import bench.check.Stats;
 import bench.check.Status;
 import bench.check.Verdict;
@@ -90,7 +91,9 @@ public final class Judge {
     /** If nodes may be slow, what their final reads lack does not count yet: they get time to catch up. */
     public static Verdict checkWorkload(TestOptions options, History history) {
         Verdict verdict = check(options.newWorkload().checker(), history);
-        if (!options.allowsSlow() || verdict.valid() != Status.INVALID) {
+        if (options.allowsSlow() && SetFull.hasNoStableElement(verdict)) {
+            return Verdict.of(verdict.details(), List.of());
+        } else if (!options.allowsSlow() || verdict.valid() != Status.INVALID) {
             return verdict;
         }
         return Verdict.of(verdict.details(), verdict.violations().stream()

@@ -11,27 +11,45 @@ public final class Keys {
     private final int writes;
     /** For each key in use, the last value that was drawn for it. */
     private final List<Long> lastValues = new ArrayList<>();
+    /** The keys that the next writes must take, because they are new or their first write has failed. */
+    private final Queue<Integer> unwritten = new ArrayDeque<>();
+    /** For each thread, the keys that its current operation is the first to write. */
+    private final Map<Integer, List<Integer>> firstWrites = new HashMap<>();
+    private int writingThread;
     private long begunWrites;
 
-    /** @param writes the number of writing operations by which all keys are in use */
+    /** @param writes the number of writing operations. All keys are in use before the last tenth of them */
     Keys(RandomGenerator random, int count, int writes) {
         this.random = random;
         this.count = count;
-        this.writes = writes;
+        this.writes = writes - writes / 10;
     }
 
     /** Called before each writing operation. */
-    void advance() {
+    void beginWrite(int thread) {
         begunWrites++;
+        writingThread = thread;
+        firstWrites.put(thread, new ArrayList<>());
+    }
+
+    void noteFailedWrite(int thread) {
+        unwritten.addAll(firstWrites.remove(thread));
     }
 
     /** A key, and a value from 1 that it never had. */
     KeyAccess write() {
-        boolean isNew = lastValues.size() < Math.min(count, Math.ceilDiv(count * begunWrites, writes));
-        if (isNew) {
+        if (unwritten.isEmpty() && lastValues.size() < Math.min(count, Math.ceilDiv(count * begunWrites, writes))) {
+            unwritten.add(lastValues.size());
             lastValues.add(0L);
         }
-        int key = isNew ? lastValues.size() - 1 : (int) used();
+        if (unwritten.isEmpty()) {
+            return writeTo((int) used());
+        }
+        firstWrites.get(writingThread).add(unwritten.element());
+        return writeTo(unwritten.remove());
+    }
+
+    private KeyAccess writeTo(int key) {
         lastValues.set(key, lastValues.get(key) + 1);
         return new KeyAccess((long) key, lastValues.get(key), true);
     }

@@ -58,7 +58,7 @@ public final class SizedGenerator implements Generator {
 
     private Invocation write(int thread) {
         writingThreads.add(thread);
-        keys.advance();
+        keys.beginWrite(thread);
         return operations.write();
     }
 
@@ -69,6 +69,9 @@ public final class SizedGenerator implements Generator {
         }
         operations.update(thread, op);
         boolean wasWrite = writingThreads.remove(thread);
+        if (wasWrite && !op.isOk()) {
+            keys.noteFailedWrite(thread);
+        }
         if (op.error() != null && !RegisterCall.isNegativeAnswer(op)) {
             long nanos = backoffs.get(thread) instanceof Backoff last ? Math.min(2 * last.nanos, MAX_BACKOFF_NANOS)
                     : FIRST_BACKOFF_NANOS;

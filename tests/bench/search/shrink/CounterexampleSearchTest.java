@@ -69,9 +69,12 @@ class CounterexampleSearchTest {
         rare = Scripts.compile(rarelyFailing().stream().map(Specimen::file).toList(), rareClasses);
     }
 
-    /** Short ids are detected by an estimate of their entropy, so there is no failing run to shrink. */
+    /**
+     * Short ids are detected by an estimate of their entropy, so there is no failing run to shrink. WideRunsTest has
+     * the bugs that need a size.
+     */
     static List<Specimen> rarelyFailing() {
-        return Specimen.withOnlyALevel("broken").stream()
+        return Specimen.withOnlyALevel("broken").stream().filter(each -> each.neededOperations().isEmpty())
                 .filter(each -> !each.name().equals("ids_of_31_random_bits")).toList();
     }
 
@@ -137,7 +140,7 @@ class CounterexampleSearchTest {
     @MethodSource("rarelyFailing")
     void onlyTheBuggyNodeFailsWhatASearchFound(Specimen buggy) {
         Player player = rare.player(buggy.name());
-        TestOptions official = Scripts.parse(buggy.options(), 1);
+        TestOptions official = Scripts.parse(buggy.options(), 1).withLatestSimVersion();
         SwarmPlan plan = new SwarmSearch(official, RunsPerWorkload.of(official, player), CostModel.IN_JVM).plan();
         RecordedRun large = IntStream.range(0, MAX_RANDOMIZED_RUNS).mapToObj(plan::run)
                 .map(test -> RecordedRun.of(test, player))
