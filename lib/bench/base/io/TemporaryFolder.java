@@ -11,6 +11,9 @@ import bench.base.os.ShutdownHook;
  */
 public final class TemporaryFolder implements AutoCloseable {
 
+    /** Enough to outlast a thread that is setting up the files of a run. */
+    private static final int MAX_DELETIONS = 10;
+
     private final Path path;
     private final Lock creation = new ReentrantLock();
     private final ShutdownHook hook;
@@ -44,9 +47,18 @@ public final class TemporaryFolder implements AutoCloseable {
         return path;
     }
 
+    /** Other threads still run, and may create the folder again with their files. So a file holds its name. */
     private void deleteAtExit() {
         creation.lock(); // never unlocked: a folder that does not exist yet must not be created any more
-        FileTree.delete(path);
+        path.toFile().deleteOnExit(); // which happens after all shutdown hooks
+        try {
+            int tries = 0;
+            do {
+                FileTree.delete(path);
+            } while (!path.toFile().createNewFile() && ++tries < MAX_DELETIONS);
+        } catch (IOException e) {
+            // The folder around it is gone, too.
+        }
     }
 
     @Override
