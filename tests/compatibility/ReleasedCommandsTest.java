@@ -15,11 +15,15 @@ import tools.jackson.databind.JsonNode;
 class ReleasedCommandsTest {
 
     private static CommandSandbox sandbox;
+    /** The bench trusts the libraries on its own class path, and that of the tests has Guava. */
+    private static CommandSandbox outsideThisJvm;
     private static List<ReleaseRecord> releases;
 
     @BeforeAll
-    static void prepare(@TempDir Path folder) throws IOException {
+    static void prepare(@TempDir Path folder, @TempDir Path other) throws IOException {
         sandbox = new CommandSandbox(folder, Shell.home(), MaelstromCommand::run);
+        outsideThisJvm = new CommandSandbox(other, Shell.home(), (shell, arguments) -> shell.run("",
+                Stream.concat(Stream.of(Shell.home().resolve("lib/bin/maelstrom")), Stream.of(arguments)).toArray()));
         releases = ReleaseRecord.all();
     }
 
@@ -34,7 +38,7 @@ class ReleasedCommandsTest {
     @ParameterizedTest
     @MethodSource("portableCommands")
     void aCommandGivesWhatItGave(TableRow command) throws IOException {
-        compareWithReleases(command);
+        compareWithReleases(command, sandbox.observe(command));
     }
 
     @EnabledOnOs(OS.LINUX)
@@ -42,11 +46,10 @@ class ReleasedCommandsTest {
     @MethodSource("preloadedCommands")
     void otherJavaProgramsRunAsTheyRan(TableRow command) throws IOException {
         Shell.assumeThereIs("cc");
-        compareWithReleases(command);
+        compareWithReleases(command, outsideThisJvm.observe(command));
     }
 
-    private static void compareWithReleases(TableRow command) throws IOException {
-        JsonNode now = sandbox.observe(command);
+    private static void compareWithReleases(TableRow command, JsonNode now) throws IOException {
         List<String> complaints = new ArrayList<>();
         for (ReleaseRecord release : releases) {
             complaints.addAll(release.complaints(command, now, Correction.all()));

@@ -31,7 +31,7 @@ static void lookAtProc(void) {
            &pid, &parent, &ticks);
     CHECK("its number there", pid == getpid());
     CHECK("its parent's", parent == getppid() && parent > 1);
-    CHECK("when it began", ticks == 100 || !getenv("VIRTUAL_TIME_PID"));
+    CHECK("when it began", ticks == 200 || !getenv("VIRTUAL_TIME_PID")); // 1 s of uptime, and a start at 1 s
     struct stat status;
     CHECK("stat", !stat(own("status"), &status) && !access(own(""), F_OK));
     CHECK("readlink", readlink(own("exe"), program, sizeof program) > 0 && strstr(program, "itself"));

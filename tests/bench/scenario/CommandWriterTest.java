@@ -39,6 +39,12 @@ class CommandWriterTest {
             --stress
             --stress --stall-at main.go:7 --stall-at ../store/log.go:12
             --stress --chaos
+            --added-clients 2
+            --writes 50
+            --writes 50 --hot-node n1
+            --service-latency 5
+            --allow-slow
+            --sim-version 2
             --quiet-run
             --without crash
             --require liveness,safety

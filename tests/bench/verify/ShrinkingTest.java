@@ -61,7 +61,8 @@ class ShrinkingTest {
     void aGoroutineThatTheBenchHoldsUpIsAStep() {
         Shell.assumeThereIs("go");
         String out = run(1,
-                "test -w kafka --node-count 1 --concurrency 2n --time-limit 2 --engine sim --search-seed 1",
+                "test -w kafka --node-count 1 --concurrency 2n --time-limit 2 --engine sim --search-seed 1 "
+                        + "--other-runs 30",
                 Shell.home().resolve("tests/broken/kafka_appends_in_two_steps.go").toString());
         assertTrue(out.matches("(?s).*A's goroutine is held up for [\\d.]+ ms +kafka_appends_in_two_steps"
                 + "\\.go:\\d+.*"), out);
