@@ -40,7 +40,8 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         }
         if (run.upstream().isEmpty()) {
             run.test().newWorkload().upstreamCaveat(run.history()).ifPresent(all::add);
-            if (!run.test().isQuietRun()) { // upstream has no such run, and its own may fail the node, too
+            // Upstream has no such runs, and its own may fail the node, too.
+            if (!run.test().isQuietRun() && !run.test().allowsSlow()) {
                 all.addAll(StricterCheck.notes(List.of(run.reason())));
             }
         } else if (run.ending().isJudged() && Status.of(run.upstream().get().results()) == Status.VALID) {

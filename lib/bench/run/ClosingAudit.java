@@ -8,6 +8,7 @@ import bench.check.Violation;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.net.EventLoop;
+import bench.net.Message;
 import bench.run.client.RpcClient;
 import bench.run.result.Reason;
 import bench.workload.ReplicaAudit;
@@ -79,7 +80,7 @@ final class ClosingAudit {
         try {
             Set<String> read = new HashSet<>();
             answers.forEach((node, bodies) -> bodies.stream().filter(Objects::nonNull)
-                    .forEach(body -> read.add(node + body.path("txn"))));
+                    .forEach(body -> read.add(node + Message.withoutIds(body.toString()))));
             return new Result(audit.judge(answers), audit.lostWrite(answers).stream().toList(), read);
         } catch (RuntimeException | StackOverflowError e) {
             notes.accept(Finding.of(Code.AUDIT_FAILED).with("error", e));

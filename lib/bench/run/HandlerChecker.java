@@ -3,64 +3,84 @@ package bench.run;
 import module java.base;
 import bench.check.Phrases;
 import bench.check.Violation;
+import bench.check.liveness.Coordination;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.net.Header;
-import bench.net.Message;
 import bench.run.log.HelperLine;
 import bench.run.log.LoggedExceptions;
 import bench.run.log.LoggedMistakes;
+import bench.workload.Workload;
+import bench.workload.range.Dimension;
 
 /**
  * Finds a request that failed for a bug in its handler, and not because the node was slow: its reply was malformed, or
- * an exception cost the reply. A timeout and an error reply from a store or a peer are no such exceptions.
+ * an exception cost the reply. A timeout and an error reply from a store or a peer are no such exceptions. Nodes wrap
+ * these in exceptions of their own, so one is also excused if the node may have given up on the request.
  */
 final class HandlerChecker implements Journal {
 
     private static final String ANOMALY = "failed-handler";
     private static final int CRASH = 13;
+    /** Reading the clock takes a process a little virtual time, but less than any message takes. */
+    private static final long TURN_NANOS = TestRun.SIMULATED_DELIVERY_NANOS;
+    /** A request that has waited this long may have run into a timeout of its node. */
+    private static final long SHORT_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** What the libraries of the usual languages call a timeout, or an error reply. */
     private static final Pattern EXPECTED = Pattern.compile(
             "(?i)time(?:d)?[ _-]?out|deadline|elapsed|cancel|queue\\.Empty|rpc[ _]?(?:error|exception)");
+    /** Exceptions that nobody throws to report a timeout, whatever else their text says. */
+    private static final Pattern ACCIDENTAL =
+            Pattern.compile("NullPointer|OutOfBounds|ConcurrentModification|IndexError|changed size|runtime error");
 
-    /** The bodies of the messages that are under way. */
-    private final Map<Long, String> inFlight = new HashMap<>();
-    /** The last message that each node has got. */
-    private final Map<String, Arrival> arrivals = new HashMap<>();
+    private final boolean hasElections;
+    /** The ids of the error replies that are under way. */
+    private final Set<Long> errors = new HashSet<>();
+    private final Map<String, Long> lastErrorNanos = new HashMap<>();
+    private final Map<String, Arrival> lastArrivals = new HashMap<>();
     private final Map<String, LoggedExceptions> logs = new HashMap<>();
-    /** For each client that waits, the exceptions since its operation began. */
-    private final Map<String, List<Thrown>> waiting = new HashMap<>();
+    /** By client. */
+    private final Map<String, Waiting> waiting = new HashMap<>();
+    private final Set<String> servingNodes = new HashSet<>();
     private boolean hasHadFault;
     private Optional<Violation> violation = Optional.empty();
 
-    private record Arrival(long nanos, String src, String body) {
+    private record Arrival(long nanos, String src) {
     }
 
-    /** @param sender whose message the node was handling; empty after a timer */
-    private record Thrown(String node, String text, Optional<String> sender) {
+    /** @param suspects the exceptions since the operation began that nothing excuses */
+    private record Waiting(long beginNanos, List<Thrown> suspects) {
+    }
+
+    private record Thrown(String node, String text) {
+    }
+
+    HandlerChecker(TestOptions test) {
+        Workload workload = test.newWorkload();
+        this.hasElections = workload.coordination() == Coordination.CONSENSUS
+                && !workload.ranges().ends().has(Dimension.BACKLOG);
     }
 
     @Override
     public void record(long nanos, Event event) {
         switch (event) {
-            case Event.Send send -> inFlight.put(send.id(), send.body());
-            case Event.Recv recv when inFlight.remove(recv.id()) instanceof String body ->
-                    arrivals.put(recv.dest(), new Arrival(nanos, recv.src(), body));
-            case Event.Lost lost -> {
-                inFlight.remove(lost.id());
-                hasHadFault = true;
+            case Event.Send send when send.body().contains("error") && Header.of(send.body()).type().equals("error") ->
+                    errors.add(send.id());
+            case Event.Recv(long id, String src, String dest) -> {
+                lastArrivals.put(dest, new Arrival(nanos, src));
+                if (errors.remove(id)) {
+                    lastErrorNanos.put(dest, nanos);
+                }
             }
-            case Event.Fault _ -> hasHadFault = true;
+            case Event.Lost _, Event.Fault _ -> hasHadFault = true;
             case Event.Log(String node, String line) ->
-                    exceptionIn(node, line).ifPresent(text -> noteException(nanos, node, text));
-            case Event.Operation begin when begin.op().isInvoke() -> waiting.put(begin.client(), new ArrayList<>());
-            case Event.Operation end -> {
-                List<Thrown> meanwhile = waiting.remove(end.client());
-                violation = violation.or(() -> check(end, meanwhile));
-            }
+                    exceptionIn(node, line).ifPresent(text -> noteException(nanos, new Thrown(node, text)));
+            case Event.Operation begin when begin.op().isInvoke() ->
+                    waiting.put(begin.client(), new Waiting(nanos, new ArrayList<>()));
+            case Event.Operation end -> noteEnd(end, waiting.remove(end.client()).suspects);
             default -> { }
         }
     }
@@ -76,28 +96,41 @@ final class HandlerChecker implements Journal {
                 .map(own -> own.text().replaceFirst(".*? failed: ", ""));
     }
 
-    /** A node may also throw an exception of its own when it gets an error, or when it has waited in vain. */
-    private void noteException(long nanos, String node, String text) {
-        Optional<Arrival> cause = Optional.ofNullable(arrivals.get(node))
-                .filter(arrival -> nanos - arrival.nanos < TestRun.SIMULATED_DELIVERY_NANOS);
-        boolean hasGivenUp = cause.isPresent() ? Header.of(cause.get().body).type().equals("error") : hasHadFault;
-        if (!hasGivenUp && !EXPECTED.matcher(text).find()) {
-            waiting.values().forEach(thrown -> thrown.add(new Thrown(node, text, cause.map(Arrival::src))));
+    private void noteException(long nanos, Thrown thrown) {
+        boolean isAccidental = ACCIDENTAL.matcher(thrown.text).find();
+        boolean mayLackLeader = hasElections && (hasHadFault || !servingNodes.contains(thrown.node));
+        if (mayLackLeader || !isAccidental && EXPECTED.matcher(thrown.text).find()) {
+            return;
+        }
+        Arrival last = lastArrivals.get(thrown.node);
+        if (last != null && waiting.containsKey(last.src) && nanos - last.nanos < TURN_NANOS) {
+            waiting.get(last.src).suspects.add(thrown); // the request has only just arrived
+            return;
+        }
+        // Any request that waits may be the one whose handler has thrown.
+        long sinceNanos = waiting.values().stream().mapToLong(Waiting::beginNanos).min().orElse(nanos);
+        boolean mayHaveGivenUp = hasHadFault || lastErrorNanos.getOrDefault(thrown.node, -1L) >= sinceNanos
+                || !isAccidental && nanos - sinceNanos >= SHORT_TIMEOUT_NANOS;
+        if (mayHaveGivenUp) { // so an earlier exception may have come from a timer, just as a request arrived
+            waiting.values().forEach(request -> request.suspects.removeIf(each -> each.node.equals(thrown.node)));
+        } else {
+            waiting.values().forEach(request -> request.suspects.add(thrown));
         }
     }
 
-    private Optional<Violation> check(Event.Operation end, List<Thrown> meanwhile) {
-        if (end.op().error() instanceof OpError.Malformed) {
-            return Optional.of(violation(end.op(), Phrases.because(end.op())));
+    private void noteEnd(Event.Operation end, List<Thrown> suspects) {
+        if (end.op().isOk()) {
+            servingNodes.add(end.node());
+        } else if (end.op().error() instanceof OpError.Malformed) {
+            fail(end.op(), Phrases.because(end.op()));
+        } else {
+            suspects.stream().filter(thrown -> hasCostReply(thrown, end)).findFirst().ifPresent(thrown ->
+                    fail(end.op(), ", because %s threw %s".formatted(thrown.node, Phrases.plain(thrown.text))));
         }
-        return meanwhile.stream().filter(thrown -> hasCostReply(thrown, end)).findFirst().map(thrown ->
-                violation(end.op(), ", because %s threw %s".formatted(thrown.node, Phrases.plain(thrown.text))));
     }
 
-    /** After a fault, silence has other reasons, so the exception must have come straight from the request. */
-    private boolean hasCostReply(Thrown thrown, Event.Operation end) {
-        boolean isOwn = thrown.node.equals(end.node()) && (thrown.sender.equals(Optional.of(end.client()))
-                || !hasHadFault && thrown.sender.filter(Message::isClient).isEmpty());
+    private static boolean hasCostReply(Thrown thrown, Event.Operation end) {
+        boolean isOwn = thrown.node.equals(end.node());
         return switch (end.op().error()) {
             case OpError.Timeout _ -> isOwn;
             case OpError.Reply(int code, String text) ->
@@ -106,9 +139,9 @@ final class HandlerChecker implements Journal {
         };
     }
 
-    private static Violation violation(Op end, String because) {
-        return new Violation(ANOMALY, List.of(), List.of(end),
-                clients -> List.of("The %s of %s failed%s.".formatted(end.f(), clients.at(end), because)));
+    private void fail(Op end, String because) {
+        violation = violation.or(() -> Optional.of(new Violation(ANOMALY, List.of(), List.of(end),
+                clients -> List.of("The %s of %s failed%s.".formatted(end.f(), clients.at(end), because)))));
     }
 
     Optional<Violation> violation() {

@@ -30,7 +30,7 @@ public final class SimulatedLauncher implements Node.Launcher {
 
     private final TestOptions options;
     private final Function<String, Path> disks;
-    private final HandlerChecker handlers = new HandlerChecker();
+    private final Optional<HandlerChecker> handlers;
     private final Journal logs;
     private final Map<String, Integer> starts = new HashMap<>();
     private final List<Dice> dice = new ArrayList<>();
@@ -45,6 +45,7 @@ public final class SimulatedLauncher implements Node.Launcher {
         this.options = options;
         this.factory = factory;
         this.disks = disks;
+        this.handlers = options.allowsSlow() ? Optional.of(new HandlerChecker(options)) : Optional.empty();
         this.logs = Journal.all(List.of(logs, handlerJournal()));
         this.patience = patience;
         this.budget = new RunBudget(loop, options.settings().nodes().size());
@@ -69,12 +70,13 @@ public final class SimulatedLauncher implements Node.Launcher {
 
     /** Checks the handlers of nodes that may be slow. In other runs, the liveness checker counts their failures. */
     Journal handlerJournal() {
-        return options.allowsSlow() ? handlers : Journal.NOBODY;
+        return handlers.isPresent() ? handlers.get() : Journal.NOBODY;
     }
 
     /** Adds to a result what only the simulator knows of its nodes. */
     RunResult complete(RunResult run) {
-        RunResult checked = invariants.violation().or(() -> handlers.violation().filter(_ -> run.failure().isEmpty()))
+        RunResult checked = invariants.violation()
+                .or(() -> handlers.flatMap(HandlerChecker::violation).filter(_ -> run.failure().isEmpty()))
                 .map(run::failedBy).orElse(run);
         return nodes.values().stream().anyMatch(SimulatedNode::hasThreads) ? checked.with(Finding.of(Code.THREADS))
                 : checked;

@@ -162,7 +162,8 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
         int added = get(TestOption.ADDED_CLIENTS) * nodes.size();
         return new Settings(nodes, get(TestOption.CONCURRENCY).total(nodes.size()) + added, latency(),
                 get(TestOption.TOPOLOGY), get(TestOption.KEY_COUNT), get(TestOption.MAX_TXN_LENGTH),
-                get(TestOption.MAX_WRITES_PER_KEY), get(TestOption.CONSISTENCY_MODELS), added, allowsSlow());
+                get(TestOption.MAX_WRITES_PER_KEY), get(TestOption.CONSISTENCY_MODELS), added, allowsSlow(),
+                simVersion());
     }
 
     public long timeLimitSeconds() {

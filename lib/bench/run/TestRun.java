@@ -413,7 +413,10 @@ public final class TestRun {
 
     private void close(Runnable next) {
         if (broken == null) {
-            closing.run(recorder.history(), next);
+            closing.run(recorder.history(), () -> {
+                stats = options.allowsSlow() ? network.stats() : stats; // catching up is part of a slow node's work
+                next.run();
+            });
         } else {
             next.run();
         }

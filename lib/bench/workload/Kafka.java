@@ -131,9 +131,10 @@ public final class Kafka implements Workload {
         }
     }
 
+    /** A quiet run ends at its first mismatch, and those of version 1 keep their histories. */
     @Override
     public Model model() {
-        return new LogModel();
+        return new LogModel(settings.simVersion() >= 2 ? KafkaChecker.HIGHEST_OFFSET : Long.MAX_VALUE);
     }
 
     @Override

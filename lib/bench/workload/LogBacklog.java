@@ -40,8 +40,7 @@ final class LogBacklog implements Backlog {
                 OpRecords.of(op).maxOffsets().forEach((key, offset) ->
                         sends.computeIfAbsent(key, _ -> new TreeMap<>()).put(offset, op));
                 byNode.clear();
-            } else if ((op.seeksToBeginning() || op.isFinal() && op.f().equals("assign"))
-                    && !byNode.containsKey(node)) {
+            } else if (op.seeksToBeginning() && !byNode.containsKey(node) || op.isFinal() && op.f().equals("assign")) {
                 LogBacklog backlog = new LogBacklog(node, op.seeksToBeginning());
                 OpRecords.assignedKeys(op.value()).stream().filter(sends::containsKey)
                         .forEach(key -> backlog.missing.put(key, new TreeMap<>(sends.get(key))));

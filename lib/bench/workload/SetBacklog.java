@@ -20,14 +20,17 @@ final class SetBacklog implements Backlog {
     private final Op read;
     /** For each value, the operation that made it known. */
     private final SequencedMap<Object, Op> missing = new LinkedHashMap<>();
-    /** The values that one read must have together. A slow node's reads may not take turns in showing them. */
-    private final Map<Object, Op> requiredTogether = new LinkedHashMap<>();
+    /** All values that were known before the final read. */
+    private final Map<Object, Op> expected = new LinkedHashMap<>();
+    /** If so, no other check of the final read counts, and one read must have all values together. */
+    private final boolean allowsSlow;
     private boolean hasReplied;
 
-    private SetBacklog(String node, String field, Op read) {
+    private SetBacklog(String node, String field, Op read, boolean allowsSlow) {
         this.node = node;
         this.field = field;
         this.read = read;
+        this.allowsSlow = allowsSlow;
     }
 
     /**
@@ -42,16 +45,15 @@ final class SetBacklog implements Backlog {
             if (!end.isOk() && !settings.allowsSlow()) {
                 continue;
             }
-            SetBacklog backlog = new SetBacklog(settings.nodeOf(end.process()), field, history.invocationOf(end));
+            SetBacklog backlog = new SetBacklog(settings.nodeOf(end.process()), field, history.invocationOf(end),
+                    settings.allowsSlow());
             backlog.hasReplied = end.isOk();
             known.forEach((value, proof) -> {
                 if (proof.index() < backlog.read.index()) {
-                    backlog.missing.put(value, proof);
+                    backlog.expected.put(value, proof);
                 }
             });
-            if (settings.allowsSlow()) {
-                backlog.requiredTogether.putAll(backlog.missing);
-            }
+            backlog.missing.putAll(backlog.expected);
             end.elements().forEach(backlog.missing::remove);
             if (backlog.size() > 0) {
                 byNode.merge(backlog.node, backlog, BinaryOperator.maxBy(Comparator.comparingInt(Backlog::size)));
@@ -107,7 +109,9 @@ final class SetBacklog implements Backlog {
     public ClientStep.Ask request() {
         return new ClientStep.Ask(ClientStep.request("read"), field, reply -> {
             List<?> values = reply.list();
-            missing.putAll(requiredTogether);
+            if (allowsSlow) {
+                missing.putAll(expected);
+            }
             values.forEach(missing::remove);
             hasReplied = true;
             return new ClientStep.Done(null);
@@ -122,7 +126,7 @@ final class SetBacklog implements Backlog {
         Object value = missing.firstEntry().getKey();
         Op known = missing.get(value);
         Violation.Others others = Violation.Others.after(List.copyOf(missing.keySet()), "value");
-        if (!requiredTogether.isEmpty()) {
+        if (allowsSlow) {
             return Optional.of(new Violation("lost", List.of(value), List.of(known, read), _ -> List.of(
                     "The value %s is lost on %s: %s after its final read, it still lacks it, and makes no progress."
                             .formatted(Json.write(value), node, Times.seconds(waitedNanos))), others));

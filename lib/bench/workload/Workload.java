@@ -183,16 +183,17 @@ public interface Workload {
      * @param consistencyModels the models that a transactional history must satisfy, by Elle's names
      * @param addedClients      how many of the processes come on top of the test's own, on the last threads
      * @param allowsSlow        whether nodes get time for as long as they make progress
+     * @param simVersion        the value of {@code --sim-version}
      */
     record Settings(List<String> nodes, int concurrency, Latency latency, String topology, Integer keyCount,
                     int maxTxnLength, int maxWritesPerKey, List<String> consistencyModels, int addedClients,
-                    boolean allowsSlow) {
+                    boolean allowsSlow, int simVersion) {
 
         /** Those of a test that upstream Maelstrom can run. */
         public Settings(List<String> nodes, int concurrency, Latency latency, String topology, Integer keyCount,
                         int maxTxnLength, int maxWritesPerKey, List<String> consistencyModels) {
             this(nodes, concurrency, latency, topology, keyCount, maxTxnLength, maxWritesPerKey, consistencyModels, 0,
-                    false);
+                    false, 1);
         }
 
         /** How many clients {@code --concurrency} asks for. */

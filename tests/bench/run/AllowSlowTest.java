@@ -24,6 +24,7 @@ class AllowSlowTest {
             int adds;
             int reads;
             int seconds;
+            RuntimeException gaveUp = new IllegalStateException("too many tries");
             Maelstrom.RpcError busy = new Maelstrom.RpcError(Maelstrom.Code.TEMPORARILY_UNAVAILABLE, "busy");
             void main() {
                 Maelstrom.serve(node -> {
@@ -58,6 +59,9 @@ class AllowSlowTest {
             if (adds > 50 && seconds < 40) throw busy                   | valid
             if (adds == 50) node.sleep(6_000)                           | valid
             if (adds == 50) node.linKv().read("none", Long.class)       | valid
+            if (adds == 50) { node.sleep(900); throw gaveUp; }          | valid
+            if (adds == 50) { node.linKv().readOr(1, 0L); node.sleep(5); throw gaveUp; } | valid
+            if (adds == 50) { node.linKv().write(1, 0L); node.sleep(5); throw gaveUp; }  | invalid: failed-handler
             if (adds == 50) throw new IllegalStateException("full")     | invalid: failed-handler
             if (adds == 50) { node.sleep(5); all.get(-1); }             | invalid: failed-handler
             if (adds == 50) return new ReadOk(0)                        | invalid: failed-handler
@@ -125,6 +129,38 @@ class AllowSlowTest {
                 + "--consistency-models read-committed"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"1000, valid", "30, 'invalid: lost-commit'"})
+    void theCommitsOfALongLogAreChecked(int highestKept, String expected) throws IOException {
+        assertEquals(expected, verdict("""
+                record Send(long msg) {}
+                record SendOk(long offset) {}
+                record Poll(Map<String, Long> offsets) {}
+                record PollOk(Object msgs) {}
+                record CommitOffsets(Map<String, Long> offsets) {}
+                record CommitOffsetsOk() {}
+                record ListCommittedOffsets() {}
+                record ListCommittedOffsetsOk(Object offsets) {}
+                List<Object> log = new ArrayList<>();
+                Map<String, Long> commits = new HashMap<>();
+                void main() {
+                    Maelstrom.serve(node -> {
+                        node.on(Send.class, send -> {
+                            log.add(List.of(log.size(), send.msg()));
+                            return new SendOk(log.size() - 1);
+                        });
+                        node.on(Poll.class, poll ->
+                                new PollOk(Map.of("0", log.stream().skip(poll.offsets().get("0")).toList())));
+                        node.on(ListCommittedOffsets.class, _ -> new ListCommittedOffsetsOk(commits));
+                        node.on(CommitOffsets.class, commit -> {
+                            if (commit.offsets().get("0") <= %d) commits.putAll(commit.offsets());
+                            return new CommitOffsetsOk();
+                        });
+                    });
+                }
+                """.formatted(highestKept), "-w kafka --node-count 1"));
+    }
+
     @Test
     void addedClientsReuseNoMessageIdAndServicesAnswerLate() throws IOException {
         Map<String, List<Integer>> ids = new HashMap<>();
@@ -139,8 +175,7 @@ class AllowSlowTest {
         assertEquals(1, ids.values().stream()
                 .filter(own -> own.equals(IntStream.rangeClosed(1, own.size()).boxed().toList())).count());
         assertEquals(run.operations(), ids.values().stream().flatMap(List::stream).distinct().count());
-        assertEquals(Optional.of("four clients on one node, a set of 100 values and stores that answer after 5 ms"),
-                run.describeSizes());
+        assertEquals(Optional.of("four clients on one node and a set of 100 values"), run.describeSizes());
         assertTrue(run.history().invocations().filter(op -> op.f().equals("add"))
                 .allMatch(add -> run.history().completionOf(add).time() - add.time() > 5_000_000));
     }

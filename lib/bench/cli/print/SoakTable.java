@@ -32,8 +32,10 @@ public final class SoakTable {
     public SoakTable(Function<List<String>, Optional<SoakTask>> tasks, List<Tally> totals) {
         this.tasks = tasks;
         for (Tally total : totals) {
-            this.totals.put(LevelSoak.parse(total.command()).map(LevelSoak::title)
-                    .filter(title -> !this.totals.containsKey(title)).orElse(String.join(" ", total.command())), total);
+            this.totals.put(LevelSoak.parse(total.command()).stream()
+                    .flatMap(soak -> Stream.of(soak.title(), soak.title() + ", sim version " + soak.simVersion()))
+                    .filter(title -> !this.totals.containsKey(title)).findFirst()
+                    .orElse(String.join(" ", total.command())), total);
         }
     }
 

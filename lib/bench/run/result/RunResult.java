@@ -177,9 +177,10 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
                 .with(Dimension.SERVICE_LATENCY, test.get(TestOption.SERVICE_LATENCY));
     }
 
-    /** Its sizes in words, without those that any run has. */
+    /** Its sizes in words, without those that any run has. Only a scenario is known to need its slow services. */
     public Optional<String> describeSizes() {
-        return test.newWorkload().ranges().describeRun(sizes().notable());
+        return test.newWorkload().ranges().describeRun(sizes().notable()
+                .only(dimension -> dimension != Dimension.SERVICE_LATENCY || test.hasPlan()));
     }
 
     public long operations() {

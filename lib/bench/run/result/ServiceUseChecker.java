@@ -25,7 +25,11 @@ public final class ServiceUseChecker implements Journal {
         }
     }
 
-    public Optional<Violation> violation() {
+    public boolean areUsed() {
+        return violation.isPresent();
+    }
+
+    Optional<Violation> violation() {
         return violation;
     }
 }

@@ -22,6 +22,8 @@ public final class CounterexampleSearch {
     private static final int MAX_STOPPED_RUNS = 3;
     /** If a bug needs a size, finding that size to within a factor of two costs as much as this many whole runs. */
     private static final int THRESHOLD_RUNS = 6;
+    /** The user waits for the trace, however much such a run costs. */
+    private static final int MAX_BUDGETS = 4;
 
     private final RecordedRun large;
     /** The large run as a scenario. */
@@ -62,7 +64,8 @@ public final class CounterexampleSearch {
     /** A search that ends after an estimated processor time, and so finds the same on every machine. */
     public static CounterexampleSearch withWork(RecordedRun large, Player player, Listener listener, CostModel costs) {
         double budgetMillis = !large.test().allowsSlow() ? costs.shrinkMillis()
-                : Math.max(costs.shrinkMillis(), THRESHOLD_RUNS * costs.millis(large.result()));
+                : Math.clamp(THRESHOLD_RUNS * costs.millis(large.result()), costs.shrinkMillis(),
+                        MAX_BUDGETS * costs.shrinkMillis());
         return new CounterexampleSearch(large, player, listener,
                 run -> run.wasStopped() ? 1.0 / MAX_STOPPED_RUNS : costs.millis(run) / budgetMillis,
                 () -> false);

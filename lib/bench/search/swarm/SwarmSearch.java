@@ -162,7 +162,7 @@ public final class SwarmSearch {
             RecordedRun run = RecordedRun.of(test, player);
             return ended(run, costs.millis(run.result()), run.result().sizes());
         }
-        return plan.test(index).equals(plan.wide().typical()) ? playWithin(DRAW_LIMIT, test, player)
+        return plan.wide().drawsSizes(plan.test(index)) ? playWithin(DRAW_LIMIT, test, player)
                 : playAsFarAsPossible(test, player);
     }
 
@@ -181,7 +181,7 @@ public final class SwarmSearch {
                 return Ended.cutShort(limit.millis());
             }
             return ended(run, limit.millis(), run.result().sizes()
-                    .only(dimension -> dimension != Dimension.SERVICE_LATENCY || services.violation().isPresent()));
+                    .only(dimension -> dimension != Dimension.SERVICE_LATENCY || services.areUsed()));
         } catch (CostLimit.ExceededException _) {
             return Ended.cutShort(limit.millis());
         }

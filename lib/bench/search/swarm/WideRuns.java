@@ -57,8 +57,10 @@ public record WideRuns(TestOptions official) {
         TestOptions overlapping = withOverlap(sized(FEW_WRITES), ends.get(Dimension.OVERLAP))
                 .with(TestOption.SERVICE_LATENCY, ends.get(Dimension.SERVICE_LATENCY));
         runs.add(hasLeader() ? overlapping : withHotNode(overlapping));
-        if (ends.has(Dimension.KEY_WRITES)) {
-            TestOptions longest = withTxnLength(sized(ends.get(Dimension.KEY_WRITES)), 1);
+        if (!ends.has(Dimension.KEY_WRITES)) {
+            runs.add(runs.getFirst()); // a duplicate id in a single run may be chance
+        } else {
+            TestOptions longest = withOverlap(withTxnLength(sized(ends.get(Dimension.KEY_WRITES)), 1), 2);
             // Later writes to one key would cover up what a fault has lost.
             TestOptions manyKeys = withKeys(longest, ends.get(Dimension.KEYS));
             if (ends.has(Dimension.BACKLOG)) {
@@ -90,9 +92,13 @@ public record WideRuns(TestOptions official) {
         return sized(ends().has(Dimension.KEY_WRITES) ? TYPICAL_WRITES : FEW_WRITES);
     }
 
+    boolean drawsSizes(TestOptions planned) {
+        return planned.equals(typical());
+    }
+
     /** Draws a run for one of {@link #toTheEnds}, or for {@link #typical}. */
     TestOptions draw(TestOptions planned, RandomGenerator random) {
-        TestOptions run = planned.equals(typical()) ? drawSizes(random) : planned;
+        TestOptions run = drawsSizes(planned) ? drawSizes(random) : planned;
         Settings settings = run.settings();
         return run.hotNode().isEmpty() ? run
                 : run.with(TestOption.HOT_NODE, settings.nodes().get(random.nextInt(settings.nodesWithClients())));

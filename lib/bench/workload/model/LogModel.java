@@ -3,7 +3,6 @@ package bench.workload.model;
 import static bench.workload.model.QuietClient.body;
 
 import module java.base;
-import bench.check.kafka.KafkaChecker;
 import bench.workload.model.Expected.Description;
 import bench.workload.model.Expected.Kind;
 
@@ -19,6 +18,7 @@ public final class LogModel implements Model {
     /** So that no message looks like its offset. */
     private static final long FIRST_MESSAGE = 101;
 
+    private final long maxOffset;
     private final Map<String, Log> logs = new HashMap<>();
     private int sends;
 
@@ -41,6 +41,10 @@ public final class LogModel implements Model {
             return messages.tailMap(offset).entrySet().stream().map(each -> List.of(each.getKey(), each.getValue()))
                     .toList();
         }
+    }
+
+    public LogModel(long maxOffset) {
+        this.maxOffset = maxOffset;
     }
 
     private Log log(String key) {
@@ -117,8 +121,8 @@ public final class LogModel implements Model {
         return Optional.of(Expected.like(Kind.CHANGE, "offset",
                 new Description("an unused offset from " + lowest + " on"),
                 value -> value instanceof Long offset && offset >= lowest && !log.messages.containsKey(offset))
-                .inForm(new Description("an offset of at most " + KafkaChecker.HIGHEST_OFFSET),
-                        value -> !(value instanceof Long offset) || offset <= KafkaChecker.HIGHEST_OFFSET));
+                .inForm(new Description("an offset of at most " + maxOffset),
+                        value -> !(value instanceof Long offset) || offset <= maxOffset));
     }
 
     private Optional<Expected> expectPoll(Request request) {

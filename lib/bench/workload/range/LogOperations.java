@@ -67,44 +67,43 @@ public final class LogOperations implements Operations {
         return Optional.of(new FinalPolls());
     }
 
-    /** A new client of each node polls all logs from their beginnings, until a poll brings no new message. */
+    /**
+     * A new client of each node polls all logs from their beginnings, until a poll brings no new message. It is
+     * assigned three times, because each assignment lists commits, and one that is missing counts only in three lists.
+     */
     private final class FinalPolls implements Generator {
 
-        /** The next operation of each thread that is not done. */
-        private final Map<Integer, Invocation> due = new HashMap<>();
+        /** The next operations of each thread. */
+        private final List<Queue<Invocation>> due = new ArrayList<>();
         private final Map<Integer, Set<Map.Entry<String, Long>>> reachedOffsets = new HashMap<>();
 
         FinalPolls() {
-            IntStream.range(0, settings.nodesWithClients()).forEach(thread -> due.put(thread, CRASH));
+            Invocation few = assign(keys.allUsed().limit(MAX_ASSIGNED_KEYS));
+            List<Invocation> opening = List.of(CRASH, few, few, assign(keys.allUsed()), Kafka.POLL);
+            IntStream.range(0, settings.nodesWithClients()).forEach(_ -> due.add(new ArrayDeque<>(opening)));
         }
 
         @Override
         public Invocation next(int thread, long nowNanos) {
-            return due.containsKey(thread) ? due.get(thread).asFinal() : null;
+            return thread < due.size() && due.get(thread).peek() instanceof Invocation next ? next.asFinal() : null;
         }
 
         @Override
         public void update(int thread, Op op) {
-            if (op.isInvoke()) {
-                return;
-            }
-            if (op.f().equals("crash")) {
-                due.put(thread, assign(keys.allUsed()));
-            } else if (op.f().equals("assign") || advances(thread, op)) {
-                due.put(thread, Kafka.POLL);
-            } else {
-                due.remove(thread);
+            if (!op.isInvoke() && !advances(thread, op)) {
+                due.get(thread).remove();
             }
         }
 
-        private boolean advances(int thread, Op poll) {
+        /** Whether an operation is a poll that has returned something new. */
+        private boolean advances(int thread, Op op) {
             return reachedOffsets.computeIfAbsent(thread, _ -> new HashSet<>())
-                    .addAll(OpRecords.of(poll).maxOffsets().entrySet());
+                    .addAll(OpRecords.of(op).maxOffsets().entrySet());
         }
 
         @Override
         public boolean isDone() {
-            return due.isEmpty();
+            return due.stream().allMatch(Queue::isEmpty);
         }
     }
 }
