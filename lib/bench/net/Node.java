@@ -56,6 +56,14 @@ public interface Node extends Network.Receiver {
 
         /** Starts the node and returns at once; its output goes to {@code output}, line by line, on the event loop. */
         Node launch(String id, Output output);
+
+        /** Announces the first launch of a node, which comes this much later. */
+        default void prepare(String id, long delayNanos) {
+        }
+
+        /** Frees the nodes that were announced, and never launched. */
+        default void discardPrepared() {
+        }
     }
 
     /** Receives the lines that a node prints on stdout. */

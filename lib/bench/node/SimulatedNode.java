@@ -42,6 +42,14 @@ public abstract class SimulatedNode implements Node {
 
     public abstract void start();
 
+    /** Says that {@link #start} will come this much later. A process can boot meanwhile, beside the others. */
+    public void prepare(long delayNanos) {
+    }
+
+    /** Undoes {@link #prepare}, because the run has ended before the start. */
+    public void discard() {
+    }
+
     /** Sets what runs before each turn that a timer gives the node. */
     public final void onWakeUp(Runnable listener) {
         onWakeUp = listener;

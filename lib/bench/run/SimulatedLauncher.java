@@ -34,6 +34,16 @@ public final class SimulatedLauncher implements Node.Launcher {
     private final Journal logs;
     private final Map<String, Integer> starts = new HashMap<>();
     private final List<Dice> dice = new ArrayList<>();
+    private final Map<String, Prepared> prepared = new HashMap<>();
+
+    /** A node that waits for its launch. It has no turn before that, and so prints nothing. */
+    private record Prepared(SimulatedNode node, AtomicReference<Node.Output> output) {
+
+        SimulatedNode connect(Node.Output listener) {
+            output.set(listener);
+            return node;
+        }
+    }
 
     /**
      * @param disks    the folder of each node, by its name
@@ -57,10 +67,28 @@ public final class SimulatedLauncher implements Node.Launcher {
     }
 
     @Override
-    public SimulatedNode launch(String id, Node.Output output) {
-        SimulatedNode node = factory.create(new NodeContext(loop, id, output,
+    public void prepare(String id, long delayNanos) {
+        AtomicReference<Node.Output> output = new AtomicReference<>();
+        SimulatedNode node = create(id, line -> output.get().hear(line));
+        node.prepare(delayNanos);
+        prepared.put(id, new Prepared(node, output));
+    }
+
+    @Override
+    public void discardPrepared() {
+        prepared.values().forEach(each -> each.node.discard());
+        prepared.clear();
+    }
+
+    private SimulatedNode create(String id, Node.Output output) {
+        return factory.create(new NodeContext(loop, id, output,
                 line -> logs.record(loop.now(), new Event.Log(id, line)), nextDice(id), () -> disks.apply(id),
                 () -> wallClocks.lagNanos(id), Stress.of(options).stallsGoroutines(), patience));
+    }
+
+    @Override
+    public SimulatedNode launch(String id, Node.Output output) {
+        SimulatedNode node = prepared.containsKey(id) ? prepared.remove(id).connect(output) : create(id, output);
         nodes.put(id, node);
         node.onWakeUp(() -> budget.noteWakeUp(id));
         node.afterTurn(() -> invariants.afterTurn(loop.now(), id, node));
@@ -91,10 +119,6 @@ public final class SimulatedLauncher implements Node.Launcher {
     private Dice nextDice(String id) {
         Dice own = Dice.of(~options.seed(), id + " " + starts.merge(id, 1, Integer::sum));
         own.avoid(dice);
-        Plan.Fork fork = options.hasPlan() ? options.plan().fork() : null;
-        if (fork != null && fork.nanos() <= loop.now() && StartTimes.areStaggered(options)) {
-            own.reseed(fork.seed() ^ dice.size()); // the fork has reached only the nodes that had started
-        }
         dice.add(own);
         return own;
     }

@@ -205,7 +205,7 @@ public final class SteppedRun implements AutoCloseable {
     @Override
     public void close() {
         try (disks) {
-            test.cluster.killAll();
+            test.killAll();
         }
     }
 }

@@ -63,6 +63,7 @@ public final class TestRun {
     private final TestOptions options;
     private final Workload workload;
     private final EventLoop loop;
+    private final Node.Launcher launcher;
     private final Observer observer;
     private final boolean isSimulated;
     private final Journal journal;
@@ -125,6 +126,7 @@ public final class TestRun {
         this.options = options;
         this.workload = options.newWorkload();
         this.loop = loop;
+        this.launcher = launcher;
         this.observer = observer;
         this.isSimulated = isSimulated;
         this.random = seeds.split();
@@ -224,7 +226,7 @@ public final class TestRun {
                         .at(node, loop.now()).with("seconds", farewell.toSeconds())));
             }
         } finally {
-            cluster.killAll();
+            killAll();
         }
         return result();
     }
@@ -312,6 +314,7 @@ public final class TestRun {
         }
         Map<String, Long> startNanos = StartTimes.draw(options);
         nodes().forEach(network::awaitStart);
+        startNanos.forEach((node, nanos) -> tryToStart(node, () -> launcher.prepare(node, nanos)));
         introduction.ofAll((node, init) -> loop.at(startNanos.get(node), () -> {
             launch(node);
             init.run();
@@ -469,9 +472,18 @@ public final class TestRun {
         return options.settings().nodes();
     }
 
+    void killAll() {
+        cluster.killAll();
+        launcher.discardPrepared();
+    }
+
     private void launch(String node) {
+        tryToStart(node, () -> cluster.start(node));
+    }
+
+    private void tryToStart(String node, Runnable start) {
         try {
-            cluster.start(node);
+            start.run();
         } catch (UncheckedIOException e) {
             String reason = String.valueOf(e.getCause().getMessage());
             abort(node, (reason.contains("No such file") ? Mistake.Type.NO_INTERPRETER : Mistake.Type.NOT_STARTED)

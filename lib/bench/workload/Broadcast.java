@@ -70,7 +70,8 @@ public record Broadcast(Settings settings) implements Workload {
         StressConfiguration brief = StressConfiguration.of(2, 100, 1).atMost(12);
         return official.extend(brief, official.hasLimits() ? new StressConfiguration.Shortened(2, false) : brief,
                 StressConfiguration.of(1, 10, 10).atMost(official.faults().isEmpty() ? 10 : 80),
-                StressConfiguration.of(10, 100, 20).atMost(1)); // fills queues of a hundred values
+                // It fills queues of a hundred values, as an official run at such a rate does by itself.
+                StressConfiguration.of(10, 100, 20).atMost(official.rate() < 100 ? 1 : 0));
     }
 
     @Override

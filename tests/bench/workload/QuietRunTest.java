@@ -142,7 +142,7 @@ class QuietRunTest {
     private static TestOptions quietRun(String test) {
         TestOptions options = test.startsWith("-") ? Scripts.parse(List.of((test + " --require liveness,safety")
                 .split(" ")), 1) : Catalogue.require(test).test().withSeed(1);
-        return options.with(TestOption.QUIET_RUN, true);
+        return options.with(TestOption.QUIET_RUN, true).withLatestSimVersion();
     }
 
     private static RunResult run(String test, String node) {

@@ -24,7 +24,7 @@ public final class ExternalSimNode extends SimulatedNode {
     private static final long REST_NANOS = 10_000_000;
 
     /**
-     * All nodes start at the same moment, which no two processes do. Many programs take the nanoseconds of their start
+     * Nodes may start at the same moment, which no two processes do. Many programs take the nanoseconds of their start
      * for random numbers, and would all draw the same ones. So each clock is ahead by another part of a microsecond.
      */
     private static final int APART_NANOS = 397;
@@ -91,12 +91,24 @@ public final class ExternalSimNode extends SimulatedNode {
         return NodeFactory.of(around -> new ExternalSimNode(starter, hook, around), Thread::ofPlatform);
     }
 
-    /** Only starts the process. It has its first turn when it gets its first message, so all nodes start together. */
+    /** Only starts the process. It has its first turn when it gets its first message, so all nodes boot together. */
     @Override
     public void start() {
+        if (process == null) {
+            prepare(0);
+        }
+    }
+
+    @Override
+    public void discard() {
+        kill();
+    }
+
+    @Override
+    public void prepare(long delayNanos) {
         int ahead = around.id().hashCode() - "n0".hashCode();
         clock.skew(Math.floorMod(ahead * APART_NANOS, MICROSECOND_NANOS), 100);
-        startNanos = clock.now();
+        startNanos = clock.now() + delayNanos;
         offspring = new ChildProcessWaiter();
         try {
             if (hook.isPresent()) {
