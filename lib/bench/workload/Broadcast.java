@@ -67,9 +67,10 @@ public record Broadcast(Settings settings) implements Workload {
 
     @Override
     public List<StressConfiguration> stressConfigurations(OfficialTest official) {
-        StressConfiguration brief = StressConfiguration.of(2, 100, 1).atMost(12);
+        StressConfiguration brief = StressConfiguration.of(2, 100, 1).atMost(10);
+        int tinyRuns = official.hasLimits() ? 0 : official.faults().isEmpty() ? 10 : 80; // they pay off with partitions
         return official.extend(brief, official.hasLimits() ? new StressConfiguration.Shortened(2, false) : brief,
-                StressConfiguration.of(1, 10, 10).atMost(official.faults().isEmpty() ? 10 : 80),
+                StressConfiguration.of(1, 10, 10).atMost(tinyRuns),
                 // It fills queues of a hundred values, as an official run at such a rate does by itself.
                 StressConfiguration.of(10, 100, 20).atMost(official.rate() < 100 ? 1 : 0));
     }

@@ -37,8 +37,8 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, List<Inte
 
     /** The shares of a budget for the {@link WideRuns}. Only nodes that are slow to start use up the first one. */
     private static final double ENDS_EFFORT = 0.6;
-    private static final double DRAWS_EFFORT = 0.12;
-    private static final int MAX_DRAWS = 10;
+    private static final double DRAWS_EFFORT = 0.09;
+    private static final int MAX_DRAWS = 8;
 
     /** Seeds are short, because people type them. */
     private static final int SEEDS = 1_000_000;
