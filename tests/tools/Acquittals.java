@@ -50,7 +50,7 @@ boolean passes(NodeAtLevel node) throws IOException, InterruptedException {
     for (int seed = 1; seed <= seeds; seed++) {
         results.add(search(built, node.test().with(TestOption.SIM_VERSION, simVersion).withSeed(seed)));
     }
-    long failed = results.stream().filter(SwarmResult::showsBug).count();
+    long failed = results.stream().filter(result -> result.showsBug() || result.warning().isPresent()).count();
     IO.println("| %s | %s | %d | %d/%d |".formatted(node.file(), node.level(),
             results.stream().mapToInt(SwarmResult::played).sum(), failed, seeds));
     for (SwarmResult result : results) {
@@ -68,7 +68,7 @@ SwarmResult search(BuiltNode node, TestOptions official) throws InterruptedExcep
 }
 
 void printFailures(NodeAtLevel node, SwarmResult result) throws IOException {
-    for (SwarmResult.Failure failure : result.failures()) {
+    for (SwarmResult.Failure failure : Stream.concat(result.failures().stream(), result.warning().stream()).toList()) {
         RecordedRun run = failure.run();
         IO.println(run.result().cause() + ":  maelstrom " + ShellWords.join(
                 CommandWriter.write(run.test(), true, List.of("--bin", node.file().toString()), node.args())));

@@ -25,8 +25,8 @@ public record OfficialTest(double rate, Set<String> faults, boolean hasLimits, b
      */
     List<StressConfiguration> extend(StressConfiguration... brief) {
         if (faults.contains("kill")) { // after a long absence, clients ask for other keys
-            return List.of(StressConfiguration.of(5, 100, 0.3).atMost(12),
-                    StressConfiguration.of(30, 3, 2).atMost(20));
+            return List.of(StressConfiguration.of(5, 100, 0.3).atMost(8),
+                    StressConfiguration.of(30, 3, 2).atMost(14));
         }
         List<StressConfiguration> mix = new ArrayList<>(List.of(brief));
         if (faults.contains("partition")) {
