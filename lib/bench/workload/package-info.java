@@ -1,6 +1,7 @@
 /**
  * What clients ask, and which checker judges the answers. Each workload is a {@link Workload} with a text file of its
  * messages, and is listed in {@link Workloads}. It also declares its randomized runs, each a
- * {@link StressConfiguration}. Uses {@code history}, {@code net} and {@code check}.
+ * {@link StressConfiguration}, and the {@code range} of their sizes. Uses {@code history}, {@code net} and
+ * {@code check}.
  */
 package bench.workload;
