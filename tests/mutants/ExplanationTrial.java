@@ -115,8 +115,7 @@ final class ExplanationTrial {
     private Original original(String level) throws IOException {
         if (!originals.containsKey(level)) {
             String script = Shell.home().resolve(Solution.of(level).script()).toString();
-            TestSpec spec = Catalogue.require(level).benchSpec(context, script, SEED);
-            TestPlan plan = service.prepare(spec.withOptions(spec.options().withLatestSimVersion())
+            TestPlan plan = service.prepare(Catalogue.require(level).benchSpec(context, script, SEED)
                     .withEngine(EngineKind.SIM).with(TestSpec.Policy.STATELESS).withRandomizedRuns(RANDOMIZED_RUNS));
             Player player = service.engines().sim().player(plan.request());
             compareWithProcess(withClasses(plan, List.of()).request(), player);
