@@ -16,6 +16,7 @@ class LockKeysTest {
 
     private record Name(String topic, long partition) { }
     private record Holder(List<Long> items) { }
+    private record Wrapper(Object key) { }
 
     /** A key that never changes, and counts how often it is compared. */
     private record Counted(int number) {
@@ -30,6 +31,25 @@ class LockKeysTest {
         @Override
         public int hashCode() {
             return number;
+        }
+    }
+
+    /** A key whose equals is good enough for a HashMap, but throws for null and for any other class. */
+    private static final class Careless {
+        private final String name;
+
+        Careless(String name) {
+            this.name = name;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return name.equals(((Careless) other).name);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(name);
         }
     }
 
@@ -100,6 +120,9 @@ class LockKeysTest {
                 arguments(new ArrayList<>(List.of(1)), List.of(1)),
                 arguments(new ArrayList<>(List.of(1)), new ArrayList<>(List.of(1))), // as two requests bring them
                 arguments(new Holder(new ArrayList<>()), new Holder(new ArrayList<>())),
+                arguments(new Wrapper(new ArrayList<>(List.of(1))), new Wrapper(List.of(1))),
+                arguments(new Careless("a"), new Careless("a")),
+                arguments(List.of(new Careless("a")), Arrays.asList(new Careless("a"))),
                 arguments(Path.of("a"), Path.of("a")));
     }
 
@@ -111,6 +134,35 @@ class LockKeysTest {
         lockAt(20, first, NO_CHANGE);
         assertEquals("", run());
         assertEquals(List.of(0L, 100L, 200L), entered);
+    }
+
+    static Stream<Arguments> incomparableKeys() {
+        Careless careless = new Careless("a");
+        return Stream.of(
+                arguments("a", careless),
+                arguments(null, careless),
+                arguments(new ArrayList<>(), careless),
+                arguments(List.of("a"), List.of(careless)),
+                arguments(new Wrapper("a"), new Wrapper(careless)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("incomparableKeys")
+    void keysThatWorkInAHashMapHaveTheirOwnLocks(Object first, Object second) {
+        lockAt(0, first, NO_CHANGE);
+        lockAt(10, second, NO_CHANGE);
+        lockAt(20, first, NO_CHANGE);
+        lockAt(30, second, NO_CHANGE);
+        assertEquals("", run());
+        assertEquals(List.of(0L, 10L, 100L, 110L), entered);
+    }
+
+    @Test
+    void anEqualsThatFailsInAHashMapIsNotHidden() {
+        lockAt(0, new Careless(null), NO_CHANGE);
+        lockAt(10, new Careless(null), NO_CHANGE);
+        assertTrue(run().contains("NullPointerException"));
+        assertEquals(List.of(0L), entered);
     }
 
     @Test

@@ -105,6 +105,23 @@ class ReleasedScriptsTest {
                     int read(helper.Maelstrom.Node node) { return node.linKv().readOr(node.seqKv().service(), 0); }
                 }
                 """);
+        assertCompiles(folder, helper, user);
+    }
+
+    /** Declares a class for each capitalized word of the helper, but for its own and the commonest of java.lang. */
+    @Test
+    void aScriptsOwnClassesHideNoneThatTheHelperUses(@TempDir Path folder) throws IOException {
+        Set<String> taken = Set.of("Maelstrom", "MaelstromKv", "MaelstromNames", "Class", "IllegalStateException",
+                "InterruptedException", "Long", "Object", "Override", "Runnable", "RuntimeException", "ScopedValue",
+                "String", "System", "Thread", "Throwable");
+        Path helper = Shell.home().resolve("lib/Maelstrom.java");
+        List<String> classes = Pattern.compile("\\b[A-Z]\\w*").matcher(Files.readString(helper)).results()
+                .map(MatchResult::group).distinct().filter(name -> !taken.contains(name))
+                .map("class %s { }"::formatted).toList();
+        assertCompiles(folder, helper, Files.write(folder.resolve("Own.java"), classes));
+    }
+
+    private static void assertCompiles(Path folder, Path helper, Path user) {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         int status = javax.tools.ToolProvider.getSystemJavaCompiler().run(null, null, errors, "-proc:none", "-d",
                 folder.toString(), helper.toString(), user.toString());
