@@ -40,6 +40,12 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
         return new Builder(DEFAULTS.with(TestOption.WORKLOAD, workload));
     }
 
+    /** Maelstrom's defaults for a workload on this many nodes, with as few clients as it allows. */
+    public static TestOptions minimal(String workload, int nodes) {
+        return DEFAULTS.with(TestOption.WORKLOAD, workload).with(TestOption.NODE_COUNT, nodes)
+                .withClients(nodes * Workloads.minClientsPerNode(workload));
+    }
+
     /** Makes valid options in Java. Each method returns a changed copy. */
     public record Builder(TestOptions options) {
 

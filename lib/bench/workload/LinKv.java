@@ -30,6 +30,9 @@ import tools.jackson.databind.node.ObjectNode;
 public record LinKv(Settings settings) implements Workload {
 
     private static final int PROCESSES_PER_KEY = 20;
+    /** Of the clients of a key, each node has one that reads and one that writes. */
+    static final int CLIENTS_PER_NODE = 2;
+
     private static final int VALUES = 5;
     /** Of each kind. Bugs of consensus are rare enough to need all runs, but they need faults, too. */
     private static final int MAX_RUNS_WITHOUT_FAULTS = 10;
@@ -37,11 +40,11 @@ public record LinKv(Settings settings) implements Workload {
     /** @throws IllegalArgumentException if the threads cannot form such groups */
     public LinKv {
         int nodes = settings.nodes().size();
-        if (settings.ownClients() % (2 * nodes) != 0) {
+        if (settings.ownClients() % (CLIENTS_PER_NODE * nodes) != 0) {
             throw new IllegalArgumentException("lin-kv needs two workers for each node, or a multiple of it: "
                     + "--concurrency 2n, not " + settings.ownClients() + " for " + Nouns.count(nodes, "node"));
         }
-        if (2 * nodes > PROCESSES_PER_KEY) {
+        if (CLIENTS_PER_NODE * nodes > PROCESSES_PER_KEY) {
             throw new IllegalArgumentException("lin-kv can test at most " + PROCESSES_PER_KEY / 2 + " nodes");
         }
     }

@@ -27,6 +27,11 @@ public final class Workloads {
         return List.copyOf(ALL.keySet());
     }
 
+    /** The fewest clients that each node must have in this workload. */
+    public static int minClientsPerNode(String name) {
+        return name.equals("lin-kv") ? LinKv.CLIENTS_PER_NODE : 1;
+    }
+
     public static Workload create(String name, Workload.Settings settings) {
         if (!ALL.containsKey(name)) {
             throw new IllegalArgumentException("no workload " + name);

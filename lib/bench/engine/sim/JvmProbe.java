@@ -148,8 +148,8 @@ public final class JvmProbe {
     }
 
     private RunResult run(NodeFactory nodes, Request request) {
-        TestOptions brief = TestOptions.DEFAULTS.withValueFrom(request.options(), TestOption.WORKLOAD)
-                .with(TestOption.NODE_COUNT, TRIAL_NODES).with(TestOption.TIME_LIMIT, TRIAL_SECONDS).withSeed(1);
+        TestOptions brief = TestOptions.minimal(request.options().workload(), TRIAL_NODES)
+                .with(TestOption.TIME_LIMIT, TRIAL_SECONDS).withSeed(1);
         TestOptions trial = Workloads.names().contains(brief.workload()) ? brief
                 : brief.withPlan(SimulationProbe.NOTHING);
         try (NodeDisks disks = NodeDisks.temporary(); var _ = context.activities().begin("trying the node")) {

@@ -13,6 +13,7 @@ import bench.testkit.Invariant;
 import bench.verify.TestListener;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
+import bench.workload.Workloads;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -93,6 +94,16 @@ class JvmProbeTest {
         build("if (count < 0) " + SOCKET);
         Stream.of("Echo.java", "app/lib/echo.jar", "JAVA -jar thin.jar", "JAVA -cp classes Echo",
                 "JAVA --class-path 'app/lib/*' Echo").forEach(this::assertInOneJvm);
+    }
+
+    @Test
+    void theTrialFitsEveryWorkload() throws IOException {
+        build("");
+        TestService service = new TestService(Contexts.in(folder));
+        for (String workload : Workloads.names()) {
+            TestOptions test = TestOptions.minimal(workload, 1).withLatestSimVersion().validated();
+            assertTrue(service.engines().sim().sharesJvm(service.prepare(TestSpec.of("thin.jar", test)).request()));
+        }
     }
 
     @Test
