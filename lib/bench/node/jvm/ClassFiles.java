@@ -98,16 +98,33 @@ public final class ClassFiles {
         }
     }
 
-    /** Whether one of these classes has a static field that is not a constant: nodes in one JVM must not share it. */
-    static boolean haveVariables(List<ClassModel> classes) {
-        return classes.stream().anyMatch(type -> variables(type).findAny().isPresent());
+    /** Whether each node must initialize a class for itself: it has a static block, or a field that is no constant. */
+    static boolean hasStatics(ClassModel type) {
+        return variables(type).findAny().isPresent() || hasStaticBlock(type);
     }
 
-    /** Whether a jar or a folder has such a field, in one of the classes whose names are wanted. */
-    public static boolean hasVariables(Path jarOrFolder, Predicate<String> isWanted) {
+    /** Whether a jar or a folder has such a class, among those whose names are wanted. */
+    public static boolean hasStatics(Path jarOrFolder, Predicate<String> isWanted) {
         return walk(jarOrFolder, files -> files
                 .filter(file -> isWanted.test(file.toString().substring(1).replace('/', '.')))
-                .anyMatch(file -> variables(ClassFile.of().parse(bytes(file))).findAny().isPresent()));
+                .anyMatch(file -> hasStatics(ClassFile.of().parse(bytes(file)))));
+    }
+
+    /** The compiler joins static blocks and the initializers of fields in one method. Only blocks have statements. */
+    static boolean hasStaticBlock(ClassModel type) {
+        return !type.flags().has(AccessFlag.SYNTHETIC) && type.methods().stream()
+                .filter(method -> method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME))
+                .flatMap(method -> method.code().orElseThrow().elementStream()).anyMatch(ClassFiles::endsStatement);
+    }
+
+    private static boolean endsStatement(CodeElement element) {
+        return switch (element) {
+            case InvokeInstruction call -> call.opcode() != Opcode.INVOKESPECIAL
+                    && call.typeSymbol().returnType().equals(ConstantDescs.CD_void);
+            case StackInstruction stack -> stack.opcode() == Opcode.POP || stack.opcode() == Opcode.POP2;
+            case StoreInstruction _, ThrowInstruction _ -> true;
+            default -> false;
+        };
     }
 
     /** Whether one of these classes may lock a class. A node that sleeps with that lock must not block the others. */

@@ -164,12 +164,12 @@ public final class Script implements NodeFactory {
         return !name.contains(".") && Script.class.getClassLoader().getResource(name + ".class") == null;
     }
 
-    /** Whether a node could change a static field of the script, or one of its libraries has such fields at all. */
+    /** Whether the script has a static block or a static field that can change, or a library has any of them. */
     private static boolean hasStaticState(List<Path> classpath, Loader loader) {
         List<ClassModel> own = ClassFiles.in(classpath.getFirst());
         return classpath.stream().skip(1).filter(library -> !ClassFiles.belongToBench(library))
-                .anyMatch(library -> ClassFiles.haveVariables(ClassFiles.in(library)))
-                || ClassFiles.lockAClass(own)
+                .anyMatch(library -> ClassFiles.in(library).stream().anyMatch(ClassFiles::hasStatics))
+                || ClassFiles.lockAClass(own) || own.stream().anyMatch(ClassFiles::hasStaticBlock)
                 || Machine.call(Script::noMachine, () -> ClassFiles.canChange(own, loader));
     }
 

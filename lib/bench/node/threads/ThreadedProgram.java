@@ -31,7 +31,7 @@ public final class ThreadedProgram implements NodeFactory {
 
     public ThreadedProgram(Command command) {
         this(command, ThreadRewriter.Part.PROGRAM, command.classpath().stream()
-                .noneMatch(entry -> ClassFiles.hasVariables(entry, name -> !RedirectTable.SHARED.has(name))));
+                .noneMatch(entry -> ClassFiles.hasStatics(entry, name -> !RedirectTable.SHARED.has(name))));
     }
 
     private ThreadedProgram(Command command, ThreadRewriter.Part own, boolean isStateless) {
