@@ -43,6 +43,17 @@ class ProcessSamples extends Samples {
         return typeOf(new BufferedReader(new InputStreamReader(new FileInputStream(FileDescriptor.in))).readLine());
     }
 
+    public void closedStreams() throws IOException {
+        new Scanner(System.in).close();
+        OutputStream log = new FileOutputStream(FileDescriptor.err);
+        log.close();
+        IO.println(List.of(thrownBy(System.in::read), thrownBy(System.in::available), thrownBy(() -> log.write(1)),
+                thrownBy(() -> new FileInputStream(FileDescriptor.in).read())));
+        new FileOutputStream(FileDescriptor.out).close();
+        IO.println("after the end");
+        System.exit(0);
+    }
+
     public void exit() throws InterruptedException {
         spawn(() -> {
             try {

@@ -12,9 +12,13 @@ import bench.node.jvm.LineSplitter;
 
 /** The stdin, stdout and stderr of one node. */
 final class NodeStreams {
+    private static final String CLOSED = "Stream closed";
+
+    private final LineSplitter messages = new Output();
+
     final InputStream stdin = new Input();
-    final LineSplitter stdout = new Output();
-    final LineSplitter stderr = new LineSplitter(this::log, LineReader.LONGEST_LOG_LINE);
+    final OutputStream stdout = new Closable(messages);
+    final OutputStream stderr = new Closable(new LineSplitter(this::log, LineReader.LONGEST_LOG_LINE));
 
     // The program can replace these.
     InputStream in = stdin;
@@ -53,7 +57,7 @@ final class NodeStreams {
     }
 
     String unfinishedLine() {
-        return stdout.unfinished();
+        return messages.unfinished();
     }
 
     void log(String line) {
@@ -69,6 +73,33 @@ final class NodeStreams {
             around.output().hear(StdoutLine.parse(line));
         } catch (SimulationAbortedException e) { // the program must not get this
             node.scheduler.stop(e.failure());
+        }
+    }
+
+    /** Takes nothing once it is closed, whichever of the program's streams has closed it. */
+    private static final class Closable extends FilterOutputStream {
+        private boolean isClosed;
+
+        private Closable(OutputStream target) {
+            super(target);
+        }
+
+        @Override
+        public void write(int value) throws IOException {
+            write(new byte[] {(byte) value});
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            if (isClosed) {
+                throw new IOException(CLOSED);
+            }
+            out.write(bytes, offset, length);
+        }
+
+        @Override
+        public void close() {
+            isClosed = true;
         }
     }
 
@@ -94,25 +125,39 @@ final class NodeStreams {
         private ByteArrayInputStream line = new ByteArrayInputStream(new byte[0]);
         /** Whether the last call was a read. A buffer then asks for more, to take that along. */
         private boolean hasJustRead;
+        private boolean isClosed;
 
         @Override
-        public int read() {
+        public int read() throws IOException {
             return awaitLine().read();
         }
 
         @Override
-        public int read(byte[] bytes, int offset, int length) {
+        public int read(byte[] bytes, int offset, int length) throws IOException {
             return length == 0 ? 0 : awaitLine().read(bytes, offset, length);
         }
 
         @Override
-        public int available() {
+        public int available() throws IOException {
+            requireOpen();
             boolean showsNext = line.available() == 0 && !hasJustRead;
             hasJustRead = false;
             return showsNext ? node.unread().findFirst().map(next -> bytesOf(next).length).orElse(0) : line.available();
         }
 
-        private ByteArrayInputStream awaitLine() {
+        @Override
+        public void close() {
+            isClosed = true;
+        }
+
+        private void requireOpen() throws IOException {
+            if (isClosed) {
+                throw new IOException(CLOSED);
+            }
+        }
+
+        private ByteArrayInputStream awaitLine() throws IOException {
+            requireOpen();
             node.checkThread();
             Fiber reader = node.scheduler.running();
             while (line.available() == 0) {

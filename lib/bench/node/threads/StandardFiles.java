@@ -84,6 +84,11 @@ public final class StandardFiles implements CodeTransform {
         }
 
         @Override
+        public void close() throws IOException {
+            source.close();
+        }
+
+        @Override
         public FileChannel getChannel() {
             throw ThreadedNode.current().scheduler.refuse("uses the channel of its input");
         }
@@ -110,6 +115,11 @@ public final class StandardFiles implements CodeTransform {
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
             target.write(bytes, offset, length);
+        }
+
+        @Override
+        public void close() throws IOException {
+            target.close();
         }
 
         @Override

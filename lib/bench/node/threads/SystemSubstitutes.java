@@ -53,11 +53,15 @@ public final class SystemSubstitutes {
         out().flush();
     }
 
-    public static String readln() throws IOException {
-        return streams().lines.get().readLine();
+    public static String readln() {
+        try {
+            return streams().lines.get().readLine();
+        } catch (IOException e) {
+            throw new IOError(e); // as the JDK specifies
+        }
     }
 
-    public static String readln(String prompt) throws IOException {
+    public static String readln(String prompt) {
         print(prompt);
         return readln();
     }

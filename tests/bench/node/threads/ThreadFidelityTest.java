@@ -22,4 +22,9 @@ class ThreadFidelityTest {
     Stream<DynamicTest> eachNodeStartsWithTheNamesAndStaticsOfANewJvm() {
         return SampleProgram.named("ProcessSamples").comparisons(List.of("firstUse"), SEEDS);
     }
+
+    @TestFactory
+    Stream<DynamicTest> aClosedStandardStreamStaysClosed() {
+        return SampleProgram.named("ProcessSamples").comparisons(List.of("closedStreams"), 1);
+    }
 }
