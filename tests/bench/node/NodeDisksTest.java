@@ -86,6 +86,19 @@ class NodeDisksTest {
     }
 
     @Test
+    void aRestartInTheBenchsJvmKeepsLinksAndTimes() throws IOException {
+        FileTime written = FileTime.fromMillis(86_400_000);
+        Path file = Files.setLastModifiedTime(Files.writeString(folder.resolve("segment"), "text"), written);
+        Path hard = Files.createLink(folder.resolve("backup"), file);
+        Path soft = Files.createSymbolicLink(folder.resolve("current"), file.getFileName());
+        assertEquals(List.of("disk: 1"),
+                new SampleRun(0).withDisk(folder).finish(SampleProgram.named("ProcessSamples").load(), "disk").lines());
+        assertEquals(file.getFileName(), Files.readSymbolicLink(soft));
+        assertTrue(Files.isSameFile(file, hard));
+        assertEquals(written, Files.getLastModifiedTime(file));
+    }
+
+    @Test
     void aSweepLeavesNothing() throws IOException {
         Path node;
         try (NodeDisks disks = NodeDisks.temporary()) {

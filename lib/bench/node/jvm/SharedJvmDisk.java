@@ -10,23 +10,53 @@ public final class SharedJvmDisk {
     private SharedJvmDisk() {
     }
 
-    /** Replaces each file by a copy. A killed node has the old ones open in this JVM, and may have locked them. */
+    /**
+     * Replaces each file by a copy. A killed node has the old ones open in this JVM, and may have locked them. Links,
+     * times and permissions stay as they are.
+     */
     public static Path open(NodeContext around) {
         Path disk = around.disk().get();
-        try (Stream<Path> all = Files.walk(disk)) {
-            for (Path file : all.filter(Files::isRegularFile).toList()) {
-                Path copy = Files.copy(file, file.resolveSibling(UUID.randomUUID().toString()));
-                try {
-                    Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
-                } catch (FileSystemException e) {
-                    Files.delete(copy);
-                    around.log().accept(Capability.REPLACING_OPEN_FILES
-                            .refusal("Closing " + file.getFileName() + " for a killed node").orElseThrow(() -> e));
+        try {
+            for (List<Path> names : files(disk)) {
+                Path first = names.getFirst();
+                replace(first, Files.copy(first, beside(first), StandardCopyOption.COPY_ATTRIBUTES), around);
+                for (Path other : names.subList(1, names.size())) {
+                    replace(other, Files.createLink(beside(other), first), around);
                 }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return disk;
+    }
+
+    /** The names of each regular file. With hard links, it has several. */
+    private static Collection<List<Path>> files(Path disk) throws IOException {
+        Map<Object, List<Path>> names = new LinkedHashMap<>();
+        Files.walkFileTree(disk, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path name, BasicFileAttributes file) {
+                if (file.isRegularFile()) {
+                    Object key = Objects.requireNonNullElse(file.fileKey(), name); // Windows has no keys
+                    names.computeIfAbsent(key, _ -> new ArrayList<>()).add(name);
+                }
+                return FileVisitResult.CONTINUE;
+            }
+        });
+        return names.values();
+    }
+
+    private static Path beside(Path file) {
+        return file.resolveSibling(UUID.randomUUID().toString());
+    }
+
+    private static void replace(Path file, Path copy, NodeContext around) throws IOException {
+        try {
+            Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (FileSystemException e) {
+            Files.delete(copy);
+            around.log().accept(Capability.REPLACING_OPEN_FILES
+                    .refusal("Closing " + file.getFileName() + " for a killed node").orElseThrow(() -> e));
+        }
     }
 }
