@@ -58,7 +58,7 @@ record RacyNode(String name, String source) {
                 .map(type -> Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString())));
         return new Player(new ThreadedProgram(new ThreadedProgram.Command(
                 Stream.concat(Stream.of(classes), jackson).toList(), name, List.of(), new JavaOptions(List.of()),
-                Map.of())), PATIENCE);
+                Map.of(), classes)), PATIENCE);
     }
 
     /** The search of its level, without shrinking. Without a number of runs, it keeps to its budget. */

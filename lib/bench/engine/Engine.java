@@ -106,7 +106,7 @@ public interface Engine {
                     builder.context().absoluteFolder().toString()), words.stream()).toList();
         }
 
-        /** How our own engines start a node: like Maelstrom in a temporary folder, but a command where it was typed. */
+        /** How our own engines start a node. */
         public LaunchSpec launch(Builder builder) {
             return launch(builder.context(), build.map(builder::preparedCommand).map(this::withArguments)
                     .orElseGet(() -> started(builder)));
@@ -118,8 +118,12 @@ public interface Engine {
         }
 
         private LaunchSpec launch(Context context, List<String> words) {
-            return new LaunchSpec(words, startsHere() ? context.absoluteFolder()
-                    : Path.of(System.getProperty("java.io.tmpdir")), context.environment());
+            return new LaunchSpec(words, workingFolder(context), context.environment());
+        }
+
+        /** Where a node starts: in the temporary folder, as on Maelstrom, but a command where it was typed. */
+        public Path workingFolder(Context context) {
+            return startsHere() ? context.absoluteFolder() : Path.of(System.getProperty("java.io.tmpdir"));
         }
 
         private List<String> started(Builder builder) {

@@ -29,10 +29,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record LinKv(Settings settings) implements Workload {
 
-    private static final int PROCESSES_PER_KEY = 20;
-    /** Of the clients of a key, each node has one that reads and one that writes. */
     static final int CLIENTS_PER_NODE = 2;
 
+    private static final int PROCESSES_PER_KEY = 20;
     private static final int VALUES = 5;
     /** Of each kind. Bugs of consensus are rare enough to need all runs, but they need faults, too. */
     private static final int MAX_RUNS_WITHOUT_FAULTS = 10;

@@ -120,7 +120,8 @@ public final class JvmProbe {
         ThreadedProgram program;
         try {
             program = new ThreadedProgram(new ThreadedProgram.Command(command.classpath(), command.mainClass(),
-                    command.args(), new JavaOptions(command.options()), command.environment()));
+                    command.args(), new JavaOptions(command.options()), command.environment(),
+                    request.workingFolder(context)));
         } catch (IllegalArgumentException e) {
             return new NeedsProcesses("The bench's JVM cannot read the program's classes: " + e.getMessage());
         }

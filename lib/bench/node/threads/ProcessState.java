@@ -12,6 +12,7 @@ final class ProcessState {
     private static final int MAX_PID = 1 << 22;
 
     final ClassLoader loader;
+    final Path folder;
     final long pid;
     final Supplier<Map<String, String>> environment;
     /** A builder cannot be asked whether it was told to make daemons. */
@@ -27,6 +28,7 @@ final class ProcessState {
 
     ProcessState(ThreadedProgram program, NodeContext around) {
         this.loader = program.loaderForNode();
+        this.folder = program.command().folder();
         this.pid = Stalls.mix(~around.random().seed()) % MAX_PID;
         this.libraries = program.libraries();
         this.givenEnvironment = program.command().environment();

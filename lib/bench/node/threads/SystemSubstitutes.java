@@ -8,6 +8,7 @@ public final class SystemSubstitutes {
     private static final int PROCESSORS = 4;
     private static final int STATUS_MASK = 0xFF;
     private static final Pattern LOCAL_URL = Pattern.compile("(jar:)?file:|jrt:");
+    private static final Pattern RELATIVE_URL = Pattern.compile("(jar:)?file:[^/]");
 
     private SystemSubstitutes() {
     }
@@ -116,6 +117,8 @@ public final class SystemSubstitutes {
     public static URLConnection openConnection(URL url) throws IOException {
         if (!LOCAL_URL.matcher(url.toString()).lookingAt()) {
             Hooks.unsupported("a connection by " + url.getProtocol());
+        } else if (RELATIVE_URL.matcher(url.toString()).lookingAt()) {
+            RelativeFiles.use(url.getPath());
         }
         return ClassHierarchy.connect(url);
     }

@@ -52,6 +52,11 @@ record ThreadRedirector(ClassHierarchy hierarchy) implements Redirector {
         return Redirector.super.find(ClassDesc.of(owner), name, type);
     }
 
+    @Override
+    public Optional<Consumer<CodeBuilder>> guard(ClassDesc owner, String name, MethodTypeDesc type) {
+        return RelativeFiles.guard(owner, name, type);
+    }
+
     /** Whether a node that makes this call needs a process. */
     boolean isUnsupported(ClassDesc named, String name, MethodTypeDesc type) {
         String owner = JdkCopy.originalName(named);
@@ -73,7 +78,7 @@ record ThreadRedirector(ClassHierarchy hierarchy) implements Redirector {
     }
 
     /** The signature of a method of the JDK, with the receiver as its first parameter if it has one. */
-    private static MethodTypeDesc operandsOf(String owner, String name, MethodTypeDesc type) {
+    static MethodTypeDesc operandsOf(String owner, String name, MethodTypeDesc type) {
         try {
             boolean isStatic = Stream.of(Class.forName(owner, false, null).getDeclaredMethods())
                     .anyMatch(method -> method.getName().equals(name) && Modifier.isStatic(method.getModifiers()));

@@ -4,7 +4,6 @@ import module java.base;
 import bench.finding.Mistake;
 import bench.node.NodeContext;
 import bench.node.NodeFailure;
-import bench.node.jvm.JavaOptions;
 import bench.node.jvm.SimulatedMachine;
 import bench.node.stack.LineListener;
 
@@ -29,9 +28,10 @@ final class ThreadedMachine extends SimulatedMachine {
     private long busyIterations;
     private long lastReadingNanos;
 
-    ThreadedMachine(ThreadedNode node, NodeContext around, JavaOptions options) {
-        super(around, options);
+    ThreadedMachine(ThreadedNode node, NodeContext around, ThreadedProgram.Command command) {
+        super(around, command.options());
         this.node = node;
+        properties().setProperty("user.dir", command.folder().toString());
     }
 
     /** No two readings are equal, as on a real machine. */

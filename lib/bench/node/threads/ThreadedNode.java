@@ -39,7 +39,7 @@ final class ThreadedNode extends SimulatedNode {
         this.command = program.command();
         this.around = around;
         this.stack = new CallStack(program);
-        this.machine = new ThreadedMachine(this, around, command.options());
+        this.machine = new ThreadedMachine(this, around, command);
         this.process = new ProcessState(program, around);
         this.streams = new NodeStreams(this, around);
         this.observer = new ThreadObserver(this, around);

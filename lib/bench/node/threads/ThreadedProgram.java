@@ -24,9 +24,9 @@ public final class ThreadedProgram implements NodeFactory {
     private final Set<String> ownClasses = ConcurrentHashMap.newKeySet();
     private final Optional<ClassLoader> commonLoader;
 
-    /** What {@code java} would be given. */
+    /** What {@code java} would be given, and the folder in which it would start. */
     public record Command(List<Path> classpath, String mainClass, List<String> args, JavaOptions options,
-                          Map<String, String> environment) {
+                          Map<String, String> environment, Path folder) {
     }
 
     public ThreadedProgram(Command command) {

@@ -46,8 +46,8 @@ record SampleProgram(String mainClass, List<Path> classpath) {
     }
 
     ThreadedProgram load() {
-        return new ThreadedProgram(
-                new ThreadedProgram.Command(classpath, mainClass, List.of(), new JavaOptions(List.of()), Map.of()));
+        return new ThreadedProgram(new ThreadedProgram.Command(classpath, mainClass, List.of(),
+                new JavaOptions(List.of()), Map.of(), classpath.getFirst()));
     }
 
     List<String> samples() throws IOException {

@@ -30,8 +30,8 @@ public final class ClassRewriter implements ClassTransform {
         this.hasProbes = hasProbes;
         this.hasRedirects = StreamSupport.stream(model.constantPool().spliterator(), false)
                 .anyMatch(entry -> entry instanceof MemberRefEntry call && !(entry instanceof FieldRefEntry)
-                        && redirector.find(call.owner().asSymbol(), call.name().stringValue(),
-                                MethodTypeDesc.ofDescriptor(call.type().stringValue())).isPresent());
+                        && replacement(call.owner().asSymbol(), call.name().stringValue(),
+                                MethodTypeDesc.ofDescriptor(call.type().stringValue()), _ -> { }).isPresent());
     }
 
     /** Redirects calls, counts loops, and makes the default hash code depend on the seed. */
@@ -101,8 +101,9 @@ public final class ClassRewriter implements ClassTransform {
 
     private void redirect(CodeBuilder code, CodeElement element) {
         if (element instanceof InvokeInstruction call) {
-            redirector.find(call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol())
-                    .orElse(unchanged -> unchanged.with(call)).accept(code);
+            Consumer<CodeBuilder> original = unchanged -> unchanged.with(call);
+            replacement(call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol(), original)
+                    .orElse(original).accept(code);
         } else if (element instanceof NewObjectInstruction creation) {
             code.new_(redirector.instantiated(creation.className().asSymbol()));
         } else if (element instanceof InvokeDynamicInstruction site
@@ -131,8 +132,21 @@ public final class ClassRewriter implements ClassTransform {
     }
 
     private Optional<Consumer<CodeBuilder>> replacement(DirectMethodHandleDesc target) {
-        return redirector.find(target.owner(), target.methodName(),
-                MethodTypeDesc.ofDescriptor(target.lookupDescriptor()));
+        MethodTypeDesc type = MethodTypeDesc.ofDescriptor(target.lookupDescriptor());
+        Opcode opcode = switch (target.kind()) {
+            case STATIC, INTERFACE_STATIC -> Opcode.INVOKESTATIC;
+            case VIRTUAL -> Opcode.INVOKEVIRTUAL;
+            case INTERFACE_VIRTUAL -> Opcode.INVOKEINTERFACE;
+            default -> Opcode.INVOKESPECIAL;
+        };
+        return replacement(target.owner(), target.methodName(), type,
+                code -> code.invoke(opcode, target.owner(), target.methodName(), type, target.isOwnerInterface()));
+    }
+
+    private Optional<Consumer<CodeBuilder>> replacement(ClassDesc owner, String name, MethodTypeDesc type,
+                                                        Consumer<CodeBuilder> original) {
+        return redirector.find(owner, name, type)
+                .or(() -> redirector.guard(owner, name, type).map(guard -> guard.andThen(original)));
     }
 
     @Override

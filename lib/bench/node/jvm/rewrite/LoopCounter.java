@@ -14,7 +14,7 @@ public final class LoopCounter implements CodeTransform {
     private static final int BATCH = 256;
 
     private final CodeAttribute original;
-    private final int slot;
+    private int slot;
     /** The line of each label that has been passed. */
     private final Map<Label, Integer> lines = new HashMap<>();
     private final List<Label> labelsOfNextInstruction = new ArrayList<>();
@@ -22,7 +22,6 @@ public final class LoopCounter implements CodeTransform {
 
     LoopCounter(CodeAttribute original) {
         this.original = original;
-        this.slot = original.maxLocals();
     }
 
     /** Called by rewritten code before a backward jump. Returns the new count. */
@@ -47,6 +46,7 @@ public final class LoopCounter implements CodeTransform {
 
     @Override
     public void atStart(CodeBuilder code) {
+        slot = code.allocateLocal(TypeKind.INT);
         if (original.parent().orElseThrow().flags().has(AccessFlag.SYNCHRONIZED)) { // a thread may wait right here
             original.elementStream().filter(LineNumber.class::isInstance).findFirst().ifPresent(code);
         }

@@ -13,6 +13,11 @@ public interface Redirector {
         return Redirects.find(owner, name, type);
     }
 
+    /** The instructions that come before a call which is not replaced. They may exchange its operands. */
+    default Optional<Consumer<CodeBuilder>> guard(ClassDesc owner, String name, MethodTypeDesc type) {
+        return Optional.empty();
+    }
+
     /** The class that is created or extended in place of this one; usually the same. */
     default ClassDesc instantiated(ClassDesc type) {
         return Redirects.instantiated(type);
