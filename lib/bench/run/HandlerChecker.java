@@ -4,6 +4,8 @@ import module java.base;
 import bench.check.Phrases;
 import bench.check.Violation;
 import bench.check.liveness.Coordination;
+import bench.history.Attribution;
+import bench.history.Cause;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
@@ -18,7 +20,8 @@ import bench.workload.range.Dimension;
 /**
  * Finds a request that failed for a bug in its handler, and not because the node was slow: its reply was malformed, or
  * an exception cost the reply. A timeout and an error reply from a store or a peer are no such exceptions. Nodes wrap
- * these in exceptions of their own, so one is also excused if the node may have given up on the request.
+ * these in exceptions of their own, so one is also excused if the node may have given up on the request. A handler
+ * that has not waited can have got neither, whatever the words of its exception or its reply.
  */
 final class HandlerChecker implements Journal {
 
@@ -42,20 +45,30 @@ final class HandlerChecker implements Journal {
     private final Map<String, Long> lastErrorNanos = new HashMap<>();
     private final Map<String, Arrival> lastArrivals = new HashMap<>();
     private final Map<String, LoggedExceptions> logs = new HashMap<>();
+    private final OpenRequests requests = new OpenRequests();
     /** By client. */
     private final Map<String, Waiting> waiting = new HashMap<>();
     private final Set<String> servingNodes = new HashSet<>();
     private boolean hasHadFault;
     private Optional<Violation> violation = Optional.empty();
 
-    private record Arrival(long nanos, String src) {
+    private record Arrival(long nanos, long id, String src) {
     }
 
-    /** @param suspects the exceptions since the operation began that nothing excuses */
+    /** @param suspects the exceptions since the operation began that may count against it */
     private record Waiting(long beginNanos, List<Thrown> suspects) {
     }
 
-    private record Thrown(String node, String text) {
+    /** @param request the one whose arrival has caused the exception */
+    private record Thrown(String node, String text, Optional<OpenRequests.Request> request) {
+
+        boolean isAccidental() {
+            return ACCIDENTAL.matcher(text).find();
+        }
+
+        boolean soundsExpected() {
+            return !isAccidental() && EXPECTED.matcher(text).find();
+        }
     }
 
     HandlerChecker(TestOptions test) {
@@ -67,22 +80,33 @@ final class HandlerChecker implements Journal {
     @Override
     public void record(long nanos, Event event) {
         switch (event) {
-            case Event.Send send when send.body().contains("error") && Header.of(send.body()).type().equals("error") ->
+            case Event.Send send -> {
+                Header header = Header.of(send.body());
+                requests.noteSend(send, header, causeOf(send.src(), nanos, send.attribution()));
+                if (header.isError()) {
                     errors.add(send.id());
+                }
+            }
             case Event.Recv(long id, String src, String dest) -> {
-                lastArrivals.put(dest, new Arrival(nanos, src));
+                lastArrivals.put(dest, new Arrival(nanos, id, src));
                 if (errors.remove(id)) {
                     lastErrorNanos.put(dest, nanos);
                 }
             }
             case Event.Lost _, Event.Fault _ -> hasHadFault = true;
-            case Event.Log(String node, String line, _) ->
-                    exceptionIn(node, line).ifPresent(text -> noteException(nanos, new Thrown(node, text)));
+            case Event.Log(String node, String line, Attribution by) -> exceptionIn(node, line).ifPresent(text ->
+                    noteException(nanos, new Thrown(node, text, requests.noteException(causeOf(node, nanos, by)))));
             case Event.Operation begin when begin.op().isInvoke() ->
                     waiting.put(begin.client(), new Waiting(nanos, new ArrayList<>()));
             case Event.Operation end -> noteEnd(end, waiting.remove(end.client()).suspects);
             default -> { }
         }
+    }
+
+    /** The cause is unknown if a message and a timer wake a process together. That message has not waited either. */
+    private Cause causeOf(String node, long nanos, Attribution by) {
+        return by.cause() == Cause.UNKNOWN && lastArrivals.get(node) instanceof Arrival last && last.nanos == nanos
+                ? new Cause.Arrival(last.id) : by.cause();
     }
 
     private Optional<String> exceptionIn(String node, String line) {
@@ -98,9 +122,8 @@ final class HandlerChecker implements Journal {
     }
 
     private void noteException(long nanos, Thrown thrown) {
-        boolean isAccidental = ACCIDENTAL.matcher(thrown.text).find();
         boolean mayLackLeader = hasElections && (hasHadFault || !servingNodes.contains(thrown.node));
-        if (mayLackLeader || !isAccidental && EXPECTED.matcher(thrown.text).find()) {
+        if (mayLackLeader || thrown.soundsExpected() && thrown.request.isEmpty()) {
             return;
         }
         Arrival last = lastArrivals.get(thrown.node);
@@ -111,11 +134,11 @@ final class HandlerChecker implements Journal {
         // Any request that waits may be the one whose handler has thrown.
         long sinceNanos = waiting.values().stream().mapToLong(Waiting::beginNanos).min().orElse(nanos);
         boolean mayHaveGivenUp = hasHadFault || lastErrorNanos.getOrDefault(thrown.node, -1L) >= sinceNanos
-                || !isAccidental && nanos - sinceNanos >= SHORT_TIMEOUT_NANOS;
-        if (mayHaveGivenUp) { // so an earlier exception may have come from a timer, just as a request arrived
-            waiting.values().forEach(request -> request.suspects.removeIf(each -> each.node.equals(thrown.node)));
-        } else {
+                || !thrown.isAccidental() && nanos - sinceNanos >= SHORT_TIMEOUT_NANOS;
+        if (!mayHaveGivenUp) {
             waiting.values().forEach(request -> request.suspects.add(thrown));
+        } else if (!thrown.soundsExpected()) { // an earlier exception may have come from a timer, as a request arrived
+            waiting.values().forEach(request -> request.suspects.removeIf(each -> each.node.equals(thrown.node)));
         }
     }
 
@@ -132,10 +155,14 @@ final class HandlerChecker implements Journal {
 
     private static boolean hasCostReply(Thrown thrown, Event.Operation end) {
         boolean isOwn = thrown.node.equals(end.node());
+        Optional<OpenRequests.Request> failedAtOnce = thrown.request.filter(OpenRequests.Request::hasFailedAtOnce);
+        boolean hasNotWaited = failedAtOnce.filter(request -> request.asker.equals(end.client())).isPresent();
         return switch (end.op().error()) {
-            case OpError.Timeout _ -> isOwn;
-            case OpError.Reply(int code, String text) ->
-                    code == CRASH && (text.contains(thrown.text) || isOwn && !EXPECTED.matcher(text).find());
+            case OpError.Timeout _ -> isOwn && (hasNotWaited || !thrown.soundsExpected());
+            case OpError.Reply(int code, String text) when code == CRASH && text.contains(thrown.text) ->
+                    failedAtOnce.isPresent() || !thrown.soundsExpected(); // also if a peer has thrown it
+            case OpError.Reply(int code, String text) when code == CRASH ->
+                    isOwn && (hasNotWaited || !thrown.soundsExpected() && !EXPECTED.matcher(text).find());
             case null, default -> false;
         };
     }

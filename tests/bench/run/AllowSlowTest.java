@@ -25,6 +25,7 @@ class AllowSlowTest {
             int reads;
             int seconds;
             RuntimeException gaveUp = new IllegalStateException("too many tries");
+            RuntimeException cancelled = new IllegalStateException("cancelled");
             Maelstrom.RpcError busy = new Maelstrom.RpcError(Maelstrom.Code.TEMPORARILY_UNAVAILABLE, "busy");
             void main() {
                 Maelstrom.serve(node -> {
@@ -64,6 +65,10 @@ class AllowSlowTest {
             if (adds == 50) { node.linKv().write(1, 0L); node.sleep(5); throw gaveUp; }  | invalid: failed-handler
             if (adds == 50) throw new IllegalStateException("full")     | invalid: failed-handler
             if (adds == 50) { node.sleep(5); all.get(-1); }             | invalid: failed-handler
+            if (adds == 50) throw cancelled                             | invalid: failed-handler
+            if (adds == 50) throw new TimeoutException()                | invalid: failed-handler
+            if (adds == 50) { node.sleep(1); throw cancelled; }         | valid
+            if (adds == 50) { node.linKv().write(1, 0L); throw cancelled; } | valid
             if (adds == 50) return new ReadOk(0)                        | invalid: failed-handler
             if (adds > 50) throw busy                                   | invalid: failed-requests
             if (adds > 50) return null                                  | invalid: no-answers
@@ -71,6 +76,36 @@ class AllowSlowTest {
             """)
     void onlyAHandlerThatIsWrongOrStuckFails(String statement, String expected) throws IOException {
         assertEquals(expected, verdict(SET.formatted(statement, "all"), "-w g-set --node-count 1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"49, valid", "0, 'invalid: failed-handler'"})
+    void aLockIsAWaitIfAnotherHandlerHoldsIt(int holder, String expected) throws IOException {
+        String statement = """
+                int own = adds;
+                node.withLock(1, () -> { if (own == %d) node.sleep(100); });
+                if (own == 50) throw cancelled""".formatted(holder);
+        assertEquals(expected, verdict(SET.formatted(statement, "all"), "-w g-set --node-count 1 --added-clients 3"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node.sleep(1), valid", "'', 'invalid: failed-handler'"})
+    void theHandlerOfAForwardedRequestMustHaveWaitedItself(String wait, String expected) throws IOException {
+        assertEquals(expected, verdict("""
+                record Generate() {}
+                record Next() {}
+                record GenerateOk(int id) {}
+                int count;
+                void main() {
+                    Maelstrom.serve(node -> {
+                        node.on(Generate.class, _ -> node.forward("n1", new Next(), GenerateOk.class));
+                        node.on(Next.class, _ -> {
+                            if (++count == 50) { %s; throw new CancellationException(); }
+                            return new GenerateOk(count);
+                        });
+                    });
+                }
+                """.formatted(wait), "-w unique-ids --node-count 2 --concurrency 1"));
     }
 
     @ParameterizedTest
