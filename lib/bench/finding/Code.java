@@ -81,6 +81,7 @@ public enum Code {
     NO_SEARCH(Kind.UNCHECKED, Severity.NOTE),
     FEW_RUNS(Kind.UNCHECKED, Severity.NOTE),
     SIZES_NOT_REACHED(Kind.UNCHECKED, Severity.NOTE),
+    NO_LARGER_RUNS(Kind.UNCHECKED, Severity.NOTE),
     NO_QUIET_RUN(Kind.UNCHECKED, Severity.NOTE),
     THREADS(Kind.UNCHECKED, Severity.NOTE),
     MEMORY_MODEL(Kind.UNCHECKED, Severity.NOTE),

@@ -1,6 +1,7 @@
 package bench.verify;
 
 import module java.base;
+import bench.base.text.Nouns;
 import bench.check.Requirement;
 import bench.finding.Code;
 import bench.finding.Finding;
@@ -51,9 +52,13 @@ final class BlindSpots {
     /** Slow services come with the overlapping requests, and count as reached only if the nodes use any. */
     private static Optional<Finding> sizesNotReached(TestOptions test, Sizes reached) {
         Ranges ranges = test.ranges();
+        List<String> options = new WideRuns(test).turnedOffBy();
+        if (!options.isEmpty() && ranges.ends().has(Dimension.OVERLAP)) {
+            return Optional.of(Finding.of(Code.NO_LARGER_RUNS).with("options", Nouns.list(options)));
+        }
         String missed = ranges.describeRuns(ranges.ends()
                 .only(each -> each != Dimension.SERVICE_LATENCY && reached.get(each) < ranges.ends().get(each)));
-        return missed.isEmpty() || !new WideRuns(test).exist() ? Optional.empty()
+        return missed.isEmpty() ? Optional.empty()
                 : Optional.of(Finding.of(Code.SIZES_NOT_REACHED).with("sizes", missed));
     }
 

@@ -56,6 +56,26 @@ class BlindSpotsTest {
         assertEquals(codes, status == 0 ? String.join(" ", found) : found.getFirst());
     }
 
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            unique_ids, --added-clients 1,        --added-clients
+            unique_ids, --service-latency 2,      --service-latency
+            unique_ids, --writes 20 --allow-slow, --writes and --allow-slow
+            unique_ids, --sim-version 1,          --sim-version 1
+            unique_ids, --rate 0,                 --rate 0
+            unique_ids, --added-clients 0,
+            echo,       --added-clients 1,
+            """)
+    void aPassNamesTheOptionsThatTurnOffLargerRuns(String script, String options, String named) throws IOException {
+        String command = "test -w %s --nodes n0 --time-limit 2 --search-seed 1 --other-runs 2 %s --bin"
+                .formatted(script.replace('_', '-'), options);
+        Shell.Result run = MaelstromCommand.run(folder, Stream.concat(Stream.of(command.split(" ")),
+                Stream.of(Shell.home().resolve(script + ".java").toString())).toArray(String[]::new));
+        assertEquals(0, run.status(), run::toString);
+        assertEquals(Optional.ofNullable(named), Pattern.compile("Unchecked +larger runs, .* with ([^;\\n]*)")
+                .matcher(run.out()).results().map(line -> line.group(1)).findFirst(), run::toString);
+    }
+
     @Test
     void aSeedThatHasBegunOnTheSimulatorDoesNotRestartInRealTime() throws IOException {
         Shell.Result run = run("test -w echo --time-limit 3 --nodes n0 --seed 1", "loops");

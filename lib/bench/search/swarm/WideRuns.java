@@ -30,10 +30,21 @@ public record WideRuns(TestOptions official) {
     private static final int SLOW_RATE = 20;
     private static final int ELECTION_SECONDS = 10;
 
-    /** A test that already has such options keeps them, and the search of version 1 has no such runs. */
-    public boolean exist() {
-        return official.simVersion() >= 2 && ends().has(Dimension.OVERLAP) && official.rate() > 0
-                && official.wideningOption().isEmpty();
+    boolean exist() {
+        return ends().has(Dimension.OVERLAP) && turnedOffBy().isEmpty();
+    }
+
+    /** The options for which a search has none of these runs. A test that sets a size of its own keeps it. */
+    public List<String> turnedOffBy() {
+        List<String> options = new ArrayList<>();
+        TestOption.WIDENING.stream().filter(official::has).forEach(option -> options.add(option.flag));
+        if (official.simVersion() < 2) {
+            options.add(TestOption.SIM_VERSION.flag + " " + official.simVersion());
+        }
+        if (official.rate() == 0) {
+            options.add(TestOption.RATE.flag + " 0");
+        }
+        return options;
     }
 
     /** Whether a run of the search is one of these. */
