@@ -11,6 +11,8 @@ public record Stats(Set<String> exempt) implements Checker {
 
     /** The anomaly of a kind of operation that always fails. */
     public static final String NEVER_SUCCEEDED = "never-succeeded";
+    /** The anomaly of a run in which too few operations succeed. */
+    public static final String UNAVAILABLE = "unavailable";
 
     @Override
     public Verdict check(History history) {
@@ -28,14 +30,30 @@ public record Stats(Set<String> exempt) implements Checker {
         return Verdict.of(details, byF.keySet().stream()
                 .filter(f -> !exempt.contains(f) && byF.get(f).stream().noneMatch(Op::isOk))
                 .sorted(Comparator.comparingInt(f -> -byF.get(f).size()))
-                .map(f -> violation(f, byF.get(f))).toList());
+                .map(f -> violation(f, byF.get(f), history)).toList());
     }
 
-    private static Violation violation(String f, List<Op> ops) {
+    private static Violation violation(String f, List<Op> ops, History history) {
         Op first = ops.getFirst();
-        return new Violation(NEVER_SUCCEEDED, List.of(f), List.of(first), clients -> List.of(
+        Optional<Op> later = afterAllFaults(ops, history);
+        List<Op> proof = Stream.concat(Stream.of(first), later.stream()).toList();
+        return new Violation(NEVER_SUCCEEDED, List.of(f), proof, clients -> Stream.concat(Stream.of(
                 "No %s ever succeeded; %d %s tried.".formatted(f, ops.size(), ops.size() == 1 ? "was" : "were"),
-                "The first came from %s%s.".formatted(clients.at(first), Phrases.because(first))));
+                "The first came from %s%s.".formatted(clients.at(first), Phrases.because(first))),
+                later.stream().map(op -> "After all faults had ended, one came from %s%s."
+                        .formatted(clients.at(op), Phrases.because(op)))).toList());
+    }
+
+    /** A fault may excuse the first failure. This finds one that came after all faults, if possible a similar one. */
+    private static Optional<Op> afterAllFaults(List<Op> failures, History history) {
+        Op first = failures.getFirst();
+        Optional<Op> lastChange = history.ops().reversed().stream().filter(op -> !op.isClient()).findFirst();
+        if (lastChange.isEmpty() || !lastChange.get().f().startsWith("stop-")) {
+            return Optional.empty();
+        }
+        return failures.stream().skip(1)
+                .filter(op -> !op.isFinal() && history.invocationOf(op).index() > lastChange.get().index())
+                .max(Comparator.comparing(op -> Objects.equals(op.error(), first.error())));
     }
 
     private static Map<Keyword, Object> counts(List<Op> ops) {
@@ -61,7 +79,7 @@ public record Stats(Set<String> exempt) implements Checker {
 
     private static Violation unavailable(History history, String claim) {
         List<Op> failures = history.clientOps().filter(op -> op.isFail() || op.isInfo()).limit(1).toList();
-        return new Violation("unavailable", List.of(), failures, clients ->
+        return new Violation(UNAVAILABLE, List.of(), failures, clients ->
                 Stream.concat(Stream.of(claim), failures.stream().map(op -> "The first to fail was the %s of %s%s."
                         .formatted(op.f(), clients.at(op), Phrases.because(op)))).toList());
     }

@@ -12,8 +12,8 @@ import bench.search.RecordedRun;
 
 /**
  * Finds a small scenario that fails like a given run, within a budget. {@link Shrinker} and then
- * {@link NodeRemover} propose the candidates, {@link Fairness} completes each to a test that a correct node passes, and
- * {@link Symptoms} says whether it still shows the same bug.
+ * {@link NodeRemover} propose the candidates, {@link CalmRequests} and {@link Fairness} complete each to a test that a
+ * correct node passes, and {@link Symptoms} says whether it still shows the same bug.
  */
 public final class CounterexampleSearch {
     /** However slow the nodes are, this many candidates are tried. */
@@ -30,6 +30,7 @@ public final class CounterexampleSearch {
     private final TestOptions whole;
     /** False if somebody wrote a scenario that asks more than a run does. That is shrunk as it was written. */
     private final boolean staysFair;
+    private final Optional<CalmRequests> calmRequests;
     private final Symptoms symptoms;
     private final Player player;
     private final Listener listener;
@@ -76,6 +77,7 @@ public final class CounterexampleSearch {
         this.large = large;
         this.whole = large.scenario();
         this.staysFair = !large.test().hasPlan() || Fairness.isFair(whole, whole.settings().nodes());
+        this.calmRequests = CalmRequests.forFailure(whole, large.result().cause(), staysFair);
         this.symptoms = Symptoms.of(large);
         this.player = player;
         this.listener = listener;
@@ -103,18 +105,31 @@ public final class CounterexampleSearch {
         if (!Shrinker.keepsAllRequests(whole)) {
             new NodeRemover(small, this::attempt, this::keep, this::isOver).removeIdleNodes();
         }
+        shrinkWithCalmRequests(smallestSoFar.getLast());
         return smallestSoFar.reversed().stream().distinct().map(this::confirmed).flatMap(Optional::stream).findFirst();
+    }
+
+    /** The calm requests that a candidate has got may fail without the requests that they were added for. */
+    private void shrinkWithCalmRequests(TestOptions small) {
+        TestOptions extended = withCalmRequests(small).orElse(small);
+        if (extended.equals(small)) {
+            return;
+        }
+        Shrinker shrinker = new Shrinker(
+                candidate -> withCalmRequests(candidate).filter(candidate::equals).flatMap(this::attempt)
+                        .map(Failure::evidence), this::keep, this::isOver);
+        attempt(extended).ifPresent(failure -> smallestSoFar.addLast(shrinker.shrink(extended, failure.evidence())));
     }
 
     private void keep(TestOptions smaller) {
         Failure failure = attempt(smaller).orElseThrow(); // it has just failed, so it does not run again
         smallestSoFar.addLast(smaller);
-        listener.foundSmaller(result(numbered(completed(smaller), failure), failure), failure.run());
+        listener.foundSmaller(result(numbered(completed(smaller).orElseThrow(), failure), failure), failure.run());
     }
 
     /** Empty unless a candidate also fails again, in the form in which it is stored. */
     private Optional<ShrinkResult> confirmed(TestOptions candidate) {
-        return attempt(candidate).map(failure -> numbered(completed(candidate), failure))
+        return attempt(candidate).map(failure -> numbered(completed(candidate).orElseThrow(), failure))
                 .flatMap(scenario -> play(scenario, new MishapRecorder(scenario))
                         .map(failure -> result(scenario, failure)));
     }
@@ -133,12 +148,21 @@ public final class CounterexampleSearch {
         return isLate.getAsBoolean() || tried.size() >= FIRST_GUESSES && spentShare > 1;
     }
 
-    private TestOptions completed(TestOptions candidate) {
-        return staysFair ? Fairness.complete(candidate, whole.settings().nodes()) : candidate;
+    private Optional<TestOptions> withCalmRequests(TestOptions candidate) {
+        return calmRequests.isPresent() ? calmRequests.get().addTo(candidate) : Optional.of(candidate);
+    }
+
+    /** Empty if the candidate cannot be made a fair test. */
+    private Optional<TestOptions> completed(TestOptions candidate) {
+        if (staysFair && !Fairness.hasTimeToRecover(candidate.plan())) {
+            return Optional.empty();
+        }
+        return withCalmRequests(candidate)
+                .map(part -> staysFair ? Fairness.complete(part, whole.settings().nodes()) : part);
     }
 
     private Optional<Failure> attempt(TestOptions candidate) {
-        return staysFair && !Fairness.hasTimeToRecover(candidate.plan()) ? Optional.empty() : run(completed(candidate));
+        return completed(candidate).flatMap(this::run);
     }
 
     private Optional<Failure> run(TestOptions test) {

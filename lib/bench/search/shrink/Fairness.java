@@ -87,7 +87,7 @@ public final class Fairness {
     }
 
     /** The mishaps that do not fall into the quiet time before a final read, or after the end. */
-    private static List<CausalMishap> beforeRecovery(Plan plan) {
+    static List<CausalMishap> beforeRecovery(Plan plan) {
         NavigableSet<Long> ends = plan.calls().stream().filter(Plan.Call::isFinal).map(Plan.Call::nanos)
                 .collect(Collectors.toCollection(TreeSet::new));
         if (ends.isEmpty()) {
@@ -119,14 +119,14 @@ public final class Fairness {
     }
 
     /** A run that a node broke may have ended during a fault. The node gets the time to break it again. */
-    private static Plan healed(Plan plan) {
+    static Plan healed(Plan plan) {
         long nanos = plan.workAndFaultNanos().max().orElse(0) + TestRun.RECOVERY_NANOS;
         Stream<Plan.FaultChange> ends = plan.faultsAt(nanos).stream()
                 .map(fault -> new Plan.FaultChange(nanos, fault, false, FaultTarget.ALL));
         return plan.withFaults(Stream.concat(plan.faults().stream(), ends).toList());
     }
 
-    private static List<Invocation> finalOperations(TestOptions scenario) {
+    static List<Invocation> finalOperations(TestOptions scenario) {
         List<Invocation> work = scenario.plan().calls().stream().map(Plan.Call::invocation).toList();
         return work.isEmpty() || scenario.allowsSlow() ? List.of() : scenario.newWorkload().finalOperations(work);
     }

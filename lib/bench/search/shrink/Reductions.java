@@ -143,9 +143,12 @@ final class Reductions {
     }
 
     static List<Object> writtenKeys(Plan.Call call) {
+        return writes(call).map(KeyAccess::key).toList();
+    }
+
+    static Stream<KeyAccess> writes(Plan.Call call) {
         Op op = new Op(0, 0, Op.Type.INVOKE, 0, call.invocation().f(), call.invocation().value(), null, List.of());
-        return KeyAccess.of(new History(List.of(op)), op).stream().filter(KeyAccess::isWrite).map(KeyAccess::key)
-                .toList();
+        return KeyAccess.of(new History(List.of(op)), op).stream().filter(KeyAccess::isWrite);
     }
 
     /** Lets a node take the last final read. The scenario stays as it is if it has no such read, or no such node. */
