@@ -9,7 +9,6 @@ import bench.course.Solution;
 import bench.engine.Engine.Request;
 import bench.engine.EngineKind;
 import bench.engine.sim.Player;
-import bench.engine.sim.ProcessParityCheck;
 import bench.finding.Frame;
 import bench.node.jvm.AbandonedThreads;
 import bench.node.jvm.NodeConsole;
@@ -121,20 +120,9 @@ final class ExplanationTrial {
             TestPlan plan = service.prepare(Catalogue.require(level).benchSpec(context, script, SEED)
                     .withEngine(EngineKind.SIM).with(TestSpec.Policy.STATELESS).withRandomizedRuns(RANDOMIZED_RUNS));
             Player player = service.engines().sim().player(plan.request());
-            compareWithProcess(withClasses(plan, List.of()).request(), player);
             originals.put(level, new Original(plan, player));
         }
         return originals.get(level);
-    }
-
-    /**
-     * The bench notes beside a jar that it behaves in the same way as a process. All jars lie in one folder, so this
-     * spares the mutants that check, which would wait in real time for those that do not answer.
-     */
-    private void compareWithProcess(Request request, Player player) {
-        try (ProcessParityCheck check = ProcessParityCheck.begin(service.engines().builder(), request, player)) {
-            check.difference();
-        }
     }
 
     /** The same test with a copy of its jar, in which these class files replace the script's own. */
@@ -151,7 +139,7 @@ final class ExplanationTrial {
         Build mutant = new Build(build.script(), jar, build.libraries(), build.mainClass(), build.options(),
                 build.jdk(), build.usesHelper());
         return plan.with(new Request(request.program(), request.executable(), request.isCommand(),
-                Optional.of(mutant), request.args(), request.options(), request.flags()));
+                Optional.of(mutant), request.args(), request.options(), request.flags(), request.difference()));
     }
 
     private static Set<Integer> numbers(Pattern pattern, String screen) {

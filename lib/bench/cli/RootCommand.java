@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.base.os.CommandLauncher;
 import bench.cli.print.ActivityPrinter;
 import bench.engine.Engines;
+import bench.search.pool.NodeProgram;
 import bench.search.pool.SeedPool;
 import bench.search.seeds.Series;
 import bench.verify.TestService;
@@ -23,11 +24,11 @@ public abstract class RootCommand {
     }
 
     /** Workers for many runs of a program. Only their stderr is shown. */
-    public SeedPool seedPool(String bin, List<String> args, Series runs) {
+    public SeedPool seedPool(NodeProgram program, Series runs) {
         return new SeedPool(context, launcher, output -> {
             if (output.isStderr()) {
                 context.err().writeBytes(output.bytes());
             }
-        }, bin, args, runs);
+        }, program, runs);
     }
 }

@@ -10,6 +10,7 @@ import bench.program.Builder;
 import bench.program.ExecDiagnostics;
 import bench.program.Program;
 import bench.program.java.Build;
+import bench.program.java.JavaCommand;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.result.RunResult;
@@ -53,9 +54,12 @@ public interface Engine {
     /**
      * A request to run one test of what {@code --bin} names: a Java script has a build, anything else an executable,
      * and {@link Program#isCommand} tells a command. The arguments are those for every node.
+     *
+     * @param difference present if the nodes must not share the bench's JVM, although they could
      */
     record Request(Program program, LazyBinaries executable, boolean isCommand, Optional<Build> build,
-                   List<String> args, TestOptions options, Set<RunFlag> flags) {
+                   List<String> args, TestOptions options, Set<RunFlag> flags,
+                   Optional<ProcessDifference> difference) {
 
         private static final String IN_FOLDER = "cd \"$1\" && shift && exec \"$@\"";
 
@@ -64,7 +68,7 @@ public interface Engine {
             Program program = Program.parse(bin, builder.context());
             return new Request(program, new LazyBinaries(program, builder), Program.isCommand(bin, builder.context()),
                     builder.build(program), Stream.concat(program.args().stream(), args.stream()).toList(), options,
-                    Set.of());
+                    Set.of(), Optional.empty());
         }
 
         /** What was named, absolute: a script, or another program. */
@@ -82,12 +86,16 @@ public interface Engine {
         }
 
         public Request withOptions(TestOptions other) {
-            return new Request(program, executable, isCommand, build, args, other, flags);
+            return new Request(program, executable, isCommand, build, args, other, flags, difference);
+        }
+
+        public Request withDifference(Optional<ProcessDifference> found) {
+            return new Request(program, executable, isCommand, build, args, options, flags, found);
         }
 
         public Request with(Set<RunFlag> more) {
             return new Request(program, executable, isCommand, build, args, options,
-                    Stream.concat(flags.stream(), more.stream()).collect(Collectors.toUnmodifiableSet()));
+                    Stream.concat(flags.stream(), more.stream()).collect(Collectors.toUnmodifiableSet()), difference);
         }
 
         /** Whether somebody wants to see events of the journal as they happen. */
@@ -154,6 +162,16 @@ public interface Engine {
                     : List.of("test", "--scenario", store.writeScenario(
                             new Scenario("", options, separate, "").write()).toString(), "--bin", bin));
             store.writeTest(test);
+        }
+
+        /** What the program's JVM is given; empty unless it is Java in a form that the bench can read. */
+        public Optional<JavaCommand> javaCommand(Context context) {
+            try {
+                return build.isEmpty() ? JavaCommand.of(program, args, context)
+                        : Optional.of(JavaCommand.of(build.get(), args, context));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
 
         /** Whether the program is a script on lib/Maelstrom.java. */

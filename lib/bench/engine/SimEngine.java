@@ -46,7 +46,9 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
      * version. Other Java programs get simulated threads if they can, and all the rest processes.
      */
     public NodeRuntime runtime(Request request) {
-        if (request.usesHelper() && obstacles(request).isEmpty()) {
+        if (request.difference().isPresent() && unsimulatedDifference(request).isEmpty()) {
+            return programs.runtime(request);
+        } else if (request.usesHelper() && obstacles(request).isEmpty()) {
             return new SharedJvm(request.build().orElseThrow(), Optional.empty());
         } else if (jvms.probe(request) instanceof JvmProbe.Fits(ThreadedJvm jvm)) {
             return jvm;
@@ -60,6 +62,12 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
         NodeRuntime processes = programs.runtime(request);
         return processes instanceof Unsupported(String reason) ? new SharedJvm(build, Optional.of(
                 name(request) + " needs a process for each node, but as a process, it " + reason)) : processes;
+    }
+
+    /** The request's difference, if only real time helps: simulated processes have it too, or there are none. */
+    public Optional<ProcessDifference> unsimulatedDifference(Request request) {
+        return request.difference()
+                .filter(difference -> difference.needsRealTime() || programs.runtime(request) instanceof Unsupported);
     }
 
     @Override
@@ -78,6 +86,9 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
 
     /** Why real time suits the program better: it does not fit into the simulator, or does not answer there. */
     public Optional<String> whyNotSimulated(Request request) {
+        if (unsimulatedDifference(request).orElse(null) instanceof ProcessDifference difference) {
+            return Optional.of(difference.describe() + ".");
+        }
         return switch (runtime(request)) {
             case Unsupported runtime -> Optional.of(whyUnsupported(request, runtime));
             case SharedJvm jvm -> refusalInJvm(request).flatMap(_ -> jvm.whyNoProcesses());
@@ -86,10 +97,11 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
         };
     }
 
+    /** With a difference, a simulated process is known to fail only as a real one does. */
     private Optional<NodeFailure> silence(Request request) {
         NodeRuntime runtime = runtime(request);
         programs.forgetIfSilent(request, runtime);
-        return runtime.silence();
+        return runtime.silence().filter(_ -> request.difference().isEmpty());
     }
 
     /** Why the nodes of a script cannot be in one JVM at all, where a debugger can stop them. */
@@ -138,6 +150,9 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
 
     /** Why the nodes of a Java program do not share this JVM, one reason a line. None for another language. */
     private List<String> whyProcesses(Request request, NodeRuntime runtime) {
+        if (request.difference().isPresent()) {
+            return List.of(request.difference().get().describe());
+        }
         boolean goesByCalls = request.usesHelper() && request.options().simVersion() < JvmProbe.SIM_VERSION;
         JvmProbe.Result probed = jvms.probe(request);
         List<String> reasons = new ArrayList<>(goesByCalls ? obstacles(request) : List.of());
@@ -218,7 +233,7 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
                     stallAt.isEmpty() ? jvm.program() : jvm.program().stallingAt(new StallPlaces.Listed(stallAt));
             case NodeRuntime _ when !stallAt.isEmpty() -> throw new BuildException("--stall-at needs a Go program with "
                     + "the patched runtime, or Java with simulated threads, and " + name(request) + " is neither");
-            case Preloaded process -> ExternalSimNode.preloaded(process.launch(), process.library());
+            case Preloaded process -> process.nodes();
             case SharedJvm jvm -> scripts.load(jvm.build(), request.args());
         }, context().patience(), invariants,
                 runtime instanceof ThreadedJvm jvm ? Optional.of(jvm.fallback()) : Optional.empty());

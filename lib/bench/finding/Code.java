@@ -12,7 +12,6 @@ public enum Code {
     DAMAGED_RESULTS(Kind.BREAKDOWN, Severity.ERROR),
     UPSTREAM_BROKE(Kind.BREAKDOWN, Severity.ERROR),
     LIMITS_UNCHECKED(Kind.BREAKDOWN, Severity.ERROR),
-    DIFFERS_AS_PROCESS(Kind.BREAKDOWN, Severity.ERROR),
     FLOOD(Kind.BREAKDOWN, Severity.ERROR),
 
     // From the log of a node.

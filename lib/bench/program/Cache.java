@@ -109,7 +109,7 @@ public record Cache(Path folder, ActivityListener activities, BuildMemo memo) {
         }
     }
 
-    /** The place of one of the {@code builds}, start-up {@code archives}, or {@code answers} of JBang, by its key. */
+    /** The place of one of the {@code builds}, {@code archives}, JBang's {@code answers}, or {@code parity} results. */
     public Path place(String kind, String key) throws IOException {
         return Files.createDirectories(folder.resolve(kind)).resolve(key);
     }
@@ -118,6 +118,7 @@ public record Cache(Path folder, ActivityListener activities, BuildMemo memo) {
     void prune() throws IOException {
         prune(place("builds", ""), "", KEPT_BUILDS, LONGEST_RUN);
         prune(place("answers", ""), "", KEPT_ANSWERS, Duration.ZERO);
+        prune(place("parity", ""), "", KEPT_ANSWERS, LONGEST_RUN);
         prune(place("archives", ""), "", KEPT_ARCHIVE_FILES, Duration.ZERO);
         prune(folder, "work", 0, LONGEST_WORK);
     }

@@ -13,6 +13,7 @@ import bench.node.NodeFailure;
 import bench.node.SimulatedNode;
 import bench.node.SimulationAbortedException;
 import bench.run.result.RunResult;
+import bench.workload.model.QuietRun;
 import java.lang.management.ManagementFactory;
 import jdk.management.VirtualThreadSchedulerMXBean;
 
@@ -74,11 +75,22 @@ public final class Simulator {
     /** Runs a test with the nodes and the invariants of this launcher. */
     public static RunResult run(TestOptions options, SimulatedLauncher launcher, Journal journal,
                                 TestRun.Observer observer) {
+        return run(options, launcher, journal, observer, TestRun::run);
+    }
+
+    /** Makes a quiet run whose requests this client chooses. */
+    public static RunResult runQuietly(TestOptions options, SimulatedLauncher launcher, Journal journal,
+                                       Consumer<QuietRun.Transport> client) {
+        return run(options, launcher, journal, TestRun.Observer.NOBODY, test -> test.drivenBy(client).run());
+    }
+
+    private static RunResult run(TestOptions options, SimulatedLauncher launcher, Journal journal,
+                                 TestRun.Observer observer, Function<TestRun, RunResult> runner) {
         TestRun test = new TestRun(options, launcher.loop, launcher, launcher.wallClocks, true,
                 Journal.all(List.of(journal, launcher.budget, launcher.invariants, launcher.handlerJournal())),
                 observer);
-        return launcher.complete(
-                watch(launcher, observer, test::run, failure -> test.abandon(launcher.budget.diagnose(failure))));
+        return launcher.complete(watch(launcher, observer, () -> runner.apply(test),
+                failure -> test.abandon(launcher.budget.diagnose(failure))));
     }
 
     /**

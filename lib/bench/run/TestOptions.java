@@ -307,13 +307,6 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
         return reset(TestOption.MAX_MSGS_PER_OP, TestOption.MAX_MEDIAN, TestOption.MAX_LATENCY);
     }
 
-    /** The same at another rate, without faults, latency and limits. */
-    public TestOptions hurried(double rate) {
-        return withLatency(Latency.NONE).withoutFaults().withoutLimits().withPlan(null)
-                .reset(TestOption.AVAILABILITY, TestOption.STRESS, TestOption.REQUIRE, TestOption.QUIET_RUN)
-                .with(TestOption.TIME_LIMIT, 1L).with(TestOption.RATE, rate);
-    }
-
     public TestOptions withLatency(Latency latency) {
         return with(TestOption.LATENCY, latency.meanMillis()).with(TestOption.LATENCY_DIST, latency.distribution());
     }

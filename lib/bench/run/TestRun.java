@@ -33,6 +33,7 @@ import bench.run.result.ServiceUseChecker;
 import bench.run.stress.Stress;
 import bench.workload.Workload;
 import bench.workload.model.Exchange;
+import bench.workload.model.QuietRun;
 import bench.workload.range.SizedGenerator;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -87,6 +88,7 @@ public final class TestRun {
     private final ClosingChecks closing;
     final Faults faults;
     private Workload.Generator generator;
+    private Consumer<QuietRun.Transport> quietClient;
     private long lastClient = -1;
     private boolean isPatient;
     private String phase = "starting";
@@ -125,6 +127,7 @@ public final class TestRun {
         SplittableRandom seeds = new SplittableRandom(options.seed());
         this.options = options;
         this.workload = options.newWorkload();
+        this.quietClient = nodes -> options.newQuietRun().drive(nodes);
         this.loop = loop;
         this.launcher = launcher;
         this.observer = observer;
@@ -202,8 +205,14 @@ public final class TestRun {
     }
 
     /** The same test, whose clients wait for ever. */
-    TestRun withoutTimeouts() {
+    public TestRun withoutTimeouts() {
         isPatient = true;
+        return this;
+    }
+
+    /** Lets this client choose the requests of a quiet run, once the nodes have started. */
+    public TestRun drivenBy(Consumer<QuietRun.Transport> client) {
+        quietClient = client;
         return this;
     }
 
@@ -272,8 +281,11 @@ public final class TestRun {
     /** The model chooses each request when it has the reply to the last one. */
     private void runQuietly() {
         complete(List.of(this::startNodes));
+        if (broken != null) {
+            return;
+        }
         phase = "working";
-        options.newQuietRun().drive((pause, node, request) -> {
+        quietClient.accept((pause, node, request) -> {
             Plan.Call call = new Plan.Call(loop.now() + pause.toNanos(), node, 0, request);
             int begin = recorder.size();
             complete(List.of(next -> interpreter.play(List.of(call), next)));

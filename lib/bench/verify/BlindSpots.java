@@ -37,6 +37,7 @@ final class BlindSpots {
         }
         search.swarm().filter(swarm -> !search.showsBug() && swarm.warning().isEmpty())
                 .flatMap(swarm -> sizesNotReached(test, swarm.reached())).ifPresent(found::add);
+        found.addAll(runs.parity.gaps());
         found.addAll(runs.test.omissions(Finding.Kind.UNCHECKED));
         if (runs.test.has(Step.Kind.QUIET_RUN) && passed.quietRun().filter(BlindSpots::isComplete).isEmpty()) {
             found.add(Finding.of(Code.NO_QUIET_RUN));

@@ -12,7 +12,7 @@ import bench.search.shrink.StallRemover;
 import bench.search.swarm.WideRuns;
 import bench.verify.TestState.After;
 
-/** The steps that follow a failing run: they shrink it, explain it, and check that it counts. */
+/** The steps that follow a failing run: they shrink it and explain it. */
 record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
 
     /** Explains the failure of the search, or else that of the last run that was shown. */
@@ -26,15 +26,6 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
         Outcome outcome = Outcome.of(result);
         return state.with(result).with(outcome == Outcome.OVER_LIMITS ? state.search().withoutFailure()
                 : state.search()).after(outcome);
-    }
-
-    /** A verdict on a script in this JVM does not count if the script behaves differently as a process. */
-    After checkParity(TestState state) {
-        TestResult result = runs.confirmed(state.result());
-        if (result.run().orElseThrow().gaveUp()) {
-            remembered.withdraw(state.search().failure().orElseThrow().result());
-        }
-        return state.with(result).after(Outcome.of(result));
     }
 
     /** A journal that is incomplete does not have the whole schedule. */

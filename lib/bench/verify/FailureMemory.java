@@ -170,14 +170,6 @@ public record FailureMemory(Context context, Path folder, List<String> names, Li
         }
     }
 
-    /** Forgets a run, unless it was there when the test began. */
-    void withdraw(TestOptions run) throws IOException {
-        Optional<Entry> entry = find(run);
-        if (entry.isPresent() && recalled.stream().noneMatch(earlier -> earlier.isOf(run))) {
-            forget(entry.get());
-        }
-    }
-
     void forget(Entry entry) throws IOException {
         Files.deleteIfExists(entry.commandFile());
         Files.deleteIfExists(entry.scenarioFile());

@@ -64,6 +64,7 @@ final class FailureSearch {
         if (leading.isEmpty()) {
             return state.with(search).after(Outcome.PASSED);
         }
+        runs.parity.admit(leading.get().failure().map(RecordedRun::result));
         engine.fallbacks(request.withOptions(leading.get().failure().orElseThrow().result().test()))
                 .forEach(runs::notice);
         return state.with(search.withRemembered(Optional.of(leading.get().finding()))
@@ -98,6 +99,9 @@ final class FailureSearch {
     /** A failing run is explained later. Any other evidence becomes part of the verdict here. */
     After summarize(TestState state) {
         SearchResult search = state.search();
+        if (search.failure().isEmpty() && state.result().isValid()) { // a failing run has been admitted
+            runs.parity.admit(Optional.empty());
+        }
         SearchResult reported = search.showsBug() || !state.result().isValid() ? search.withoutFixes() : search;
         runs.listener.on(new TestEvent.Searched(reported));
         return (search.failure().isPresent() ? state : state.with(state.result().and(reported.problems())))
@@ -124,6 +128,7 @@ final class FailureSearch {
             return state.with(found).after(found.showsBug() ? Outcome.FAILED : Outcome.PASSED);
         }
         RunResult run = found.failure().map(RecordedRun::result).orElseThrow();
+        runs.parity.admit(Optional.of(run));
         if (cores > 1 && !runs.failsAlone(run)) {
             return state.after(Outcome.DISTURBED);
         }

@@ -41,7 +41,6 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered) {
         Optional<FailureMemory.Entry> replayed = runs.test.rememberedOfficialRun();
         long seed = replayed.isPresent() ? runs.test.seed() : withRealPartition(runs.test.spec().options()).seed();
         TestResult result = runs.official(step, seed, remembered::keep);
-        result.run().filter(RunResult::gaveUp).ifPresent(remembered::withdraw);
         TestState next = state.with(state.search()
                 .withRemembered(replayed.flatMap(entry -> remembered.afterOfficialRun(entry, result))));
         if (state.result().isValid()) {

@@ -16,10 +16,10 @@ final class PlanRunner {
     private final FailureSearch search;
     private final FailureExplainer explainer;
 
-    PlanRunner(Engines engines, TestPlan plan, TestListener listener, int cores) {
+    PlanRunner(Engines engines, TestPlan plan, TestListener listener, ParityGate parity, int cores) {
         this.plan = plan;
         this.transitions = new Transitions(plan, engines.live());
-        this.runs = new TestRuns(engines, plan, listener);
+        this.runs = new TestRuns(engines, plan, listener, parity);
         RememberedRuns remembered = new RememberedRuns(runs);
         this.quiet = new QuietCheck(runs);
         this.official = new OfficialRun(runs, remembered);
@@ -59,7 +59,6 @@ final class PlanRunner {
             case SUMMARY -> search.summarize(state);
             case QUIET_RUN -> quiet.afterOtherRuns(step, state);
             case COUNTEREXAMPLE -> explainer.explain(state);
-            case PARITY_CHECK -> explainer.checkParity(state);
             case TRAFFIC_CHECK -> official.checkTraffic(state);
             case REAL_TIME_RUN -> official.restartInRealTime(step, state);
         };

@@ -37,7 +37,8 @@ final class Planner {
     }
 
     static TestPlan plan(Engines engines, TestSpec spec) throws IOException {
-        Request request = Request.of(spec.bin(), engines.builder(), spec.args(), spec.options()).with(spec.flags());
+        Request request = Request.of(spec.bin(), engines.builder(), spec.args(), spec.options()).with(spec.flags())
+                .withDifference(spec.difference());
         boolean asksForProcesses = !request.usesHelper() && spec.engine().equals(Optional.of(EngineKind.LIVE));
         if (spec.policy() == Policy.DEBUG && (asksForProcesses || !engines.sim().isDebuggable(request))) {
             return new TestPlan(spec, request.forDebugger(), List.of(new Step(OFFICIAL_RUN, engines.debugged(), true)),
@@ -147,7 +148,7 @@ final class Planner {
         if (!spec.policy().searches() || needsSimulator(spec) || isOneGivenRun()) {
             return false;
         } else if (!official.isUpstream()) {
-            return official.engine().isRepeatable();
+            return official.engine().isRepeatable() && engines.sim().unsimulatedDifference(request).isEmpty();
         }
         Optional<String> whyNot = engines.sim().whyNotSimulated(request);
         whyNot.ifPresent(why -> omissions.add(Finding.of(Code.UPSTREAM_ALONE).with("reason", why)));

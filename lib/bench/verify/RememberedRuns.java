@@ -61,7 +61,8 @@ record RememberedRuns(TestRuns runs) {
         Optional<RecordedRun> scenario = entry.scenario().map(this::play);
         if (scenario.filter(this::fails).isPresent() && !failsOnlyForItsSize(entry)) {
             return Finding.of(Code.REMEMBERED_SCENARIO_FAILS).with(new Detail.Remembered(entry.scenarioFile()));
-        } else if (isRunUndecided || scenario.filter(RememberedRuns::isUndecided).isPresent()) {
+        } else if (isRunUndecided || scenario.filter(RememberedRuns::isUndecided).isPresent()
+                || runs.parity.againstPass().isPresent()) {
             return undecided(entry);
         }
         change(Code.NOT_FORGOTTEN, memory -> memory.forget(entry));
@@ -86,11 +87,6 @@ record RememberedRuns(TestRuns runs) {
     void keepScenario(Counterexample small) {
         small.shrunk().ifPresent(shrunk -> change(Code.NOT_REMEMBERED,
                 memory -> memory.keepScenario(small.original().test(), shrunk.after(), runs.test.spec().args())));
-    }
-
-    /** Takes back a run that this test has kept, because its verdict has turned out not to count. */
-    void withdraw(RunResult run) {
-        change(Code.NOT_FORGOTTEN, memory -> memory.withdraw(run.test()));
     }
 
     private void change(Code ifItFails, Change change) {

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.UsageException;
 import bench.check.Status;
 import bench.engine.CostModel;
+import bench.engine.ProcessDifference;
 import bench.engine.SimEngine;
 import bench.engine.sim.Player;
 import bench.finding.Code;
@@ -26,14 +27,12 @@ public final class SeriesPlanner {
 
     private static final Reason TOO_SHORT = new Reason(Status.INVALID, List.of(Finding.nameOf(Code.SHORT_IDS)));
 
-    private final TestRuns runs;
     private final SimEngine sim;
     private final TestPlan plan;
 
-    SeriesPlanner(TestRuns runs) {
-        this.runs = runs;
-        this.sim = runs.engines.sim();
-        this.plan = runs.test;
+    SeriesPlanner(SimEngine sim, TestPlan plan) {
+        this.sim = sim;
+        this.plan = plan;
     }
 
     /** The official run on each seed, or a scenario with another message lost or late for each. */
@@ -68,16 +67,17 @@ public final class SeriesPlanner {
                         .map(ids -> objection(1, TOO_SHORT, ids.describe()))));
     }
 
-    /** The official run of a level includes this check. */
+    /** A series cannot go on in real time. */
     private Optional<Tally.Failure> differenceAsProcess(long number) {
-        TestResult checked = plan.spec().level().isPresent() ? runs.confirmed(runs.withoutRun()) : runs.withoutRun();
-        return checked.isValid() ? Optional.empty()
-                : Optional.of(objection(number, Reason.broken(), checked.story().getFirst()));
+        return sim.unsimulatedDifference(plan.request()).map(ProcessDifference::asFailure)
+                .map(failure -> objection(number, Reason.broken(), "node " + failure.node() + " " + failure.reason()));
     }
 
     private Tally.Failure objection(long number, Reason reason, String cause) {
-        List<String> command = List.of("maelstrom", "challenge", plan.spec().name(), "--bin", plan.spec().bin());
-        return new Tally.Failure(number, reason, ShellWords.join(command), cause);
+        TestSpec spec = plan.spec();
+        String command = spec.level().isEmpty() ? spec.program().command(spec.options().withSeed(number))
+                : ShellWords.join(List.of("maelstrom", "challenge", spec.name(), "--bin", spec.bin()));
+        return new Tally.Failure(number, reason, command, cause);
     }
 
     private void requireManyRuns() throws IOException {

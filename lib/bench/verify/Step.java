@@ -30,8 +30,6 @@ public record Step(Kind kind, Engine engine, boolean decides) {
 
         /** Shrinks and explains the failing run that the steps before it have found. */
         COUNTEREXAMPLE,
-        /** Runs a script as a process, to see whether its failure in the bench's JVM counts. */
-        PARITY_CHECK,
         /** Decides whether a run that had to be stopped fails the test for its traffic. */
         TRAFFIC_CHECK,
         /** The official run again, because the simulator gave up. */

@@ -58,6 +58,8 @@ public sealed interface TestEvent {
         WITHOUT_FAULTS,
         /** The simulator gave up. */
         REAL_TIME,
+        /** The nodes behave differently in the bench's JVM. */
+        PROCESSES,
         /** A run has failed only in parallel with others. */
         SERIAL
     }

@@ -87,12 +87,6 @@ public record TestResult(String test, String program, String engine, Status endi
         return with(ending, findings, run, Optional.of(whole));
     }
 
-    /** Replaces a verdict that does not count. */
-    TestResult brokenBy(NodeFailure failure, Finding why) {
-        return with(Status.BROKEN, Explanations.of(List.of(why)), run.map(each -> each.brokenBy(failure)),
-                Optional.empty());
-    }
-
     private TestResult with(Status status, Explanations all, Optional<RunResult> deciding, Optional<TestResult> whole) {
         return new TestResult(test, program, engine, status, all, time, store, results, figures, search, cases,
                 deciding, whole);

@@ -2,6 +2,7 @@ package bench.verify;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.io.FileTree;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.BackgroundTask;
 import bench.check.Status;
@@ -10,9 +11,7 @@ import bench.engine.Engine.Request;
 import bench.engine.EngineKind;
 import bench.engine.Engines;
 import bench.engine.RunFlag;
-import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.Player;
-import bench.engine.sim.ProcessParityCheck;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.Event;
@@ -38,6 +37,7 @@ final class TestRuns {
     final Context context;
     final TestPlan test;
     final TestListener listener;
+    final ParityGate parity;
 
     private final long beginNanos = System.nanoTime();
     private final Set<Finding> fallbacks = new LinkedHashSet<>();
@@ -47,10 +47,15 @@ final class TestRuns {
     private Optional<BackgroundTask<Optional<Finding>>> unshrunkPage = Optional.empty();
 
     TestRuns(Engines engines, TestPlan test, TestListener listener) {
+        this(engines, test, listener, ParityGate.open(engines.sim(), test));
+    }
+
+    TestRuns(Engines engines, TestPlan test, TestListener listener, ParityGate parity) {
         this.engines = engines;
         this.context = engines.context();
         this.test = test;
         this.listener = listener;
+        this.parity = parity;
     }
 
     /** Tells the listener. A fallback is told once, and is part of the result. */
@@ -143,24 +148,29 @@ final class TestRuns {
             throws IOException, InterruptedException {
         listener.on(new TestEvent.RunBegan(engine, request));
         announce(engine, request);
-        if (!engine.isRepeatable() || !needsParityCheck()) {
-            return show(engine, run(engine, request, Journal.NOBODY), checked);
-        }
-        try (ProcessParityCheck parity = beginParityCheck(request)) {
-            RunResult run = run(engine, request, request.options().isQuietRun() ? Journal.NOBODY : parity.journal());
-            if (!test.has(Step.Kind.SEARCH) || run.failure().isPresent()) {
-                return show(engine, parity.confirm(run), checked).and(parity.gaps());
+        RunResult run = run(engine, request);
+        return show(engine, engine.isRepeatable() ? admitted(run) : run, checked);
+    }
+
+    /** A valid run does not wait for the parity check if a search follows. */
+    private RunResult admitted(RunResult simulated) {
+        RunResult run = parity.confirm(simulated);
+        try {
+            if (run.ending().isFailure() || !test.has(Step.Kind.SEARCH)) {
+                parity.admit(Optional.of(run));
             }
-            return confirmed(show(engine, run, checked), parity); // this verdict is not final, so it need not wait
+            return run;
+        } catch (ParityGate.DifferenceException e) {
+            FileTree.delete(run.store().orElseThrow().folder());
+            throw e;
         }
     }
 
-    private RunResult run(Engine engine, Request request, Journal also) throws IOException, InterruptedException {
+    private RunResult run(Engine engine, Request request) throws IOException, InterruptedException {
         boolean isLogged = request.isLogged();
         RunResult run = engine.run(request, context.absoluteFolder(), new Engine.Observer() {
             @Override
             public void record(long nanos, Event event) {
-                also.record(nanos, event);
                 if (event instanceof Event.Operation) {
                     nodesHaveStarted();
                 }
@@ -250,7 +260,7 @@ final class TestRuns {
 
     /** Runs and checks a variant of the test on the simulator. */
     RunResult simulate(TestOptions options) throws IOException, InterruptedException {
-        return run(engines.sim(), test.request().withOptions(options), Journal.NOBODY);
+        return run(engines.sim(), test.request().withOptions(options));
     }
 
     /** Explains a simulated run, and replays it for the lines of its trace, or else for those of its profile. */
@@ -302,34 +312,6 @@ final class TestRuns {
         RunResult run = report.run();
         return !run.isRunaway() && !report.failsByStaleRead()
                 ? RaceDiagnosis.of(engines.sim(), test.request().withOptions(run.test())) : Optional.empty();
-    }
-
-    private boolean needsParityCheck() {
-        return engines.sim().runtime(test.request()) instanceof NodeRuntime.SharedJvm
-                && !test.spec().options().hasPlan() && !context.isDebugged();
-    }
-
-    private ProcessParityCheck beginParityCheck(Request request) {
-        return ProcessParityCheck.begin(engines.builder(), request, engines.sim().player(request));
-    }
-
-    /** A verdict on a script in this JVM does not count if the script behaves differently as a process. */
-    TestResult confirmed(TestResult result) {
-        if (!needsParityCheck()) {
-            return result;
-        }
-        try (ProcessParityCheck parity = beginParityCheck(test.request())) {
-            return confirmed(result, parity);
-        }
-    }
-
-    private TestResult confirmed(TestResult result, ProcessParityCheck parity) {
-        return parity.difference().map(difference -> {
-            Finding finding = Finding.of(Code.DIFFERS_AS_PROCESS).at(List.of(difference.node()), OptionalLong.empty())
-                    .with("reason", difference.reason());
-            notice(finding);
-            return result.brokenBy(difference, finding);
-        }).orElse(result.and(parity.gaps()));
     }
 
     /** The result of a test that a simulated run decides. */

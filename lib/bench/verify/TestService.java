@@ -4,6 +4,8 @@ import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
 import bench.engine.Engines;
+import bench.engine.ProcessDifference;
+import bench.history.Journal;
 import bench.program.BuildException;
 import bench.program.BuildMemo;
 
@@ -37,9 +39,36 @@ public record TestService(Engines engines, int cores) {
         return Planner.plan(engines, spec);
     }
 
+    /** Prepares a test of which many runs will be made, on processes if it differs in this JVM. */
+    public TestPlan prepareSeries(TestSpec spec) throws IOException {
+        return prepare(spec, gate -> gate.againstAny(spec.options()));
+    }
+
+    /** Prepares a test whose one run will be looked into, on processes if its verdict in this JVM would not count. */
+    public TestPlan prepareInvestigation(TestSpec spec) throws IOException {
+        return prepare(spec, gate -> gate.againstAny(spec.options()).flatMap(_ ->
+                gate.against(engines.sim().player(gate.plan().request()).play(spec.options(), Journal.NOBODY))));
+    }
+
+    private TestPlan prepare(TestSpec spec, Function<ParityGate, Optional<ProcessDifference>> question)
+            throws IOException {
+        TestPlan plan = prepare(spec);
+        try (ParityGate parity = ParityGate.begin(engines.sim(), plan)) {
+            Optional<ProcessDifference> difference = question.apply(parity);
+            return difference.isEmpty() ? plan : prepare(spec.withDifference(difference));
+        }
+    }
+
     /** Runs a whole test. */
     public TestResult run(TestSpec spec, TestListener listener) throws IOException, InterruptedException {
-        Optional<TestResult> result = carryOut(prepare(spec), listener);
+        TestPlan plan = prepare(spec);
+        Optional<TestResult> result;
+        try (ParityGate parity = ParityGate.begin(engines.sim(), plan)) {
+            result = carryOut(plan, listener, parity);
+        } catch (ParityGate.DifferenceException e) {
+            listener.on(TestEvent.Restart.PROCESSES);
+            return run(spec.withDifference(Optional.of(e.difference)), listener);
+        }
         if (result.isPresent()) {
             return result.get();
         }
@@ -47,11 +76,16 @@ public record TestService(Engines engines, int cores) {
         return new TestService(engines, 1).run(spec, listener);
     }
 
-    /** Runs a test that is prepared. Empty if a run has failed only in parallel with others. */
+    /** Runs just this plan, without a parity check. Empty if a run has failed only in parallel with others. */
     public Optional<TestResult> carryOut(TestPlan plan, TestListener listener)
             throws IOException, InterruptedException {
+        return carryOut(plan, listener, ParityGate.open(engines.sim(), plan));
+    }
+
+    private Optional<TestResult> carryOut(TestPlan plan, TestListener listener, ParityGate parity)
+            throws IOException, InterruptedException {
         listener.on(new TestEvent.Built(plan));
-        return new PlanRunner(engines, plan, listener, cores).run();
+        return new PlanRunner(engines, plan, listener, parity, cores).run();
     }
 
     /** Looks into the one run that the plan's options name. */
@@ -61,6 +95,6 @@ public record TestService(Engines engines, int cores) {
 
     /** The numbered runs that continue a plan on the simulator. */
     public SeriesPlanner series(TestPlan plan) {
-        return new SeriesPlanner(new TestRuns(engines, plan, TestListener.NONE));
+        return new SeriesPlanner(engines.sim(), plan);
     }
 }

@@ -3,8 +3,10 @@ package bench.verify;
 import module java.base;
 import bench.base.UsageException;
 import bench.engine.EngineKind;
+import bench.engine.ProcessDifference;
 import bench.engine.RunFlag;
 import bench.run.TestOptions;
+import bench.search.pool.NodeProgram;
 
 /**
  * What to test, and how. Begin with {@link #of}; each {@code with} method returns a changed copy.
@@ -15,7 +17,7 @@ import bench.run.TestOptions;
 public record TestSpec(String bin, TestOptions options, List<String> args, String name, Optional<String> level,
                        Optional<EngineKind> engine, int testCount, OptionalInt randomizedRuns,
                        Optional<Duration> shrinkTime, Set<RunFlag> flags, Policy policy, boolean isGraded,
-                       boolean avoidsUpstream) {
+                       boolean avoidsUpstream, Optional<ProcessDifference> difference) {
 
     /** Which runs a test makes besides the official one. */
     public enum Policy {
@@ -48,7 +50,11 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
     /** One official run and a search, on the default engine. */
     public static TestSpec of(String bin, TestOptions options) {
         return new TestSpec(bin, options, List.of(), options.workload(), Optional.empty(), Optional.empty(), 1,
-                OptionalInt.empty(), Optional.empty(), Set.of(), Policy.QUICK, false, false);
+                OptionalInt.empty(), Optional.empty(), Set.of(), Policy.QUICK, false, false, Optional.empty());
+    }
+
+    public NodeProgram program() {
+        return new NodeProgram(bin, args, difference);
     }
 
     public TestSpec withOptions(TestOptions other) {
@@ -117,12 +123,17 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
         return changed(draft -> draft.avoidsUpstream = true);
     }
 
+    /** With a difference, the nodes are processes, even if they could share the bench's JVM. */
+    public TestSpec withDifference(Optional<ProcessDifference> found) {
+        return changed(draft -> draft.difference = found);
+    }
+
     private TestSpec changed(Consumer<Draft> change) {
         Draft draft = new Draft();
         change.accept(draft);
         return new TestSpec(bin, draft.options, draft.args, draft.name, draft.level, draft.engine, draft.testCount,
                 draft.randomizedRuns, draft.shrinkTime, draft.flags, draft.policy, draft.isGraded,
-                draft.avoidsUpstream);
+                draft.avoidsUpstream, draft.difference);
     }
 
     /** A mutable copy of the settings. */
@@ -139,5 +150,6 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
         Policy policy = policy();
         boolean isGraded = isGraded();
         boolean avoidsUpstream = avoidsUpstream();
+        Optional<ProcessDifference> difference = difference();
     }
 }

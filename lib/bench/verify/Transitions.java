@@ -2,9 +2,7 @@ package bench.verify;
 
 import static bench.verify.Step.Kind.COUNTEREXAMPLE;
 import static bench.verify.Step.Kind.EARLY_QUIET_RUN;
-import static bench.verify.Step.Kind.EARLY_RUNS;
 import static bench.verify.Step.Kind.OFFICIAL_RUN;
-import static bench.verify.Step.Kind.PARITY_CHECK;
 import static bench.verify.Step.Kind.REAL_TIME_RUN;
 import static bench.verify.Step.Kind.SEARCH;
 import static bench.verify.Step.Kind.SUMMARY;
@@ -46,9 +44,6 @@ public record Transitions(TestPlan plan, Engine live) {
     /** If the counterexample only exceeds a limit, the search goes on where it has paused. */
     private static List<Step> counterexample(Step step) {
         Step counterexample = step.then(COUNTEREXAMPLE);
-        if (step.kind() == EARLY_RUNS) { // the official run, which includes that check, will not be made
-            return List.of(counterexample, step.then(PARITY_CHECK));
-        }
         return step.kind() == SEARCH ? List.of(counterexample, step) : List.of(counterexample);
     }
 
@@ -64,7 +59,7 @@ public record Transitions(TestPlan plan, Engine live) {
 
     /** After a step that only warns, upstream Maelstrom has the say. */
     private static List<Step> afterFailure(Step step, List<Step> rest) {
-        return step.decides() ? only(PARITY_CHECK, rest) : rest.stream().filter(Step::decides).toList();
+        return step.decides() ? List.of() : rest.stream().filter(Step::decides).toList();
     }
 
     private List<Step> afterStop(Step step, List<Step> rest) {

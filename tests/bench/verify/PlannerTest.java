@@ -87,8 +87,7 @@ class PlannerTest {
             challenge        |        | yes | Quiet FOUND, counterexample FAILED        |
             challenge        |        | yes | Quiet STOPPED                             | traffic
             challenge        |        | yes | remembered FOUND, counterexample FAILED   |
-            challenge        |        | yes | early FOUND, counterexample FAILED        | parity
-            challenge        |        | yes | early FOUND, counterexample FAILED, parity STOPPED | traffic
+            challenge        |        | yes | early FOUND, counterexample FAILED        |
             challenge        |        | yes | early DISTURBED                           |
             challenge        |        | yes | official FAILED                           | summary
             challenge        |        | yes | official FOUND, counterexample FAILED     |

@@ -121,7 +121,8 @@ public final class WorkerServer {
 
     private LoadedProgram load(SeedJob job, TestOptions test) throws IOException, InterruptedException {
         TestService service = new TestService(jobContext(Optional.empty()));
-        TestPlan plan = service.prepare(TestSpec.of(job.bin(), test).withArgs(job.args()).withEngine(EngineKind.SIM));
+        TestPlan plan = service.prepare(TestSpec.of(job.program().bin(), test).withArgs(job.program().args())
+                .withDifference(job.program().difference()).withEngine(EngineKind.SIM));
         SimEngine sim = service.engines().sim();
         Player player = sim.player(plan.request());
         String number = process.environment().get(SeedPool.WORKER_NUMBER);

@@ -53,7 +53,10 @@ final class FailurePrinter implements TestListener {
     @Override
     public void on(TestEvent event) {
         switch (event) {
-            case TestEvent.Built built -> spec = built.plan().spec();
+            case TestEvent.Built built -> {
+                spec = built.plan().spec();
+                official = Optional.empty(); // a test that restarts is built again
+            }
             case TestEvent.RunEnded(_, RunReport report, _) -> {
                 // Upstream's run prints no latency, so the metrics of a simulated one stay.
                 if (!report.run().test().isQuietRun() && (official.isEmpty() || report.run().upstream().isEmpty())) {
@@ -130,8 +133,6 @@ final class FailurePrinter implements TestListener {
         Explanation error = result.findings().errors().getFirst();
         if (hasFound(Code.MAP_RACE)) {
             return out.bad("✗ Invalid: a data race");
-        } else if (error.finding().is(Code.DIFFERS_AS_PROCESS)) {
-            return summary.verdict(result.run().orElseThrow());
         }
         List<String> facts = new ArrayList<>(List.of(origin(run)));
         shrunk.flatMap(small -> small.counterexample().shrunk())

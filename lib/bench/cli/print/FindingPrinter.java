@@ -87,8 +87,6 @@ public record FindingPrinter(TerminalStream out) {
         Finding finding = explanation.finding();
         if (finding.kind() == Kind.FALLBACK) {
             out.println(out.fitted(explanation.asNote(), NOTE_INDENT));
-        } else if (finding.is(Code.DIFFERS_AS_PROCESS)) {
-            out.println("\n" + out.bad("The test broke: ") + Printable.lines(String.join("\n", explanation.text())));
         } else if (finding.is(Code.FLOOD)) {
             out.println("\n" + out.bad("✗ " + explanation.title())
                     + "\nThe rest of the run cannot make up for that. To run it to its end, add --engine live.");

@@ -284,6 +284,7 @@ public final class TestPrinter implements TestListener {
     }
 
     private void built(TestPlan built) {
+        console.print(test == null ? preface : "");
         test = built;
         standing = Standing.BEFORE_OFFICIAL_RUN;
         Request request = built.request();
@@ -291,7 +292,6 @@ public final class TestPrinter implements TestListener {
             journal = new JournalPrinter(out, request.has(RunFlag.LOG_STDERR), request.has(RunFlag.LOG_NET_SEND),
                     request.has(RunFlag.LOG_NET_RECV));
         }
-        console.print(preface);
         if (hasOneVerdict() && built.has(Step.Kind.SEARCH)) { // without a search, the official run is announced
             held.hold();
         }
@@ -341,14 +341,17 @@ public final class TestPrinter implements TestListener {
                 out.println("\nThe simulator gave up. The test restarts in real time.\n");
                 release();
             }
-            case SERIAL -> {
-                repetitions = 0;
-                held.discard();
-                heldNotes.clear();
-                out.println("\nA run failed only in parallel with another one: do the nodes use a fixed file or port? "
-                        + "The search restarts with one run at a time.\n");
-            }
+            case PROCESSES -> startOver("The test restarts: its runs in this JVM do not count.");
+            case SERIAL -> startOver("A run failed only in parallel with another one: do the nodes use a fixed file or "
+                    + "port? The search restarts with one run at a time.");
         }
+    }
+
+    private void startOver(String why) {
+        repetitions = 0;
+        held.discard();
+        heldNotes.clear();
+        out.println("\n" + why + "\n");
     }
 
     /** Upstream Maelstrom's own output has that line. */

@@ -96,7 +96,7 @@ record ManyRuns(RootCommand cli, TestPlan test, HuntOptions search, Arguments co
     }
 
     private SeedPool pool(Series runs) {
-        return cli.seedPool(test.spec().bin(), test.spec().args(), runs);
+        return cli.seedPool(test.spec().program(), runs);
     }
 
     private FailingRun investigate(TestPlan run) {

@@ -129,7 +129,7 @@ public final class SoakCommand extends Subcommand {
             print(bar, ledger, soFar, "\nInterrupted after " + soFar.ran() + " of " + all + " runs.\n");
         })) {
             for (SoakTask task : tasks.values()) {
-                try (SeedPool pool = cli.seedPool(task.bin(), task.args(), task.series())) {
+                try (SeedPool pool = cli.seedPool(task.program(), task.series())) {
                     runner.run(pool, ledger.remaining(task.command(), wanted).stream(), task::name, sink);
                 }
             }
@@ -177,8 +177,8 @@ public final class SoakCommand extends Subcommand {
                 context().err().println(("Note: an earlier version began the soak of %s in %s, so it goes on with that "
                         + "version's runs. A new file gets the current runs.").formatted(soak.title(), out));
             }
-            TestPlan plan = service.prepare(soak.spec(context()));
-            tasks.put(soak.command(), new SoakTask(soak.command(), plan.spec().bin(), plan.spec().args(),
+            TestPlan plan = service.prepareSeries(soak.spec(context()));
+            tasks.put(soak.command(), new SoakTask(soak.command(), plan.spec().program(),
                     soak.series(service.series(plan))));
             fallbacks.addAll(plan.engine().fallbacks(plan.request()));
         }
@@ -190,7 +190,7 @@ public final class SoakCommand extends Subcommand {
         return LevelSoak.parse(command).filter(soak -> soak.searchSeed().isEmpty()).map(soak -> {
             try {
                 TestSpec test = soak.spec(context);
-                return new SoakTask(command, test.bin(), test.args(), Series.of(soak.variants()));
+                return new SoakTask(command, test.program(), Series.of(soak.variants()));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

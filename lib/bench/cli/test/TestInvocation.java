@@ -102,7 +102,7 @@ final class TestInvocation {
             throw e;
         }
         if (isMany) {
-            TestPlan test = service.prepare(spec);
+            TestPlan test = service.prepareSeries(spec);
             announce(notes);
             return manyRuns(search, test).run().status();
         }
@@ -114,7 +114,8 @@ final class TestInvocation {
         HuntOptions search = input.flags.search;
         search.check(input.singleRun(Optional.of("why")));
         require(!input.flags.watch, "--watch cannot be combined with why");
-        TestPlan test = service.prepare(spec(Optional.of("why")).withShrinkTime(search.shrinkTime()));
+        TestSpec spec = spec(Optional.of("why")).withShrinkTime(search.shrinkTime());
+        TestPlan test = search.seeds().isPresent() ? service.prepareSeries(spec) : service.prepareInvestigation(spec);
         if (awaitsDebugger(test)) {
             require(cli.engines.sim().isDebuggable(test.request()), "why --debug needs nodes in the bench's JVM: "
                     + "other programs are debugged in real time, with maelstrom test --debug");

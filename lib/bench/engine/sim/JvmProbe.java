@@ -9,7 +9,6 @@ import bench.history.Journal;
 import bench.node.NodeDisks;
 import bench.node.NodeFactory;
 import bench.node.NodeFailure;
-import bench.node.external.ExternalSimNode;
 import bench.node.jvm.JavaOptions;
 import bench.node.threads.ThreadedProgram;
 import bench.program.Program;
@@ -74,7 +73,7 @@ public final class JvmProbe {
                 && tried.subject.workload.equals(workload)) {
             return tried.result;
         }
-        if (!(command(request).orElse(null) instanceof JavaCommand command)) {
+        if (!(request.javaCommand(context).orElse(null) instanceof JavaCommand command)) {
             return new NoJavaCommand();
         }
         Optional<String> obstacle = obstacle(command);
@@ -89,15 +88,6 @@ public final class JvmProbe {
                 : trial(command, request);
         last = Optional.of(new Tried(request.program(), subject, result));
         return result;
-    }
-
-    private Optional<JavaCommand> command(Request request) {
-        try {
-            return request.build().isEmpty() ? JavaCommand.of(request.program(), request.args(), context)
-                    : Optional.of(JavaCommand.of(request.build().get(), request.args(), context));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private Optional<String> obstacle(JavaCommand command) {
@@ -145,7 +135,7 @@ public final class JvmProbe {
     private Optional<NodeFactory> asProcesses(Request request) {
         return processes.runtime(request) instanceof Preloaded process
                 && process.silence().stream().allMatch(failure -> failure.kind() == NodeFailure.Kind.CRASH)
-                ? Optional.of(ExternalSimNode.preloaded(process.launch(), process.library())) : Optional.empty();
+                ? Optional.of(process.nodes()) : Optional.empty();
     }
 
     private RunResult run(NodeFactory nodes, Request request) {

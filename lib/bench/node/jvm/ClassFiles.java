@@ -8,6 +8,7 @@ import java.lang.classfile.Attributes;
 public final class ClassFiles {
 
     private static final String HELPER = "Maelstrom";
+    private static final Pattern FOR_FILES = Pattern.compile("java/(nio/file/|io/\\w*File)");
 
     private ClassFiles() {
     }
@@ -105,9 +106,20 @@ public final class ClassFiles {
 
     /** Whether a jar or a folder has such a class, among those whose names are wanted. */
     public static boolean hasStatics(Path jarOrFolder, Predicate<String> isWanted) {
+        return anyWanted(jarOrFolder, isWanted, ClassFiles::hasStatics);
+    }
+
+    /** Whether one of the wanted classes, other than the helper's, names a class of the JDK that is for files. */
+    public static boolean usesFiles(Path jarOrFolder, Predicate<String> isWanted) {
+        return anyWanted(jarOrFolder, isWanted, type -> !HelperClasses.contains(type.thisClass().asInternalName())
+                && StreamSupport.stream(type.constantPool().spliterator(), false).anyMatch(entry ->
+                        entry instanceof ClassEntry named && FOR_FILES.matcher(named.asInternalName()).lookingAt()));
+    }
+
+    private static boolean anyWanted(Path jarOrFolder, Predicate<String> isWanted, Predicate<ClassModel> condition) {
         return walk(jarOrFolder, files -> files
                 .filter(file -> isWanted.test(file.toString().substring(1).replace('/', '.')))
-                .anyMatch(file -> hasStatics(ClassFile.of().parse(bytes(file)))));
+                .anyMatch(file -> condition.test(ClassFile.of().parse(bytes(file)))));
     }
 
     /** The compiler joins static blocks and the initializers of fields in one method. Only blocks have statements. */

@@ -16,4 +16,8 @@ public sealed interface StallPlaces {
     /** Only on these lines. */
     record Listed(List<String> lines) implements StallPlaces {
     }
+
+    /** At every place, but only the threads with these numbers. That needs no stress. */
+    record InThreads(IntPredicate numbers) implements StallPlaces {
+    }
 }

@@ -20,6 +20,8 @@ final class Stalls {
     private static final int LISTED_SCALE = 4;
     /** While the thread that reads stdin stalls, requests cannot overlap. So it does that in one run of this many. */
     private static final int READER_SPARSENESS = 3;
+    /** Each stall of a thread that is slow everywhere. A cold JVM takes this long to load a few classes. */
+    private static final long SLOW_THREAD_NANOS = 20_000_000;
 
     private static final ClassValue<Boolean> IS_LOCKING = new ClassValue<>() {
         @Override
@@ -64,16 +66,21 @@ final class Stalls {
 
     /** The running thread is at this place. It stalls there at most once between two waits. */
     void reach(int site) {
-        if (!isOn || !isChosen(site) || paidUntilNanos > node.now() + scale * BURST_NANOS) {
-            return;
-        }
         Fiber fiber = node.scheduler.running();
-        // Maelstrom sends nothing else until all nodes have answered init.
-        if (node.streams.hasSpoken() && node.scheduler.alive().size() > 1
-                && (stallsReader || !node.streams.isReader(fiber)) && fiber.stalledAt.add(site) && mayPreempt(fiber)
-                && isLineAllowed()) {
-            stall(1 + mix(seed + site + node.now()) % maxNanos);
+        if (isWanted(site, fiber) && node.scheduler.alive().size() > 1 && fiber.stalledAt.add(site)
+                && mayPreempt(fiber) && isLineAllowed()) {
+            stall(places instanceof StallPlaces.InThreads ? SLOW_THREAD_NANOS
+                    : 1 + mix(seed + site + node.now()) % maxNanos);
         }
+    }
+
+    private boolean isWanted(int site, Fiber fiber) {
+        if (places instanceof StallPlaces.InThreads(IntPredicate numbers)) {
+            return numbers.test(fiber.number);
+        }
+        return isOn && isChosen(site) && paidUntilNanos <= node.now() + scale * BURST_NANOS
+                && node.streams.hasSpoken() // Maelstrom sends nothing else until all nodes have answered init
+                && (stallsReader || !node.streams.isReader(fiber));
     }
 
     /** A listed line has several places, and a race may need one thread to stall at the last and another at none. */

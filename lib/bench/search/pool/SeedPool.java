@@ -3,9 +3,6 @@ package bench.search.pool;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.CommandLauncher;
-import bench.program.ShellWords;
-import bench.run.TestOptions;
-import bench.scenario.CommandWriter;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Series;
 import bench.search.seeds.Tally;
@@ -24,8 +21,7 @@ public final class SeedPool implements AutoCloseable {
 
     private static final int MAX_STORED = 20;
 
-    private final String bin;
-    private final List<String> args;
+    private final NodeProgram program;
     private final Series series;
     private final List<Worker> workers;
     private volatile Throwable trouble;
@@ -42,15 +38,14 @@ public final class SeedPool implements AutoCloseable {
      *
      * @param run its number, which is not always its seed
      */
-    public record SeedJob(String bin, List<String> args, long run, PortableOptions test, Series.Origin origin,
+    public record SeedJob(NodeProgram program, long run, PortableOptions test, Series.Origin origin,
                           boolean isToBeStored) implements WorkerMessage.Job {
     }
 
     /** @param listener gets what the processes print */
-    public SeedPool(Context context, CommandLauncher launcher, Consumer<WorkerMessage.Output> listener, String bin,
-                    List<String> args, Series series) {
-        this.bin = bin;
-        this.args = args;
+    public SeedPool(Context context, CommandLauncher launcher, Consumer<WorkerMessage.Output> listener,
+                    NodeProgram program, Series series) {
+        this.program = program;
         this.series = series;
         this.workers = IntStream.range(0, context.processors())
                 .mapToObj(number -> context.with(WORKER_NUMBER, Integer.toString(number)))
@@ -105,7 +100,7 @@ public final class SeedPool implements AutoCloseable {
             Tally checked = play(worker, number, check);
             if (checked.worst().ending().isFailure()) {
                 failedCheck = check;
-                return own.failedBy(checked.failures().getFirst().withTest(command(bin, args, check.test())));
+                return own.failedBy(checked.failures().getFirst().withTest(program.command(check.test())));
             }
         }
         return series.objection().map(own::failedBy).orElse(own);
@@ -113,12 +108,6 @@ public final class SeedPool implements AutoCloseable {
 
     private Tally play(Worker worker, long number, Series.Run run) throws IOException, InterruptedException {
         return ask(worker, number, run, false).map(Tally::parse).orElse(Tally.ofBroken(number, PROCESS_ENDED));
-    }
-
-    /** The command line that repeats a run. */
-    public static String command(String bin, List<String> args, TestOptions test) {
-        return "maelstrom "
-                + ShellWords.join(CommandWriter.write(test, true, List.of("--bin", bin, "--engine", "sim"), args));
     }
 
     /** The run that the result with this number comes from. */
@@ -148,7 +137,7 @@ public final class SeedPool implements AutoCloseable {
     private Optional<String> ask(Worker worker, long number, Series.Run run, boolean isToBeStored)
             throws IOException, InterruptedException {
         try {
-            return Optional.of(worker.run(new SeedJob(bin, args, number, PortableOptions.of(run.test()), run.origin(),
+            return Optional.of(worker.run(new SeedJob(program, number, PortableOptions.of(run.test()), run.origin(),
                     isToBeStored), Worker.NO_TIMEOUT));
         } catch (Worker.ExitException e) {
             if (e.wasReady) {

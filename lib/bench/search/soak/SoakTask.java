@@ -1,20 +1,20 @@
 package bench.search.soak;
 
 import module java.base;
-import bench.search.pool.SeedPool;
+import bench.search.pool.NodeProgram;
 import bench.search.seeds.Series;
 import bench.search.seeds.Tally;
 
 /**
- * A level to soak, with its program and the arguments of its nodes.
+ * A level to soak, with its program.
  *
  * @param command the arguments after {@code maelstrom} that soak it
  */
-public record SoakTask(List<String> command, String bin, List<String> args, Series series) {
+public record SoakTask(List<String> command, NodeProgram program, Series series) {
 
     /** The command line that repeats one run. */
     public String repeat(long run) {
-        return SeedPool.command(bin, args, series.runs().apply(run).test());
+        return program.command(series.runs().apply(run).test());
     }
 
     /** Adds to a result this task's command, and those that repeat its failing runs. */

@@ -33,12 +33,12 @@ public record Exchange(Request request, Op end) {
     }
 
     /** Two errors are answers, too: that a key is missing, and that it has another value. */
-    boolean isAnswered() {
+    public boolean isAnswered() {
         return end.isOk() || hasError(RegisterCall.NO_SUCH_KEY) || hasError(RegisterCall.PRECONDITION_FAILED);
     }
 
     /** Whether the reply is the error of a follower, or of a node that waits for an election. */
-    boolean isRefused() {
+    public boolean isRefused() {
         return hasError(TEMPORARILY_UNAVAILABLE);
     }
 
@@ -50,7 +50,7 @@ public record Exchange(Request request, Op end) {
         return node() + ": " + describe(request.body());
     }
 
-    String describeReply() {
+    public String describeReply() {
         return end.error() instanceof OpError.Timeout ? "nothing" : describe(reply());
     }
 

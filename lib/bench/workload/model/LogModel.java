@@ -80,6 +80,11 @@ public final class LogModel implements Model {
         }
     }
 
+    @Override
+    public boolean buildsOnReplies() {
+        return true;
+    }
+
     private void send(QuietClient client, String node, String key) {
         client.ask(node, body("send", "key", key, "msg", FIRST_MESSAGE + sends));
     }

@@ -12,6 +12,11 @@ public interface Model {
     /** Sends every kind of request to every node. It may look at the model's state, but does not change it. */
     void exercise(QuietClient client);
 
+    /** Whether the script needs the reply to one request for another. */
+    default boolean buildsOnReplies() {
+        return false;
+    }
+
     /**
      * What the reply to a request must be. Empty if no client would send this request in the current state, so that
      * correct nodes may differ, and for one that is malformed or of another workload. Checking then ends without a

@@ -23,17 +23,20 @@ public final class QuietClient {
     private final Coordination coordination;
     private final QuietRun.Transport transport;
     private final ExchangeChecker checker;
+    private final Set<String> skippedTypes;
     private Duration pause = Duration.ZERO;
 
     /** Ends a script: after a mismatch, or because the run has ended. */
     static final class StopException extends RuntimeException {
     }
 
-    QuietClient(List<String> nodes, Coordination coordination, QuietRun.Transport transport, ExchangeChecker checker) {
+    QuietClient(List<String> nodes, Coordination coordination, QuietRun.Transport transport, ExchangeChecker checker,
+                Set<String> skippedTypes) {
         this.nodes = nodes;
         this.coordination = coordination;
         this.transport = transport;
         this.checker = checker;
+        this.skippedTypes = skippedTypes;
         if (coordination != Coordination.NONE) { // the nodes may elect a leader
             pause(Duration.ofNanos(LivenessChecker.RECOVERY_NANOS));
         }
@@ -74,16 +77,21 @@ public final class QuietClient {
 
     /** Sends a request until it gets the expected reply, and returns that reply. */
     Map<?, ?> ask(String node, Map<String, Object> request) {
+        if (skippedTypes.contains(request.get("type"))) {
+            return Map.of();
+        }
         String target = node;
         Duration retry = FIRST_RETRY;
         while (true) {
             Exchange exchange = send(target, request);
             switch (checker.check(exchange)) {
                 case CHANGED -> {
+                    transport.accepted(exchange);
                     pause(settlingTime(coordination));
                     return exchange.reply();
                 }
                 case READ -> {
+                    transport.accepted(exchange);
                     return exchange.reply();
                 }
                 case TRY_NEXT_NODE -> target = node(nodes.indexOf(target) + 1);

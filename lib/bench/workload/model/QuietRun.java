@@ -22,6 +22,10 @@ public record QuietRun(Workload workload, Workload.Settings settings, boolean is
 
         /** Waits, and performs an operation. Returns empty if the run is over. */
         Optional<Exchange> perform(Duration pause, String node, Invocation request);
+
+        /** Hears that the last request has got its expected reply, so that the next one is no retry. */
+        default void accepted(Exchange exchange) {
+        }
     }
 
     /**
@@ -33,9 +37,15 @@ public record QuietRun(Workload workload, Workload.Settings settings, boolean is
 
     /** Sends the requests of the model's script, up to the first mismatch. {@link #check} gives the verdict. */
     public void drive(Transport transport) {
+        drive(transport, Set.of());
+    }
+
+    /** Leaves out these types of request, if the script can do without them. */
+    public void drive(Transport transport, Set<String> without) {
         Model model = workload.model();
         try {
-            model.exercise(new QuietClient(settings.nodes(), coordination(), transport, checker(model)));
+            model.exercise(new QuietClient(settings.nodes(), coordination(), transport, checker(model),
+                    model.buildsOnReplies() ? Set.of() : without));
         } catch (QuietClient.StopException _) {
             // the history shows why
         }

@@ -7,6 +7,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.os.Children;
 import bench.run.result.Reason;
+import bench.search.pool.NodeProgram;
 import bench.search.pool.SeedPool;
 import bench.search.pool.WorkerMessage;
 import bench.search.seeds.Seeds;
@@ -36,7 +37,8 @@ class SeedPoolTest {
     private SeedPool pool(String worker) throws IOException {
         String program = Shell.program(folder.resolve("worker"), worker).toString();
         return new SeedPool(Contexts.of(Shell.in(folder), System.out, System.err, 2, Context.NodeLimits.DEFAULT),
-                command -> Children.start(command.command(program)), _ -> { }, "node", List.of(),
+                command -> Children.start(command.command(program)), _ -> { },
+                new NodeProgram("node", List.of(), Optional.empty()),
                 Series.of(Variants.only(Scripts.parse(List.of("-w", "echo"), 1))));
     }
 

@@ -1,0 +1,121 @@
+package bench.engine.parity;
+
+import module java.base;
+import bench.history.Event;
+import bench.net.EventLoop;
+import bench.net.Node;
+import bench.node.LaunchSpec;
+import bench.node.NodeDisks;
+import bench.node.live.ProcessNode;
+import bench.run.TestOptions;
+import bench.run.TestRun;
+
+/**
+ * Makes a {@link Trial} on processes, in real time and on a thread of its own. Its timeouts count only the time in
+ * which the processes are idle, so they mean the same on a busy machine.
+ */
+final class ProcessTrial implements AutoCloseable {
+
+    private static final long TICK_MILLIS = 100;
+    private static final Duration POLL = Duration.ofMillis(5);
+    /** A node has this long for init on upstream Maelstrom. A process that has computed for longer counts as idle. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    /** For a step at which the simulated nodes are silent. Nearly always the process is, too, and the user waits. */
+    private static final long SHORT_GRACE_MILLIS = 500;
+    /** If they have thrown an exception that the process has not shown, a difference is more likely. */
+    private static final long LONG_GRACE_MILLIS = 2_000;
+
+    private final Trial trial = new Trial();
+    private final List<Node> nodes = new ArrayList<>();
+    private final Thread thread;
+    /** Since the last step, and since the last request. */
+    private volatile Idleness atStep = new Idleness(0, 0);
+    private volatile Idleness atRequest = new Idleness(0, 0);
+
+    /** For how long the processes have been idle while a counter of their progress had this value. */
+    private record Idleness(int progress, long millis) {
+
+        Idleness tick(int now, boolean isIdle) {
+            return new Idleness(now, now != progress ? 0 : millis + (isIdle ? TICK_MILLIS : 0));
+        }
+    }
+
+    ProcessTrial(LaunchSpec launch, TestOptions options) {
+        thread = Thread.ofPlatform().daemon().name("process-trial").start(() -> run(launch, options));
+    }
+
+    private void run(LaunchSpec launch, TestOptions options) {
+        EventLoop loop = new EventLoop(new EventLoop.Clock.Wall());
+        try (NodeDisks disks = NodeDisks.temporary()) {
+            Node.Launcher processes = ProcessNode.launcher(loop, launch, disks::of,
+                    (node, line) -> trial.record(loop.now(), new Event.Log(node, line)));
+            Node.Launcher launcher = (id, output) -> {
+                nodes.add(processes.launch(id, output));
+                return nodes.getLast();
+            };
+            watch(loop);
+            Duration forTimers = Variation.FOR_TIMERS.multipliedBy(2);
+            trial.ended(new TestRun(options, loop, launcher, false, trial, TestRun.Observer.NOBODY).withoutTimeouts()
+                    .drivenBy(to -> new TrialClient(trial, to, Duration.ZERO).run(options, forTimers)).run());
+        } catch (CancellationException _) {
+            // The trial has all that happened until now.
+        }
+    }
+
+    private void watch(EventLoop loop) {
+        loop.after(TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS), () -> {
+            boolean isIdle = nodes.stream().noneMatch(node -> node.isStarved(TIMEOUT));
+            atStep = atStep.tick(trial.steps(), isIdle);
+            atRequest = atRequest.tick(trial.exchanges(), isIdle);
+            if (trial.hasCrashed() || hasTimedOut()) {
+                throw new CancellationException("no reply will come");
+            }
+            watch(loop);
+        });
+    }
+
+    boolean hasTimedOut() {
+        return atRequest.millis >= TIMEOUT.toMillis();
+    }
+
+    /** Waits until the processes have done enough to be compared with this simulated trial, and ends them. */
+    Trial awaitMatchFor(Trial simulated) {
+        await(() -> {
+            if (simulated.symptoms().stream().allMatch(trial::shows)) {
+                return trial.steps() >= simulated.essentialSteps();
+            }
+            return simulated.hasFailed() && trial.steps() == simulated.steps() && !trial.isComplete()
+                    && hasIdled(simulated.throwsMoreThan(trial) ? LONG_GRACE_MILLIS : SHORT_GRACE_MILLIS);
+        });
+        close();
+        return trial;
+    }
+
+    /** Whether the processes get through the whole script without a longer wait. */
+    boolean completesPromptly() {
+        await(() -> trial.isComplete() || hasIdled(SHORT_GRACE_MILLIS));
+        return trial.isComplete();
+    }
+
+    private boolean hasIdled(long millis) {
+        Idleness idleness = atStep;
+        return idleness.progress == trial.steps() && idleness.millis >= millis;
+    }
+
+    private void await(BooleanSupplier condition) {
+        try {
+            while (thread.isAlive() && !condition.getAsBoolean()) {
+                thread.join(POLL);
+            }
+        } catch (InterruptedException e) {
+            throw new CancellationException("interrupted");
+        }
+    }
+
+    /** Returns when the processes are gone, and their logs are read. */
+    @Override
+    public void close() {
+        thread.interrupt();
+        await(() -> false);
+    }
+}

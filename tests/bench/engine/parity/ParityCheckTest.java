@@ -1,0 +1,213 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Java does not pass on sim if it fails as a process, and does not fail there if it is correct as a process. */
+@Tag("slow")
+class ParityCheckTest {
+
+    private static final String TEST = "-w echo --node-count 1 --time-limit 2 --bin node.java ";
+    private static final String ONCE = "test " + TEST + "--sim-version 2 --seed 1";
+    private static final String SEARCH = "test " + TEST + "--engine sim --search-seed 1 --other-runs 1";
+    private static final String PROCESSES = "each node is a process here";
+
+    @TempDir
+    private Path folder;
+
+    /** How an echo node serves. It gives no reply if its method {@code answer} returns null. */
+    enum Form {
+        SCRIPT("""
+                //SOURCES HELPER
+                record Echo(Object echo) {}
+                record EchoOk(Object echo) {}
+                void serve() {
+                    Maelstrom.serve(node -> node.on(Echo.class,
+                            request -> answer(request.echo()) instanceof Object echo ? new EchoOk(echo) : null));
+                }
+                """),
+        ORDINARY("""
+                void serve() throws Exception {
+                    while (IO.readln() instanceof String line) {
+                        if (answer(line, Pattern.compile("Please echo [0-9]+").matcher(line)) instanceof String reply) {
+                            IO.println(reply.replace("src", "@").replace("dest", "src").replace("@", "dest")
+                                    .replace("msg_id", "in_reply_to").replaceFirst("(type.:.[a-z]+)", "$1_ok"));
+                        }
+                    }
+                }
+                String answer(String line, Matcher echo) throws Exception {
+                    return !echo.find() ? line : answer(echo.group()) instanceof String it ? echo.replaceAll(it) : null;
+                }
+                """);
+
+        final String source;
+
+        Form(String source) {
+            this.source = source.replace("HELPER", Shell.home().resolve("lib/Maelstrom.java").toString());
+        }
+    }
+
+    @BeforeEach
+    void needsSimulatedProcesses() {
+        Shell.assumeThereIs("cc");
+    }
+
+    /** The name of the folder makes it a program that no earlier test has left in the cache. */
+    private void write(Form form, String start, String handler) throws IOException {
+        Files.writeString(folder.resolve("node.java"), """
+                //JAVA 25+
+                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                void main() throws Exception { %s serve(); }
+                Object answer(Object echo) throws Exception { %s return echo; }
+                final boolean shared = System.getProperty("bench.home") != null;
+                final String folder = "%s";
+                volatile int count;
+                """.formatted(start, handler, folder) + form.source);
+    }
+
+    /** What a command prints, without its line breaks. A script sees the working folder of the command's JVM. */
+    private String run(int status, String command) {
+        Shell.Result run = MaelstromCommand.alone(Shell.in(folder), command.split(" "));
+        assertEquals(status, run.status(), run::toString);
+        return (run.out() + run.err()).replaceAll("\\s+", " ");
+    }
+
+    private static void assertHas(String printed, String... parts) {
+        Stream.of(parts).forEach(part -> assertTrue(printed.contains(part), printed));
+    }
+
+    private static void assertOnProcesses(String printed, String reason) {
+        assertEquals(2, printed.split(PROCESSES, -1).length, printed);
+        assertHas(printed, reason);
+    }
+
+    private static void assertInJvm(String printed) {
+        assertFalse(printed.contains(PROCESSES) || printed.contains("restarts"), printed);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SCRIPT   | if (shared) throw null;       | 0   | not as a process, a node logs: node.java:4
+            SCRIPT   | if (shared) return null;      | 0   | not as a process, a node never succeeds with echo
+            SCRIPT   | if (!shared) return "wrong";  | 1   | not in the bench's JVM, a node wrongly answers echo
+            ORDINARY | if (shared) return "wrong";   | 0   | not as a process, a node wrongly answers echo
+            ORDINARY | if (!shared) throw null;      | 255 | not in the bench's JVM, a node logs: Exception in thread
+            """)
+    void theVerdictIsThatOfProcesses(Form form, String handler, int status, String reason) throws IOException {
+        write(form, "", handler);
+        assertOnProcesses(run(status, ONCE), reason);
+    }
+
+    @Test
+    void aScriptDoesNotFindAFileBesideIt() throws IOException {
+        String read = "Files.readString(Path.of(\"beside.txt\"));";
+        write(Form.SCRIPT, read, "");
+        assertInJvm(run(255, ONCE));
+        Files.createFile(folder.resolve("beside.txt"));
+        assertOnProcesses(run(255, ONCE), "NoSuchFileException: beside.txt. A node starts in the temporary folder");
+        write(Form.SCRIPT, "", read);
+        assertOnProcesses(run(1, SEARCH), "NoSuchFileException");
+    }
+
+    /** The rate makes the official run long, so that the search begins before it. */
+    @ParameterizedTest
+    @EnumSource
+    void eachCommandButAScenarioUsesProcesses(Form form) throws IOException {
+        write(form, "", "if (shared) return \"wrong\";");
+        for (String command : List.of(SEARCH + " --rate 10000", "why " + TEST + "--sim-version 2 --seeds 1..1",
+                "soak 1 node.java --runs 1", "why " + TEST + "--sim-version 2 --seed 1")) {
+            assertOnProcesses(run(0, command), "wrongly answers");
+        }
+        assertFalse(Files.exists(folder.resolve(".maelstrom-failures/node.java")));
+        Files.writeString(folder.resolve("one.scenario"), """
+                test -w echo --nodes n0 --sim-version 2 --seed 1
+                ----
+                2 s  n0 echo "Please echo 1"
+                """);
+        assertInJvm(run(1, "test --scenario one.scenario --bin node.java"));
+    }
+
+    @Test
+    void whatSimulatedProcessesDoNotShowNeedsRealTime() throws IOException {
+        write(Form.SCRIPT, "", "if (shared || System.getenv(\"LD_PRELOAD\") != null) return null;");
+        assertHas(run(0, ONCE), "Engine: live", "never succeeds with echo");
+        assertHas(run(255, SEARCH), "behaves differently as a process");
+    }
+
+    /** A busy machine, a timeout, chance, the time between requests, and the order of threads. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 | if (!shared && count++ == 0) Thread.sleep(6_000);
+            0 | if (!shared) throw new TimeoutException();
+            0 | if (Math.random() < 0.3) new IllegalStateException().printStackTrace();
+            0 | int now = (int) (System.nanoTime() / 1_000_000); if (shared && now == count) throw null; count = now;
+            1 | new Thread(() -> count = 1).start(); while (!shared && count == 0) { } if (count == 0) return "early";
+            """)
+    void theseAreNoDifferences(int status, String handler) throws IOException {
+        write(Form.ORDINARY, "", handler);
+        assertInJvm(run(status, ONCE));
+    }
+
+    @Test
+    void aSilentProcessLeavesTheProgramUnchecked() throws IOException {
+        write(Form.ORDINARY, "", "if (!shared) return null;");
+        String printed = run(0, ONCE);
+        assertInJvm(printed);
+        assertHas(printed, "as a process, which did not answer in time");
+    }
+
+    @Test
+    void aRaceFailsAProgramThatDiffersInAnotherWay() throws IOException {
+        write(Form.ORDINARY, "if (shared) new IllegalStateException().printStackTrace();", """
+                count = 0;
+                List<Thread> both = Stream.generate(() -> Thread.ofPlatform().start(() -> count++)).limit(2).toList();
+                for (Thread thread : both) thread.join();
+                if (count != 2) return "lost update";
+                """);
+        assertOnProcesses(run(0, ONCE), "IllegalStateException");
+        assertInJvm(run(1, "challenge 1 node.java --engine sim --search-seed 1"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aProcessIsStartedOnceForEachVersionAndArguments(Form form) throws IOException {
+        Path starts = Files.createFile(folder.resolve("starts"));
+        String count = "if (!shared) Files.writeString(Path.of(folder, \"starts\"), \"x\", StandardOpenOption.APPEND);";
+        write(form, count, "");
+        run(0, ONCE);
+        run(0, SEARCH);
+        assertEquals(1, Files.size(starts));
+        run(0, ONCE + " -- argument");
+        write(form, count, "count++;");
+        run(0, ONCE);
+        assertEquals(3, Files.size(starts));
+    }
+
+    /** The sleep stands for a busy machine. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            List.of().getFirst();                                        | NoSuchElementException at node.java:3
+            Maelstrom.serve(node -> { node.sleep(2_000); throw null; }); | ✗ n0 answered init with error 13
+            """)
+    void aFailureOnBothSidesIsTheProgramsOwn(String start, String headline) throws IOException {
+        write(Form.SCRIPT, start, "");
+        String printed = run(255, SEARCH);
+        assertInJvm(printed);
+        assertHas(printed, headline);
+    }
+
+    /** The bench starts faster without the formats of other languages, but JBang has them. */
+    @Test
+    void aProcessHasTheLocalesThatItsScriptNames() throws IOException {
+        write(Form.SCRIPT, "", "if (!String.format(Locale.GERMANY, \"%.1f\", 0.5).equals(\"0,5\")) throw null;");
+        assertInJvm(run(0, ONCE));
+    }
+}
