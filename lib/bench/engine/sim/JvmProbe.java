@@ -2,6 +2,7 @@ package bench.engine.sim;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.text.Printable;
 import bench.engine.Engine.Request;
 import bench.engine.sim.NodeRuntime.Preloaded;
 import bench.engine.sim.NodeRuntime.ThreadedJvm;
@@ -121,7 +122,8 @@ public final class JvmProbe {
             if (ProcessFallback.isNeededAfter(run) || failsToStart(run)
                     && asProcesses(request).filter(nodes -> !failsToStart(run(nodes, request))).isPresent()) {
                 NodeFailure failure = run.failure().orElseThrow();
-                return new NeedsProcesses("In the bench's JVM, a node " + failure.firstClause());
+                return new NeedsProcesses("In the bench's JVM, a node "
+                        + (failure.exit().isPresent() ? Printable.brief(failure.reason()) : failure.firstClause()));
             }
         }
         return new Fits(new ThreadedJvm(program, program.classesPerNode(), fallback));

@@ -22,6 +22,7 @@ class ParityCheckTest {
 
     @TempDir
     private Path folder;
+    private BiFunction<Shell, String[], Shell.Result> maelstrom = MaelstromCommand::run;
 
     /** How an echo node serves. It gives no reply if its method {@code answer} returns null. */
     enum Form {
@@ -67,15 +68,15 @@ class ParityCheckTest {
                 //DEPS tools.jackson.core:jackson-databind:3.2.4
                 void main() throws Exception { %s serve(); }
                 Object answer(Object echo) throws Exception { %s return echo; }
-                final boolean shared = System.getProperty("bench.home") != null;
+                final boolean shared = !"app".equals(getClass().getClassLoader().getName());
                 final String folder = "%s";
                 volatile int count;
                 """.formatted(start, handler, folder) + form.source);
     }
 
-    /** What a command prints, without its line breaks. A script sees the working folder of the command's JVM. */
+    /** What a command prints, without its line breaks. */
     private String run(int status, String command) {
-        Shell.Result run = MaelstromCommand.alone(Shell.in(folder), command.split(" "));
+        Shell.Result run = maelstrom.apply(Shell.in(folder), command.split(" "));
         assertEquals(status, run.status(), run::toString);
         return (run.out() + run.err()).replaceAll("\\s+", " ");
     }
@@ -108,6 +109,7 @@ class ParityCheckTest {
 
     @Test
     void aScriptDoesNotFindAFileBesideIt() throws IOException {
+        maelstrom = MaelstromCommand::alone; // a script sees the working folder of its JVM
         String read = "Files.readString(Path.of(\"beside.txt\"));";
         write(Form.SCRIPT, read, "");
         assertInJvm(run(255, ONCE));
