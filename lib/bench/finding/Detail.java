@@ -27,6 +27,9 @@ public interface Detail {
     /** How long an rpc waited before it threw a timeout that nobody caught. */
     record Timeout(long millis) implements Detail { }
 
+    /** A script has read a reply as another record than the one of this name, which was sent. */
+    record MisreadReply(String name) implements Detail { }
+
     /** The violation that follows from a mistake. Its trace is the evidence for both. */
     record CauseOf(Finding violation) implements Detail { }
 

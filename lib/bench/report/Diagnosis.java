@@ -81,7 +81,7 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
     private Map<Finding, Finding> causes(List<Incident> incidents, List<Finding> failures) {
         Map<Finding, Finding> errors = new HashMap<>();
         for (Finding failure : failures) {
-            ProofDependence proof = new ProofDependence(explainer.run, run.upstream().isEmpty(), failure);
+            ProofDependence proof = new ProofDependence(explainer, run.upstream().isEmpty(), failure);
             for (Incident cause : proof.causesAmong(incidents)) {
                 Finding error = cause.finding().with(Severity.ERROR);
                 boolean hasOwnTrace = failure.operations().isEmpty() || error.kind() == Kind.DEAF_NODE

@@ -1,6 +1,7 @@
 package bench.report;
 
 import module java.base;
+import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.run.log.Occurrence;
@@ -21,6 +22,11 @@ record Incident(Finding finding, List<Occurrence> occurrences) {
     /** Whether a node, or one of its threads, has stopped for good. */
     boolean isLasting() {
         return finding.kind() == Finding.Kind.DEAF_NODE || finding.detail() == Detail.Plain.ENDED_THREAD;
+    }
+
+    /** Whether this is an exception in the line of a misuse, as when a misread reply lacks a field. */
+    boolean isThrownBy(Incident misuse) {
+        return finding.is(Code.EXCEPTION) && finding.stack().equals(misuse.finding.stack());
     }
 
     boolean has(Effect effect) {

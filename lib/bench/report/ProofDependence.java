@@ -2,11 +2,13 @@ package bench.report;
 
 import module java.base;
 import bench.finding.Code;
+import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.node.jvm.LongSleepDetector;
 import bench.report.explain.Run;
+import bench.report.explain.RunExplainer;
 import bench.report.explain.ViolationDetail;
 import bench.run.log.Occurrence;
 import bench.run.log.Occurrence.Effect;
@@ -23,6 +25,7 @@ final class ProofDependence {
     /** The error codes not-supported and malformed-request, which say that no handler has run. */
     private static final Set<Integer> REFUSALS = Set.of(10, 12);
 
+    private final RunExplainer explainer;
     private final Run run;
     private final boolean hasLogTimes;
     private final Finding violation;
@@ -30,8 +33,9 @@ final class ProofDependence {
     private final List<Op> proof;
 
     /** @param hasLogTimes false for the logs of upstream Maelstrom */
-    ProofDependence(Run run, boolean hasLogTimes, Finding violation) {
-        this.run = run;
+    ProofDependence(RunExplainer explainer, boolean hasLogTimes, Finding violation) {
+        this.explainer = explainer;
+        this.run = explainer.run;
         this.hasLogTimes = hasLogTimes;
         this.violation = violation;
         this.detail = violation.detail(ViolationDetail.class).orElseThrow();
@@ -43,7 +47,7 @@ final class ProofDependence {
             return List.of(); // an exceeded limit follows from no single event
         }
         List<Incident> causes = incidents.stream().filter(each -> each.finding().kind().isCause()
-                && each.finding().severity() != Finding.Severity.NOTE && dependsOn(each)).toList();
+                && each.finding().severity() != Finding.Severity.NOTE && dependsOn(each, incidents)).toList();
         if (causes.stream().noneMatch(this::hasEndedRequest)) {
             return causes;
         }
@@ -57,8 +61,13 @@ final class ProofDependence {
                 .anyMatch(each -> each.effect() == Effect.ENDED_HANDLER || each.effect() == Effect.PRINTED);
     }
 
-    private boolean dependsOn(Incident incident) {
-        if (incident.finding().is(Code.BLOCKING_SLEEP)) {
+    private boolean dependsOn(Incident incident, List<Incident> all) {
+        if (incident.finding().detail() instanceof Detail.MisreadReply(String name)) {
+            List<Long> carriers = explainer.explain(violation, false).finding().messages();
+            boolean hasStoppedWork = all.stream()
+                    .anyMatch(other -> other.isThrownBy(incident) && (carriers.isEmpty() || dependsOn(other, all)));
+            return detail.mayFollowFromStop() && (hasStoppedWork || new MisreadReplies(run, name).wereNeeded(carriers));
+        } else if (incident.finding().is(Code.BLOCKING_SLEEP)) {
             return detail.mayFollowFromStop() && !wasRefused() && incident.between(
                     beginOf(proof.getLast()) - LongSleepDetector.REPORT_INTERVAL_NANOS, proof.getLast().time())
                     .anyMatch(each -> detail.failed().isPresent() || violation.nodes().contains(each.node()));

@@ -9,7 +9,6 @@ import bench.net.Header;
 import bench.net.Message;
 import bench.report.explain.Run;
 import bench.run.log.Occurrence;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Finds out whether a logged mistake has kept a write from the node that ends a proof. It follows every message that
@@ -17,7 +16,6 @@ import tools.jackson.databind.JsonNode;
  */
 final class ValueFlow {
     private final Run run;
-    private final List<Op> proof;
     private final String reader;
     private final long endNanos;
     private final Optional<Op> write;
@@ -28,7 +26,6 @@ final class ValueFlow {
     private final Map<String, Event> informedBy = new HashMap<>();
     private final Set<String> misusingNodes = new HashSet<>();
     private boolean hasStoppedWork;
-    private boolean hasMisreadReply;
 
     /** @param mayCarryWrite whether its sender may have known of the write */
     private record Input(Event.Send send, boolean mayCarryWrite) {
@@ -36,17 +33,10 @@ final class ValueFlow {
         boolean hasData() {
             return !Header.NAMES.containsAll(Json.tree(send.body()).propertyNames());
         }
-
-        /** A plain acknowledgement means the same, however it is read. */
-        boolean isTellingReply() {
-            JsonNode body = Json.tree(send.body());
-            return body.hasNonNull("in_reply_to") && (hasData() || !body.path("type").asString("").endsWith("_ok"));
-        }
     }
 
     ValueFlow(Run run, List<Op> proof, Incident incident) {
         this.run = run;
-        this.proof = proof;
         this.reader = run.nodeOf(proof.getLast());
         this.endNanos = proof.stream().mapToLong(Op::time).max().orElseThrow();
         this.write = lastWrite(proof.stream()).or(() -> lastWrite(run.history.clientOps().filter(Op::isOk)));
@@ -57,7 +47,7 @@ final class ValueFlow {
     /** The helper goes on after most misuses, so one counts only if the write has never left its node. */
     boolean isBroken() {
         boolean isStuck = informedBy.size() == 1 && misusingNodes.containsAll(informedBy.keySet());
-        return hasMisreadReply || isStuck || hasStoppedWork && !informedBy.containsKey(reader);
+        return isStuck || hasStoppedWork && !informedBy.containsKey(reader);
     }
 
     /** The last request that has brought a value to another node than the reader. */
@@ -107,11 +97,7 @@ final class ValueFlow {
                 informedBy.remove(node, input.send);
                 hasStoppedWork |= input.mayCarryWrite && !informedBy.containsKey(node);
             });
-            case OBJECTED -> {
-                misusingNodes.add(node);
-                hasMisreadReply |= cause.isPresent() && run.nodes().contains(cause.get().send.src())
-                        && cause.get().isTellingReply() && proof.stream().map(run::nodeOf).anyMatch(node::equals);
-            }
+            case OBJECTED -> misusingNodes.add(node);
             case PRINTED -> { }
         }
     }

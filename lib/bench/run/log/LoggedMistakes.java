@@ -25,6 +25,9 @@ public final class LoggedMistakes implements Journal {
     private static final Pattern REFUSAL =
             Pattern.compile("(?:.*? error \\d+: )?(?<refusal>(?<general>.*?)(?:(?:; it was| in \\{).*)?)");
 
+    /** Released helpers have no code that tells this misuse from the others. */
+    private static final Pattern MISREAD_REPLY = Pattern.compile("the reply (\\S+) is read as ");
+
     /** What Python, Java, Rust, Ruby and OCaml print when an exception ends a thread, or a task of asyncio. */
     private static final Pattern THREAD_ENDS = Pattern.compile(
             "Exception in thread |thread '.*' .*panicked at |terminated with exception|killed on uncaught exception"
@@ -124,7 +127,9 @@ public final class LoggedMistakes implements Journal {
         } else if (line.code().equals("misuse")) {
             misuses.put(line.place(), line.text());
             MatchResult text = parts(MISUSE, line);
-            note(text.group("mistake"), Effect.OBJECTED, Finding.of(Code.MISUSE).at(node, nanos)
+            Matcher misread = MISREAD_REPLY.matcher(text.group("mistake"));
+            Detail detail = misread.lookingAt() ? new Detail.MisreadReply(misread.group(1)) : Detail.Plain.NONE;
+            note(text.group("mistake"), Effect.OBJECTED, Finding.of(Code.MISUSE).at(node, nanos).with(detail)
                     .with("place", line.place()).with("mistake", text.group("mistake"))
                     .with("advice", text.group("advice"))).add(line.place());
         } else if (line.code().equals("blocked")) {
