@@ -139,7 +139,7 @@ final class TestRuns {
             if (run.operations() > 0) {
                 nodesHaveStarted();
             }
-            return explainWithoutReplay(run);
+            return RunReport.of(run, test.request().program(), context);
         }
     }
 
@@ -278,8 +278,7 @@ final class TestRuns {
     private RunReport withSource(RunReport report) {
         RunResult run = report.run();
         Request request = test.request().withOptions(run.test());
-        RunReport located = report.failsByCost() && run.failure().isEmpty() ? report : report.with(
-                new SourceLocator(engines.sim(), request, report.explainer()).locate(report.findings(), run));
+        RunReport located = report.failsByCost() && run.failure().isEmpty() ? report : locate(report, request);
         return run.ending().isFailure() && !report.failsByCost() ? located : located.withProfile(() -> {
             Run known = report.explainer().run;
             List<Long> wanted = new ArrayList<>(known.profiler().examples());
@@ -288,8 +287,17 @@ final class TestRuns {
         });
     }
 
+    private RunReport locate(RunReport report, Request request) {
+        try (var _ = context.activities().begin("replaying the run for its source lines")) {
+            return report.with(new SourceLocator(engines.sim(), request, report.explainer())
+                    .locate(report.findings(), report.run()));
+        }
+    }
+
     private RunReport explainWithoutReplay(RunResult run) throws IOException {
-        return RunReport.of(run, test.request().program(), context);
+        try (var _ = context.activities().begin("explaining the run")) {
+            return RunReport.of(run, test.request().program(), context);
+        }
     }
 
     RunReport store(RunReport report) throws IOException {

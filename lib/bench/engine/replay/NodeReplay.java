@@ -135,8 +135,9 @@ final class NodeReplay {
         isRestarting = beforeKill.isPresent() && input.isPresent()
                 && Header.of(input.get().body()).type().equals("init");
         TurnRecorder recorder = new TurnRecorder(id, launcher.loop.now(), trigger);
-        if (input.isPresent() ? plan.watches(input.get()) : watchesTimer()) {
-            recorder.watchState(this::state, isRestarting ? beforeKill : Optional.empty(),
+        boolean isWanted = input.isPresent() ? plan.watches(input.get()) : watchesTimer();
+        if (isWanted && (isMain(trigger) || plan.stateBudget().allowsTurn())) {
+            recorder.watchState(this::state, plan.stateBudget(), isRestarting ? beforeKill : Optional.empty(),
                     plan.scope() != Scope.SAMPLE);
         }
         beforeKill = isRestarting ? Optional.empty() : beforeKill;
@@ -144,14 +145,23 @@ final class NodeReplay {
     }
 
     private NodeState state() {
-        return NodeState.of(id, node.orElseThrow(), disks.ifUsed(id));
+        return NodeState.of(id, node.orElseThrow(), disks.ifUsed(id), plan.stateBudget());
     }
 
     /** In a large run, the state is read only around timers that send a message of the trace. */
     private boolean watchesTimer() {
-        return plan.scope() == Scope.WHOLE || plan.scope() == Scope.SELECTION && remaining.stream()
-                .takeWhile(step -> step.isOwn() && step.nanos() <= launcher.loop.now())
-                .anyMatch(step -> step.event() instanceof Event.Send send && plan.watches(send));
+        return plan.scope() == Scope.WHOLE || plan.scope() == Scope.SELECTION && sendsNow(plan::watches);
+    }
+
+    /** Whether a turn gets, handles or sends one of the main messages of the trace. */
+    private boolean isMain(Trigger trigger) {
+        return sendsNow(plan::isMain) || Stream.of(trigger.cause(), trigger.task().origin())
+                .filter(inputs::containsKey).map(inputs::get).anyMatch(plan::isMain);
+    }
+
+    private boolean sendsNow(Predicate<Event.Send> condition) {
+        return remaining.stream().takeWhile(step -> step.isOwn() && step.nanos() <= launcher.loop.now())
+                .anyMatch(step -> step.event() instanceof Event.Send send && condition.test(send));
     }
 
     private void hear(StdoutLine line) {

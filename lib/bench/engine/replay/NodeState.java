@@ -20,10 +20,10 @@ record NodeState(String node, Optional<Parts> fields, boolean isWhole, Set<Objec
     private static final int MAX_FILES = 100;
 
     /** @param disk empty if the node has not used it */
-    static NodeState of(String id, SimulatedNode node, Optional<Path> disk) {
+    static NodeState of(String id, SimulatedNode node, Optional<Path> disk, StateBudget budget) {
         AtomicBoolean isWhole = new AtomicBoolean(node.state().isPresent());
         Optional<Parts> fields = node.state()
-                .map(main -> SnapshotReader.fieldsOf(main, node.handlers(), () -> isWhole.set(false)));
+                .map(main -> SnapshotReader.fieldsOf(main, node.handlers(), () -> isWhole.set(false), budget::spend));
         Set<Object> tasks = SnapshotReader.tasksOf(node.handlers());
         Optional<Map<String, Long>> fileBytes = disk.isEmpty() ? Optional.of(Map.of()) : sizes(disk.get());
         boolean hasNoContent = fileBytes.isPresent() && fileBytes.get().values().stream().allMatch(size -> size == 0);

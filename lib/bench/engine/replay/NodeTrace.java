@@ -61,6 +61,10 @@ final class NodeTrace {
         return count == 0 ? 0 : steps.get(count - 1).millis;
     }
 
+    int stepsUntil(long nanos) {
+        return (int) steps.stream().takeWhile(step -> step.nanos <= nanos).count();
+    }
+
     int stepsWithin(double availableMillis) {
         return (int) steps.stream().takeWhile(step -> step.millis <= availableMillis).count();
     }

@@ -22,6 +22,8 @@ public final class ReplayPlan {
     private static final int COMPLETE_TRACE_FACTOR = 6;
     /** The sender and the receiver of the first decisive message get their share before all others. */
     private static final int MAIN_NODES = 2;
+    /** The changes of this many messages, about a screen of steps, are read even if the state budget is spent. */
+    private static final int MAIN_MESSAGES = 20;
     /** The messages after a decisive one hold its reply, and show which functions other types of message share. */
     private static final int FURTHER_STEPS = 50;
     /** A node that crashed is ended this much later, so that it gets to the turn in which it may loop. */
@@ -53,6 +55,10 @@ public final class ReplayPlan {
     private final Map<Long, Event.Send> sent = new HashMap<>();
     private final Scope scope;
     private final double budgetMillis;
+    private final Set<Long> mainMessages;
+    private StateBudget stateBudget = new StateBudget(false);
+    /** When the last message of the trace was sent or received. */
+    private long traceEndNanos;
     private boolean hasCrashed;
     private double millisLeft;
 
@@ -67,6 +73,7 @@ public final class ReplayPlan {
         this.scope = scope;
         this.budgetMillis = costs.replayMillis() * (scope == Scope.WHOLE ? COMPLETE_TRACE_FACTOR : 1);
         this.millisLeft = budgetMillis;
+        this.mainMessages = wanted.stream().limit(MAIN_MESSAGES).collect(Collectors.toSet());
         wanted.forEach(id -> messages.put(id, List.of()));
         events.accept(this::read);
         culprit.filter(traces::containsKey)
@@ -104,6 +111,7 @@ public final class ReplayPlan {
         traces.get(node).add(nanos, message, isSender);
         if (messages.containsKey(message.id())) {
             traces.get(node).markDecisive();
+            traceEndNanos = nanos;
         }
     }
 
@@ -136,6 +144,11 @@ public final class ReplayPlan {
         nodes(trace -> trace.mayBeStuck() && trace.isWhole).sorted(Comparator.comparing(involved::contains).reversed())
                 .forEach(this::extendToEnd);
         involved.forEach(this::extendToDecisive);
+        if (scope == Scope.WHOLE && !messages.isEmpty()) { // the larger budget is for the trace, not for what follows
+            traces.forEach((node, trace) ->
+                    extend(node, Math.min(trace.stepsUntil(traceEndNanos) + FURTHER_STEPS, trace.steps.size())));
+            millisLeft = Math.min(millisLeft, costs.replayMillis());
+        }
         // In a shrunk run, one node may send too few types of message to show which functions they share.
         Stream.concat(involved.stream(), traces.keySet().stream()).filter(node -> traces.get(node).isWhole)
                 .forEach(this::extendToEnd);
@@ -183,6 +196,19 @@ public final class ReplayPlan {
             case WHOLE -> true;
             case SAMPLE -> !Message.isClient(message.src()) && !Service.NAMES.contains(message.src());
         };
+    }
+
+    boolean isMain(Event.Send message) {
+        return mainMessages.contains(message.id());
+    }
+
+    /** Once a {@link StateBudget} is spent, only the turns of the main messages are watched. */
+    public void limitStateReading() {
+        stateBudget = new StateBudget(true);
+    }
+
+    public StateBudget stateBudget() {
+        return stateBudget;
     }
 
     Scope scope() {

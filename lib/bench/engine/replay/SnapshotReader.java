@@ -51,6 +51,7 @@ public final class SnapshotReader {
     /** The objects on the way from the field to the current value. */
     private final Set<Object> path = Collections.newSetFromMap(new IdentityHashMap<>());
     private int valuesLeft;
+    private int valuesRead;
 
     private SnapshotReader(ClassLoader script, Runnable onOmission) {
         this.script = script;
@@ -64,8 +65,9 @@ public final class SnapshotReader {
      *
      * @param main       the instance of the script, or its class if main is static
      * @param onOmission is called for each value that could change without a change of the copy
+     * @param onCopied   gets the number of values that were read
      */
-    public static Parts fieldsOf(Object main, Collection<?> handlers, Runnable onOmission) {
+    public static Parts fieldsOf(Object main, Collection<?> handlers, Runnable onOmission, IntConsumer onCopied) {
         SnapshotReader reader = new SnapshotReader(classOf(main).getClassLoader(), onOmission);
         reader.addRoot(main);
         handlers.stream().flatMap(SnapshotReader::captured)
@@ -73,6 +75,7 @@ public final class SnapshotReader {
         if (reader.script instanceof StaticStateLoader loader) {
             reader.addStatics(loader);
         }
+        onCopied.accept(reader.valuesRead);
         return new Parts(reader.named, false);
     }
 
@@ -115,6 +118,7 @@ public final class SnapshotReader {
         seen.add(value);
         valuesLeft = MAX_VALUES;
         put(named, name, read(value));
+        valuesRead += MAX_VALUES - valuesLeft;
     }
 
     /** Whether to copy a field. One that the compiler has added, or that has a type of the helper, is omitted. */

@@ -37,7 +37,9 @@ final class TurnRecorder implements LineListener {
     private NodeState first;
     private NodeState last;
     private boolean describesChanges;
+    private BooleanSupplier mayRead;
     private int readings;
+    private boolean hasReadEachLine = true;
 
     TurnRecorder(String node, long nanos, Trigger trigger) {
         this.node = node;
@@ -49,7 +51,10 @@ final class TurnRecorder implements LineListener {
      * @param beforeKill       for the init of a restarted node, which is compared with that to show what it has lost
      * @param describesChanges false if it matters only whether there are any
      */
-    void watchState(Supplier<NodeState> state, Optional<NodeState> beforeKill, boolean describesChanges) {
+    void watchState(Supplier<NodeState> state, StateBudget budget, Optional<NodeState> beforeKill,
+                    boolean describesChanges) {
+        long copiedBefore = budget.copied();
+        this.mayRead = () -> ++readings <= MAX_READINGS && budget.allowsLine(copiedBefore);
         this.describesChanges = describesChanges;
         reader = state;
         last = state.get();
@@ -86,7 +91,8 @@ final class TurnRecorder implements LineListener {
 
     @Override
     public void acted(Frame line) {
-        if (describesChanges && ++readings <= MAX_READINGS) {
+        hasReadEachLine = hasReadEachLine && describesChanges && mayRead.getAsBoolean();
+        if (hasReadEachLine) {
             NodeState now = reader.get();
             Stream.concat(now.fieldChangesSince(last), now.fileLossesSince(last))
                     .forEach(change -> changedAt.putLast(change.subject(), line));
@@ -149,7 +155,7 @@ final class TurnRecorder implements LineListener {
 
     /** The line is the last one that has changed the same thing, a part of it, or something that contains it. */
     private Effect effect(Change change, boolean isOfThisTurn) {
-        Optional<Frame> line = !isOfThisTurn || readings > MAX_READINGS ? Optional.empty()
+        Optional<Frame> line = !isOfThisTurn || !hasReadEachLine ? Optional.empty()
                 : changedAt.reversed().entrySet().stream().filter(each -> change.overlaps(each.getKey()))
                         .map(Map.Entry::getValue).findFirst();
         return new Effect(change.subject(), change.toString(), line);

@@ -86,7 +86,7 @@ final class ScriptStacks implements LineListener {
     }
 
     private static Predicate<StackTraceElement> inHelper(String method) {
-        return frame -> HelperClasses.contains(frame.getClassName()) && frame.getMethodName().equals(method);
+        return frame -> frame.getMethodName().equals(method) && HelperClasses.contains(frame.getClassName());
     }
 
     /** Leaves out the frames of the JDK and of the bench. A class file knows only the name of its source file. */

@@ -14,7 +14,8 @@ public final class HelperClasses {
 
     /** @param name a binary name, such as {@code Maelstrom$Node} */
     public static boolean contains(String name) {
-        return NAMES.contains(name.split("\\$", 2)[0]);
+        int nested = name.indexOf('$');
+        return NAMES.contains(nested < 0 ? name : name.substring(0, nested));
     }
 
     /** @param name of a source file or a class file */

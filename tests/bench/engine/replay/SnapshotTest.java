@@ -32,7 +32,7 @@ class SnapshotTest {
     private static Snapshot of(Object value) {
         State state = new State();
         state.value = value;
-        return SnapshotReader.fieldsOf(state, List.of(), () -> { }).parts().get("value");
+        return SnapshotReader.fieldsOf(state, List.of(), () -> { }, _ -> { }).parts().get("value");
     }
 
     private static String change(Object before, Object after) {
@@ -85,7 +85,7 @@ class SnapshotTest {
         State state = new State();
         state.value = value;
         AtomicBoolean isWhole = new AtomicBoolean(true);
-        SnapshotReader.fieldsOf(state, List.of(), () -> isWhole.set(false));
+        SnapshotReader.fieldsOf(state, List.of(), () -> isWhole.set(false), _ -> { });
         return isWhole.get();
     }
 
@@ -95,7 +95,8 @@ class SnapshotTest {
         State part = new State();
         root.value = part;
         part.value = root;
-        assertEquals("{value:{value:(State)}}", SnapshotReader.fieldsOf(root, List.of(part), () -> { }).text());
+        assertEquals("{value:{value:(State)}}",
+                SnapshotReader.fieldsOf(root, List.of(part), () -> { }, _ -> { }).text());
     }
 
     @Test
@@ -105,6 +106,6 @@ class SnapshotTest {
         Runnable clear = seen::clear;
         List<Runnable> handlers = List.of(clear::run, () -> seen.add(vote.term()));
         assertEquals("{value:null,TreeSet:[7],term:2,node:\"n0\"}",
-                SnapshotReader.fieldsOf(new State(), handlers, () -> { }).text());
+                SnapshotReader.fieldsOf(new State(), handlers, () -> { }, _ -> { }).text());
     }
 }

@@ -30,6 +30,8 @@ import bench.run.result.RunResult;
 public record SourceLocator(SimEngine engine, Request request, RunExplainer explainer) {
 
     private static final String PARTIAL = "only a part of the run is replayed. Add --shrink to get a smaller run";
+    private static final String LARGE_STATE =
+            "in a run of this size, fields are read only for the main steps. Add --shrink to get a smaller run";
     private static final String DIFFERED = "the replay that records stacks differed from this run";
 
     /** Adds source lines and fields to the leading explanation of a run. A deadlock leads if it can be the cause. */
@@ -143,6 +145,9 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         ReplayPlan plan = new ReplayPlan(events, leading.trace().messages(),
                 leading.trace().extent() == Trace.Extent.SELECTION ? Scope.SELECTION : Scope.WHOLE,
                 broken.map(NodeFailure::node), replayer.costs());
+        if (!request.options().hasPlan()) { // in a shrunk run, any change may be the one that matters
+            plan.limitStateReading();
+        }
         RecordedStacks stacks = new RecordedStacks();
         boolean isSame;
         try {
@@ -154,8 +159,9 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
                 replay -> explainer.trace(leading.finding(), replay));
         List<Explanation> annotated = annotation.apply(annotator);
         if (hasLines(annotated)) {
-            return new Located(annotated, isSame && plan.coversTrace() ? Optional.empty()
-                    : Optional.of(Finding.of(Code.SOURCE_LINES_MISSING).with("reason", isSame ? PARTIAL : DIFFERED)));
+            String reason = !isSame ? DIFFERED : !plan.coversTrace() ? PARTIAL : LARGE_STATE;
+            return isSame && plan.coversTrace() && !plan.stateBudget().hasRefused() ? Located.unchanged(annotated)
+                    : new Located(annotated, Optional.of(Finding.of(Code.SOURCE_LINES_MISSING).with("reason", reason)));
         }
         return without(stories, !isSame ? DIFFERED
                 : !plan.coversTrace() ? PARTIAL

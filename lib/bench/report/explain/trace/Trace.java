@@ -123,8 +123,9 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
         return steps.reversed().stream().sorted(Comparator.comparingInt(Step::rank).thenComparing(Step::role)).toList();
     }
 
-    /** The numbers of its messages, the most important first. */
+    /** The numbers of its messages, the most important first, and those of a series last. */
     public List<Long> messages() {
-        return byRank().stream().flatMap(step -> step.messages.stream()).toList();
+        return byRank().stream().sorted(Comparator.comparing(step -> step.kind == Kind.SERIES))
+                .flatMap(step -> step.messages.stream()).toList();
     }
 }

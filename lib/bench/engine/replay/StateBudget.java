@@ -1,0 +1,45 @@
+package bench.engine.replay;
+
+/**
+ * Limits how many values a replay copies from the fields of its nodes. A copy follows each line of a watched turn, so
+ * without a limit, the work grows with the length of the run times the size of the state.
+ */
+public final class StateBudget {
+    /** About half a second on a slow core. */
+    private static final long VALUES_PER_REPLAY = 250_000;
+    /** Enough for some lines of a node with a thousand entries. */
+    private static final long VALUES_PER_TURN = 15_000;
+
+    private final boolean isLimited;
+    private long copied;
+    private boolean hasRefused;
+
+    StateBudget(boolean isLimited) {
+        this.isLimited = isLimited;
+    }
+
+    void spend(int values) {
+        copied += values;
+    }
+
+    long copied() {
+        return copied;
+    }
+
+    /** Whether the state may be read around a turn that the trace can do without. */
+    boolean allowsTurn() {
+        boolean isSpent = isLimited && copied > VALUES_PER_REPLAY;
+        hasRefused |= isSpent;
+        return !isSpent;
+    }
+
+    /** Whether the state may be read after a further line of a turn that began when this many were copied. */
+    boolean allowsLine(long copiedBefore) {
+        return copied - copiedBefore <= VALUES_PER_TURN || allowsTurn();
+    }
+
+    /** Whether changes, or their lines, were left out. */
+    public boolean hasRefused() {
+        return hasRefused;
+    }
+}

@@ -1,0 +1,41 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The replay of a long run does not copy a large state after each line, but still explains the failing step. */
+@Tag("slow")
+class StateBudgetTest {
+
+    /** Its 900th reply is wrong. */
+    private static final String SCRIPT = """
+            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //SOURCES %s
+            record Echo(Object echo) {} record EchoOk(Object echo) {}
+            final Map<Integer, Object> texts = new HashMap<>();
+            void main() { Maelstrom.serve(node -> node.on(Echo.class, request -> {
+                texts.put(texts.size() + 1, "seen");
+                return new EchoOk(texts.size() == 900 ? "wrong" : request.echo());
+            })); }
+            """;
+
+    @Test
+    void theFailingStepKeepsItsChangeAndItsLine(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("node.java"), SCRIPT.formatted(Shell.home().resolve("lib/Maelstrom.java")));
+
+        String screen = MaelstromCommand.run(folder,
+                "test -w echo --bin node.java --node-count 1 --rate 200 --time-limit 6 --seed 1 --json r.json"
+                        .split(" ")).toString();
+
+        JsonNode findings = JsonMapper.shared().readTree(folder.resolve("r.json")).path("findings");
+        JsonNode failing = findings.at("/0/trace/steps").valueStream().toList().getLast();
+        assertEquals(6, failing.path("changed-at").path("n0.texts[900]: none → \"seen\"").path("line").asInt(), screen);
+        assertEquals("node.java", findings.at("/0/source/0/file").asString());
+        assertTrue(findings.at("/1/title").asString().contains("fields are read only for the main steps"), screen);
+    }
+}
