@@ -1,33 +1,90 @@
 // Each type is imported by name: a script's own class, such as a Queue, would hide one from a wildcard or a module.
-import com.fasterxml.jackson.annotation.JsonSetter; import com.fasterxml.jackson.annotation.Nulls;
-import java.io.BufferedReader; import java.io.InputStreamReader; import java.io.PrintStream;
-import java.lang.Deprecated; import java.lang.Exception; import java.lang.IllegalArgumentException;
-import java.lang.Math; import java.lang.constant.Constable; import java.lang.reflect.Modifier;
-import java.lang.reflect.Type; import java.math.BigDecimal; import java.math.BigInteger;
-import java.nio.charset.StandardCharsets; import java.nio.file.Path; import java.util.ArrayList;
-import java.util.Arrays; import java.util.Collection; import java.util.Collections; import java.util.Comparator;
-import java.util.HashMap; import java.util.HashSet; import java.util.LinkedHashMap; import java.util.LinkedHashSet;
-import java.util.List; import java.util.Locale; import java.util.Map; import java.util.Objects;
-import java.util.Optional; import java.util.Queue; import java.util.SequencedMap; import java.util.Set;
-import java.util.SortedSet; import java.util.TreeMap; import java.util.TreeSet; import java.util.UUID;
-import java.util.WeakHashMap; import java.util.concurrent.BlockingQueue; import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture; import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap; import java.util.concurrent.Executor;
-import java.util.concurrent.Executors; import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue; import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean; import java.util.function.BiConsumer;
-import java.util.function.BiFunction; import java.util.function.BooleanSupplier; import java.util.function.Consumer;
-import java.util.function.Function; import java.util.function.Predicate; import java.util.function.UnaryOperator;
-import java.util.random.RandomGenerator; import java.util.stream.Stream; import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonGenerator; import tools.jackson.core.exc.StreamConstraintsException;
-import tools.jackson.core.json.JsonWriteFeature; import tools.jackson.core.type.TypeReference;
-import tools.jackson.core.util.JsonGeneratorDelegate; import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.JavaType; import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.MapperFeature; import tools.jackson.databind.cfg.JsonNodeFeature;
-import tools.jackson.databind.cfg.MapperConfig; import tools.jackson.databind.deser.AbstractDeserializer;
-import tools.jackson.databind.introspect.Annotated; import tools.jackson.databind.introspect.AnnotatedMember;
-import tools.jackson.databind.introspect.JacksonAnnotationIntrospector; import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode; import tools.jackson.databind.node.TreeBuildingGenerator;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.lang.AssertionError;
+import java.lang.Boolean;
+import java.lang.Deprecated;
+import java.lang.Exception;
+import java.lang.IllegalArgumentException;
+import java.lang.Math;
+import java.lang.Record;
+import java.lang.constant.Constable;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.WeakHashMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.core.util.JsonGeneratorDelegate;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.deser.AbstractDeserializer;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.TreeBuildingGenerator;
+import tools.jackson.databind.node.ValueNode;
 
 /**
  * Everything a Maelstrom node needs besides its algorithm. A script says what it does with each type of message:
@@ -223,9 +280,13 @@ public final class Maelstrom {
             return changed;
         }
 
-        private static long countTokens(String json) {
+        private static int countTokens(String json) {
             try (var parser = JSON.createParser(json)) {
-                return Stream.iterate(parser.nextToken(), Objects::nonNull, _ -> parser.nextToken()).count();
+                int count = 0;
+                while (parser.nextToken() != null) {
+                    count++;
+                }
+                return count;
             }
         }
 
@@ -375,13 +436,15 @@ public final class Maelstrom {
             List<CompletableFuture<R>> tasks = fork(things, task, ticket -> isWaiting.get() && isHeld.test(ticket));
 
             List<R> results = new ArrayList<>();
-            tasks.forEach(each -> each.whenComplete((result, failure) -> {
-                if (failure == null) {
-                    results.add(result);
-                } else if (!(failure.getCause() instanceof RpcError)) { // the future has wrapped the error
-                    logFailure("a task", Objects.requireNonNullElse(failure.getCause(), failure));
-                }
-            }));
+            for (CompletableFuture<R> each : tasks) {
+                each.whenComplete((result, failure) -> {
+                    if (failure == null) {
+                        results.add(result);
+                    } else if (!(failure.getCause() instanceof RpcError)) { // the future has wrapped the error
+                        logFailure("a task", Objects.requireNonNullElse(failure.getCause(), failure));
+                    }
+                });
+            }
             try {
                 awaitTrue(() -> isEnough.test(results) || tasks.stream().allMatch(Future::isDone), Long.MAX_VALUE,
                         "gather");
@@ -620,6 +683,9 @@ public final class Maelstrom {
 
         /** The record of a sealed interface that the reply's type names. Any other class is itself. */
         private Class<?> replyClass(JsonNode reply, Class<?> expected) {
+            if (!expected.isInterface()) {
+                return expected;
+            }
             Map<String, Class<?>> records = replyRecords.computeIfAbsent(expected, Maelstrom::recordsByType);
             if (records.isEmpty()) {
                 return expected;
@@ -811,10 +877,13 @@ public final class Maelstrom {
 
         /** Equal keys share a lock by accident if they are empty collections, or if they do not stay equal. */
         private void checkSharedLock(Ticket ticket) {
+            if (ticket.equalQueues.isEmpty()) {
+                return;
+            }
             Object key = ticket.queue.key;
-            if (ticket.equalQueues.stream().anyMatch(other -> !ticket.queue.hasKeyOf(other)
-                    || key instanceof Collection<?> items && items.isEmpty()
-                    || key instanceof Map<?, ?> map && map.isEmpty())) {
+            boolean isEmpty = key instanceof Collection<?> items && items.isEmpty()
+                    || key instanceof Map<?, ?> map && map.isEmpty();
+            if (isEmpty || ticket.equalQueues.stream().anyMatch(other -> !ticket.queue.hasKeyOf(other))) {
                 logMistake(here(), "this " + key.getClass().getSimpleName() + " shares its lock with another object, "
                         + "because the two were equal. Give each lock a name, as in node.withLock(\"log\", ...).");
             }
@@ -896,14 +965,14 @@ public final class Maelstrom {
     /** The calls of withLock with one key that have not ended, the earliest first. */
     private static final class LockQueue {
         private final Object key;
-        private final Queue<Ticket> tickets = new java.util.LinkedList<>();
+        private final Queue<Ticket> tickets = new LinkedList<>();
 
         private LockQueue(Object key) { this.key = key; }
 
         private boolean hasKeyOf(LockQueue other) {
             try {
                 return Objects.equals(key, other.key);
-            } catch (RuntimeException | java.lang.AssertionError e) { // such as a cast without a check
+            } catch (RuntimeException | AssertionError e) { // such as a cast without a check
                 if (Objects.hashCode(key) == Objects.hashCode(other.key)) {
                     throw e;
                 }
@@ -917,6 +986,12 @@ public final class Maelstrom {
      * that were equal to its key at the call.
      */
     private record Ticket(long number, Object task, LockQueue queue, List<LockQueue> equalQueues) {
+        private void noteIfEqual(LockQueue other) {
+            if (other != queue && queue.hasKeyOf(other)) {
+                equalQueues.add(other);
+            }
+        }
+
         private boolean hasTurn() { return first() == this; }
 
         /** The head of a queue in which this ticket waits, or else itself. */
@@ -924,8 +999,12 @@ public final class Maelstrom {
             if (queue.tickets.peek() != this) {
                 return queue.tickets.peek();
             }
-            return equalQueues.stream().map(other -> other.tickets.peek())
-                    .filter(head -> head != null && head.number < number).findFirst().orElse(this);
+            for (LockQueue other : equalQueues) {
+                if (!other.tickets.isEmpty() && other.tickets.peek().number < number) {
+                    return other.tickets.peek();
+                }
+            }
+            return this;
         }
     }
 
@@ -942,10 +1021,11 @@ public final class Maelstrom {
         private Ticket enter(Object key, Object task) {
             boolean isConstant = isValue(key) || isEqualOnlyToItself(key);
             LockQueue queue = isConstant ? byConstantKey.computeIfAbsent(key, LockQueue::new) : queueOfMutable(key);
-            // A mutable key is not looked up, because the hash of a list that grows takes ever longer.
-            var others = Stream.concat(ofMutableKeys.stream().filter(other -> other != queue),
-                    isConstant ? Stream.empty() : byConstantKey.values().stream());
-            Ticket ticket = new Ticket(++lastNumber, task, queue, others.filter(queue::hasKeyOf).toList());
+            Ticket ticket = new Ticket(++lastNumber, task, queue, new ArrayList<>());
+            ofMutableKeys.forEach(ticket::noteIfEqual);
+            if (!isConstant) { // no look-up, because the hash of a list that grows takes ever longer
+                byConstantKey.values().forEach(ticket::noteIfEqual);
+            }
             queue.tickets.add(ticket);
             tickets.put(ticket.number, ticket);
             return ticket;
@@ -985,10 +1065,10 @@ public final class Maelstrom {
         private static boolean isValue(Object key) {
             return switch (key) {
                 case null -> true;
-                case Constable _, BigInteger _, BigDecimal _, UUID _, tools.jackson.databind.node.ValueNode _ -> true;
+                case Constable _, BigInteger _, BigDecimal _, UUID _, ValueNode _ -> true;
                 case Collection<?> items -> items.getClass().getNestHost() == List.of().getClass().getNestHost()
                         && items.stream().allMatch(LockTable::isValue);
-                case java.lang.Record _ -> Stream.of(key.getClass().getDeclaredFields())
+                case Record _ -> Stream.of(key.getClass().getDeclaredFields())
                         .filter(field -> !Modifier.isStatic(field.getModifiers()))
                         .allMatch(field -> field.trySetAccessible() && isValue(call(() -> field.get(key))));
                 default -> false;
@@ -1062,13 +1142,13 @@ public final class Maelstrom {
 
     /** Not final: a simulator gives each script a new one, so that no script inherits the caches of another. */
     static volatile JsonMapper JSON = JsonMapper.builder() // ignores fields that the record lacks
-            .propertyNamingStrategy(tools.jackson.databind.PropertyNamingStrategies.SNAKE_CASE)
+            .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
             .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS) // the text "5" is not the number 5
             .enable(JsonWriteFeature.ESCAPE_NON_ASCII) // whatever the encoding of stdout is
             .annotationIntrospector(new JacksonAnnotationIntrospector() {
                 @Override // a message must have each component of its record, unless that is an Optional
-                public java.lang.Boolean hasRequiredMarker(MapperConfig<?> config, AnnotatedMember component) {
+                public Boolean hasRequiredMarker(MapperConfig<?> config, AnnotatedMember component) {
                     return !component.getRawType().getName().startsWith(Optional.class.getName());
                 }
 
@@ -1126,7 +1206,7 @@ public final class Maelstrom {
 
     /** {@code read_ok} is {@code ReadOk}. */
     private static String nameOf(String type) {
-        return java.util.regex.Pattern.compile("(?:^|_)([a-z])").matcher(type)
+        return Pattern.compile("(?:^|_)([a-z])").matcher(type)
                 .replaceAll(initial -> initial.group(1).toUpperCase(Locale.ROOT));
     }
 
@@ -1142,8 +1222,8 @@ public final class Maelstrom {
 
     /** The records of a sealed interface, by their types. Empty if annotations tell Jackson how to read it. */
     private static Map<String, Class<?>> recordsByType(Class<?> type) {
-        if (!type.isInterface() || !type.isSealed() || !(JSON._deserializationContext()
-                .findRootValueDeserializer(JSON.constructType(type)) instanceof AbstractDeserializer)) {
+        var reader = JSON._deserializationContext().findRootValueDeserializer(JSON.constructType(type));
+        if (!type.isSealed() || !(reader instanceof AbstractDeserializer)) {
             return Map.of();
         }
         Map<String, Class<?>> records = new TreeMap<>();
@@ -1226,7 +1306,7 @@ public final class Maelstrom {
         /** A clock that is never negative, never goes back, and goes on while a killed node is away. */
         default long nanoTime() { return NANOS_TO_1970 + System.nanoTime(); }
 
-        default RandomGenerator random() { return new java.util.SplittableRandom(); }
+        default RandomGenerator random() { return new SplittableRandom(); }
         default Path disk() {
             return Path.of(Objects.requireNonNull(System.getenv("MAELSTROM_DISK"), "set MAELSTROM_DISK"));
         }
@@ -1254,7 +1334,11 @@ public final class Maelstrom {
             List<Object> usual = Arrays.asList(0, new ArrayList<>(), new LinkedHashSet<>(), Map.of("", 0));
             JSON.treeToValue(body(new Parts(List.of(new Part("", 0, usual)))), Parts.class);
             JSON.treeToValue(body(new Sample(new HashMap<>())), Sample.class);
-            Stream.of(script.getNestMembers()).filter(Class::isRecord).forEach(JSON::writerFor);
+            for (Class<?> member : script.getNestMembers()) {
+                if (member.isRecord()) {
+                    JSON.writerFor(member);
+                }
+            }
         }
 
         /**
@@ -1266,7 +1350,7 @@ public final class Maelstrom {
         private void beat() {
             while (true) {
                 long before = nanoTime();
-                java.util.concurrent.locks.LockSupport.parkNanos(250_000_000); // and maybe a SIGSTOP
+                LockSupport.parkNanos(250_000_000); // and maybe a SIGSTOP
                 latestNanos = before + 500_000_000; // 250 ms ahead of now, unless there was a SIGSTOP
             }
         }
