@@ -97,6 +97,16 @@ class SourceLinesTest {
 
     @Tag("slow")
     @Test
+    void aJarWithoutItsSourcesShowsFieldsAndSaysWhyItHasNoLines() throws IOException {
+        ProgramKind.JAR.install(folder);
+        Files.move(folder.resolve("src"), folder.resolve("elsewhere"));
+        String out = run(LOST_IN_A_PARTITION.replace("--seed", "--sim-version 2 --seed"), "node.jar");
+        assertTrue(out.contains("n0.MEMORY.elements: +7"), out);
+        assertTrue(out.contains("No source lines are shown, because no folder src near the program"), out);
+    }
+
+    @Tag("slow")
+    @Test
     void aLongRunShowsTheLinesOfItsStart() throws IOException {
         Path script = Shell.home().resolve("lib/examples/flooding.java");
         String out = MaelstromCommand.run(folder, "test", "--engine", "sim", "--once", "-w", "broadcast", "--bin",

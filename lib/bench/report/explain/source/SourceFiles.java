@@ -60,6 +60,11 @@ public final class SourceFiles {
         return lines;
     }
 
+    /** Whether any frame so far was in one of the user's files. */
+    boolean hasFoundAny() {
+        return !texts.isEmpty();
+    }
+
     private Optional<Path> resolve(String name) {
         return resolved.computeIfAbsent(name, _ -> {
             try {

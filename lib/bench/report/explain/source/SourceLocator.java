@@ -33,6 +33,7 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
     private static final String LARGE_STATE =
             "in a run of this size, fields are read only for the main steps. Add --shrink to get a smaller run";
     private static final String DIFFERED = "the replay that records stacks differed from this run";
+    private static final String NO_SOURCES = "no folder src near the program has its source files";
 
     /** Adds source lines and fields to the leading explanation of a run. A deadlock leads if it can be the cause. */
     public Explanations locate(Explanations all, RunResult run) {
@@ -155,9 +156,13 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         } catch (IOException | UncheckedIOException e) {
             return without(stories, "stacks could not be recorded: " + e.getMessage());
         }
-        SourceAnnotator annotator = new SourceAnnotator(plan::events, explainer.run.graph, stacks, replayer.files(),
+        SourceFiles files = replayer.files();
+        SourceAnnotator annotator = new SourceAnnotator(plan::events, explainer.run.graph, stacks, files,
                 replay -> explainer.trace(leading.finding(), replay));
         List<Explanation> annotated = annotation.apply(annotator);
+        if (hasLines(annotated) && request.build().isEmpty() && !files.hasFoundAny()) {
+            return without(annotated, NO_SOURCES); // a jar still shows its fields
+        }
         if (hasLines(annotated)) {
             String reason = !isSame ? DIFFERED : !plan.coversTrace() ? PARTIAL : LARGE_STATE;
             return isSame && plan.coversTrace() && !plan.stateBudget().hasRefused() ? Located.unchanged(annotated)
