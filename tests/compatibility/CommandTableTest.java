@@ -53,11 +53,19 @@ class CommandTableTest {
     @Test
     void theReleasesRefuseExactlyTheRowsThatSaySo() throws IOException {
         for (ReleaseRecord release : ReleaseRecord.all()) {
-            assertEquals(List.of(), TableRow.allCommands().stream()
+            assertEquals(List.of(), TableRow.allCommands().stream().filter(release::knows)
                     .filter(command -> command.isRefused()
                             != (release.of(command).get("status").asInt() == Status.REFUSED.status()))
                     .toList(), release.commit());
         }
+    }
+
+    /** A command with a misspelled option would be compared with nothing. */
+    @Test
+    void someReleaseKnowsEachCommand() throws IOException {
+        List<ReleaseRecord> releases = ReleaseRecord.all();
+        assertEquals(List.of(), TableRow.allCommands().stream()
+                .filter(command -> releases.stream().noneMatch(release -> release.knows(command))).toList());
     }
 
     private static List<TableRow> acceptedRows() throws IOException {

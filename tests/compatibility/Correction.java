@@ -1,10 +1,10 @@
 import module java.base;
 
 /**
- * A wrong result of a release, from {@code corrections.txt}. It explains the differences in these fields of these
- * commands.
+ * A wrong result of some releases, from {@code corrections.txt}. It explains the differences in these fields of
+ * these commands.
  */
-record Correction(String release, String wrongResult, List<String> fields, List<String> commands) {
+record Correction(List<String> releases, String wrongResult, List<String> fields, List<String> commands) {
 
     /** Each begins with its line {@code release}. */
     static List<Correction> all() throws IOException {
@@ -18,8 +18,12 @@ record Correction(String release, String wrongResult, List<String> fields, List<
         if (!values.keySet().equals(Set.of("release", "wrong", "fields", "$"))) {
             throw new IllegalArgumentException("A correction has the lines release, wrong, fields and $:\n" + block);
         }
-        return new Correction(values.get("release").getFirst(), String.join(" ", values.get("wrong")),
-                List.of(String.join(" ", values.get("fields")).split(" ")), values.get("$"));
+        return new Correction(words(values.get("release")), String.join(" ", values.get("wrong")),
+                words(values.get("fields")), values.get("$"));
+    }
+
+    private static List<String> words(List<String> lines) {
+        return List.of(String.join(" ", lines).split(" "));
     }
 
     boolean explains(Difference difference) {

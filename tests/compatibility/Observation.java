@@ -11,6 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <ul>
  * <li>{@code status}: the exit status
+ * <li>{@code unknown-option}: the option that the command has refused because it does not know it
  * <li>{@code shard}: the line that {@code --shard} prints
  * <li>{@code store}: in place of the path, the number of operations of that run, and its checksum if it is seeded
  * <li>{@code history}: the checksum of the first run that a seeded {@code test} or {@code challenge} has stored
@@ -18,6 +19,8 @@ import tools.jackson.databind.node.ObjectNode;
  * </ul>
  */
 final class Observation {
+
+    static final String UNKNOWN_OPTION = "unknown-option";
 
     /** Fields, at any depth, that hold a time or an explanation for people. */
     private static final Pattern TEXTS_AND_TIMES =
@@ -28,6 +31,7 @@ final class Observation {
     private static final int KEPT_ELEMENTS = 2;
 
     private static final Pattern ENGINE_LINE = Pattern.compile("(?m)^Engine: .*");
+    private static final Pattern UNKNOWN_OPTION_LINE = Pattern.compile("(?m)^Unknown options?: '(--[\\w-]+)'");
     private static final int CHECKSUM_BYTES = 6;
 
     private Observation() {
@@ -36,6 +40,8 @@ final class Observation {
     /** @param folder where the command has run */
     static JsonNode of(TableRow command, Shell.Result result, Path folder, Path jsonFile) throws IOException {
         ObjectNode seen = JsonMapper.shared().createObjectNode().put("status", result.status());
+        UNKNOWN_OPTION_LINE.matcher(result.err()).results().findFirst()
+                .ifPresent(line -> seen.put(UNKNOWN_OPTION, line.group(1)));
         if (command.isSeeded()) {
             ENGINE_LINE.matcher(result.out()).results().findFirst()
                     .ifPresent(line -> seen.put("in-bench-jvm", line.group().contains("in this JVM")));
@@ -50,15 +56,23 @@ final class Observation {
         if (Files.exists(jsonFile)) {
             seen.setAll((ObjectNode) JsonMapper.shared().readTree(jsonFile));
         }
-        if (seen.path("store").isString()) {
-            seen.set("store", storedRun(command, folder.resolve(seen.get("store").asString())));
-        }
-        if (command.runsInRealTime() && seen.get("findings") instanceof ArrayNode findings) {
-            findings.removeIf(finding -> !finding.get("severity").asString().equals("error")); // they depend on load
+        reduceRun(command, seen, folder);
+        if (seen.get("shrunk") instanceof ObjectNode shrunk) {
+            reduceRun(command, shrunk, folder);
         }
         removeTextsAndTimes(seen);
-        WITH_LONG_LISTS.forEach(field -> shortenLists(seen.path(field)));
         return seen;
+    }
+
+    /** Reduces the fields that describe one run to what is the same on every machine. */
+    private static void reduceRun(TableRow command, ObjectNode run, Path folder) throws IOException {
+        if (run.path("store").isString()) {
+            run.set("store", storedRun(command, folder.resolve(run.get("store").asString())));
+        }
+        if (command.runsInRealTime() && run.get("findings") instanceof ArrayNode findings) {
+            findings.removeIf(finding -> !finding.get("severity").asString().equals("error")); // they depend on load
+        }
+        WITH_LONG_LISTS.forEach(field -> shortenLists(run.path(field)));
     }
 
     /** The folders of runs are named after the time at which they began. */
@@ -78,7 +92,8 @@ final class Observation {
     /** How much virtual time a JVM takes to start depends on the machine, so the times of processes are left out. */
     private static String checksum(TableRow command, Path history) throws IOException {
         String text = Files.readString(history);
-        String fixed = command.needsPreloadedLibrary() ? text.replaceAll(":time \\d+, ", "") : text;
+        boolean hasProcesses = command.needsPreloadedLibrary() && !command.hasAny("--sim-version 2");
+        String fixed = hasProcesses ? text.replaceAll(":time \\d+, ", "") : text;
         return HexFormat.of().formatHex(Cache.sha256().digest(fixed.getBytes(StandardCharsets.UTF_8)), 0,
                 CHECKSUM_BYTES);
     }

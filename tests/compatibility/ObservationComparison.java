@@ -51,10 +51,13 @@ final class ObservationComparison {
 
     static List<Difference> differences(TableRow command, JsonNode released, JsonNode now) {
         ObservationComparison comparison = new ObservationComparison(command);
-        JsonNode known = withoutNewNotes(released, now);
+        JsonNode known = now.deepCopy();
+        removeNewNotes(released, known);
+        removeNewNotes(released.path("shrunk"), known.path("shrunk"));
         released.forEachEntry((name, value) -> comparison.compare(name, value, known.path(name)));
         OF_ONE_RUN.forEach((first, second) -> {
-            if (agree(released, first, second) && !agree(now, first, second)) {
+            boolean hasBoth = at(now, first).isNumber() && at(now, second).isNumber(); // a lost field is found above
+            if (hasBoth && agree(released, first, second) && !agree(now, first, second)) {
                 comparison.found.add(new Difference("whether " + first + " equals " + second, "true", "false"));
             }
         });
@@ -62,20 +65,22 @@ final class ObservationComparison {
     }
 
     /** A new note is like a new field: it changes no verdict. A new error or warning is a difference. */
-    private static JsonNode withoutNewNotes(JsonNode released, JsonNode now) {
+    private static void removeNewNotes(JsonNode released, JsonNode now) {
         List<JsonNode> codes = released.path("findings").findValues("code");
-        JsonNode copy = now.deepCopy();
-        if (copy.get("findings") instanceof ArrayNode findings) {
+        if (now.get("findings") instanceof ArrayNode findings) {
             findings.removeIf(finding -> finding.get("severity").asString().equals("note")
                     && !codes.contains(finding.get("code")));
         }
-        return copy;
     }
 
     private static boolean agree(JsonNode observation, String first, String second) {
-        JsonNode one = observation.at("/" + first.replace('.', '/'));
-        JsonNode other = observation.at("/" + second.replace('.', '/'));
+        JsonNode one = at(observation, first);
+        JsonNode other = at(observation, second);
         return one.isNumber() && other.isNumber() && one.asDouble() == other.asDouble();
+    }
+
+    private static JsonNode at(JsonNode observation, String field) {
+        return observation.at("/" + field.replace('.', '/'));
     }
 
     private void compare(String field, JsonNode released, JsonNode now) {
@@ -110,7 +115,8 @@ final class ObservationComparison {
         if (command.isSeeded()) {
             return Freedom.NONE;
         }
-        return WITHOUT_SEED.keySet().stream().filter(outer -> Difference.isWithin(field, outer))
+        String ofRun = field.replaceFirst("^shrunk\\.", ""); // a shrunk run has the fields of a whole one
+        return WITHOUT_SEED.keySet().stream().filter(outer -> Difference.isWithin(ofRun, outer))
                 .max(Comparator.comparing(String::length)).map(WITHOUT_SEED::get).orElse(Freedom.NONE);
     }
 }

@@ -48,11 +48,17 @@ record ReleaseRecord(String commit, SequencedMap<String, JsonNode> observations)
                 + command + "'. Make it with: lib/bin/jbang tests/tools/Run.java RecordRelease " + commit);
     }
 
+    /** False if the command has an option of a later release. This one then has promised nothing about it. */
+    boolean knows(TableRow command) {
+        return !of(command).has(Observation.UNKNOWN_OPTION);
+    }
+
     /** The differences from this release that no correction explains, and the corrections that explain nothing. */
     List<String> complaints(TableRow command, JsonNode now, List<Correction> corrections) {
-        List<Difference> differences = ObservationComparison.differences(command, of(command), now);
-        List<Correction> listed = corrections.stream()
-                .filter(each -> each.release().equals(commit) && each.commands().contains(command.toString())).toList();
+        List<Difference> differences =
+                knows(command) ? ObservationComparison.differences(command, of(command), now) : List.of();
+        List<Correction> listed = corrections.stream().filter(each -> each.releases().contains(commit))
+                .filter(each -> each.commands().contains(command.toString())).toList();
         Stream<String> unexplained = differences.stream()
                 .filter(difference -> listed.stream().noneMatch(correction -> correction.explains(difference)))
                 .map(Difference::toString);

@@ -64,8 +64,8 @@ class ReleaseRecordTest {
 
     @Test
     void aCorrectionExplainsOnlyItsOwnFieldsAndMustExplainSomething() {
-        List<Correction> listed =
-                List.of(new Correction("7b68b538", "a wrong engine", List.of("engine"), List.of(SEEDED.toString())));
+        List<Correction> listed = List.of(
+                new Correction(List.of("7b68b538"), "a wrong engine", List.of("engine"), List.of(SEEDED.toString())));
         JsonNode now = changed(SEEDED, each -> each.put("engine", "live").put("status", 2));
         assertEquals(List.of("7b68b538: status was 1, and is 2"), older.complaints(SEEDED, now, listed));
         assertEquals(List.of("7b68b538: this is listed as corrected, but nothing has changed: a wrong engine"),
@@ -73,10 +73,32 @@ class ReleaseRecordTest {
     }
 
     @Test
+    void aShrunkRunMayChangeAsAWholeOneMay() throws IOException {
+        ReleaseRecord release = ReleaseRecord.read("db319b3d");
+        JsonNode now = release.of(UNSEEDED).deepCopy();
+        addFinding(now.withObject("shrunk"), "note");
+        now.withObject("/shrunk/workload").put("lost-count", 2).put("valid?", true);
+        assertEquals(List.of("db319b3d: shrunk.workload.valid? was false, and is true"),
+                release.complaints(UNSEEDED, now, List.of()));
+    }
+
+    @Test
+    void anOptionMayBeAddedButNotRemoved() throws IOException {
+        TableRow command = TableRow.parse("test --bin slow.java --allow-slow --seed 3 -- correct");
+        ReleaseRecord withOption = ReleaseRecord.read("db319b3d");
+        assertEquals(List.of(), older.complaints(command, withOption.of(command), List.of()));
+        assertEquals("db319b3d: status was 0, and is 254",
+                withOption.complaints(command, older.of(command), List.of()).getFirst());
+    }
+
+    @Test
     void correctionsNameRecordedCommands() throws IOException {
         for (Correction correction : Correction.all()) {
-            Set<String> recorded = ReleaseRecord.read(correction.release()).observations().keySet();
-            assertEquals(List.of(), correction.commands().stream().filter(each -> !recorded.contains(each)).toList());
+            for (String release : correction.releases()) {
+                Set<String> unrecorded = new HashSet<>(correction.commands());
+                unrecorded.removeAll(ReleaseRecord.read(release).observations().keySet());
+                assertEquals(Set.of(), unrecorded, release);
+            }
         }
     }
 

@@ -70,9 +70,9 @@ record TableRow(List<String> words, boolean isRefused) {
         return hasAny("--seed", "--seeds", "--scenario") && !runsInRealTime();
     }
 
-    /** Whether the nodes are processes in virtual time, which takes Linux and a C compiler. */
+    /** Whether the nodes may be processes in virtual time, which takes Linux and a C compiler. */
     boolean needsPreloadedLibrary() {
-        return hasAny("plain.java", "guava.java");
+        return words.stream().anyMatch(word -> word.matches("(plain\\w*|guava)\\.java"));
     }
 
     @Override
