@@ -91,7 +91,7 @@ record ParityGate(SimEngine sim, TestPlan plan, Optional<ParityCheck> check) imp
 
     /** A note if the process did not get far enough. The next test tries it again. */
     List<Finding> gaps() {
-        return check.filter(ParityCheck::hasTimedOut).map(_ -> Finding.of(Code.NO_PARITY)).stream().toList();
+        return check.filter(ParityCheck::isIncomplete).map(_ -> Finding.of(Code.NO_PARITY)).stream().toList();
     }
 
     @Override

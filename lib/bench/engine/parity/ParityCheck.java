@@ -34,7 +34,7 @@ public final class ParityCheck implements AutoCloseable {
     private final Supplier<LaunchSpec> launch;
     private final Comparison ofOneNode;
     private final Comparison ofTwoNodes;
-    private boolean hasTimedOut;
+    private boolean isIncomplete;
 
     /** Begins the check of a program whose nodes share the bench's JVM. */
     public ParityCheck(SimEngine sim, Request request) throws IOException {
@@ -67,9 +67,12 @@ public final class ParityCheck implements AutoCloseable {
 
     /** Also covers the messages between nodes. That takes further processes only if simulated nodes throw there. */
     public Optional<ProcessDifference> ofCluster() {
-        return ofOneNode().or(() -> ofTwoNodes.result.isPresent()
-                || ofTwoNodes.firstSimulated.get().throwsMoreThan(ofOneNode.firstSimulated.get())
-                ? ofTwoNodes.difference() : Optional.empty());
+        if (ofOneNode().isEmpty() && ofTwoNodes.result.isEmpty()
+                && !ofTwoNodes.firstSimulated.get().throwsMoreThan(ofOneNode.firstSimulated.get())) {
+            cache.write(ofTwoNodes.options, Optional.empty());
+            return Optional.empty();
+        }
+        return ofOneNode().or(ofTwoNodes::difference);
     }
 
     /** For a node that hangs in this JVM. That takes seconds each time, so it is tried only if its process does not. */
@@ -78,9 +81,9 @@ public final class ParityCheck implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** Whether a process was silent where a simulated node answered, so that the rest is not compared. */
-    public boolean hasTimedOut() {
-        return hasTimedOut;
+    /** Whether a process has stopped short for no fault, as by silence, so that the rest is not compared. */
+    public boolean isIncomplete() {
+        return isIncomplete;
     }
 
     @Override
@@ -106,7 +109,7 @@ public final class ParityCheck implements AutoCloseable {
         }
 
         private ProcessTrial firstProcess() {
-            process = process.or(() -> Optional.of(new ProcessTrial(launch.get(), options)));
+            process = process.or(() -> Optional.of(new ProcessTrial(launch, options)));
             return process.orElseThrow();
         }
 
@@ -128,12 +131,12 @@ public final class ParityCheck implements AutoCloseable {
             Trial first = firstSimulated.get();
             simulated.add(first);
             real.add(firstProcess().awaitMatchFor(first));
-            hasTimedOut |= firstProcess().hasTimedOut() && real.getFirst().steps() < first.essentialSteps();
+            isIncomplete |= real.getFirst().symptoms().isEmpty() && real.getFirst().steps() < first.essentialSteps();
             repeatWhileSuspicious();
             Optional<ProcessDifference> difference = suspects().stream().filter(this::repeats)
                     .min(Comparator.comparing(Symptom::kind)).map(this::describe);
             // An exception on both sides may have its cause outside the program, such as a file that is missing.
-            if (difference.isPresent() || !hasTimedOut && !real.getFirst().throwsMoreThan(new Trial())) {
+            if (difference.isPresent() || !isIncomplete && !real.getFirst().throwsMoreThan(new Trial())) {
                 cache.write(options, difference);
             }
             return difference;
@@ -147,7 +150,7 @@ public final class ParityCheck implements AutoCloseable {
                 }
             }
             while (!suspects().isEmpty() && real.size() < PROCESS_TRIALS) {
-                try (ProcessTrial next = new ProcessTrial(launch.get(), options)) {
+                try (ProcessTrial next = new ProcessTrial(launch, options)) {
                     real.add(next.awaitMatchFor(simulated.getFirst()));
                 }
             }

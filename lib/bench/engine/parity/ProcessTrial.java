@@ -7,6 +7,7 @@ import bench.net.Node;
 import bench.node.LaunchSpec;
 import bench.node.NodeDisks;
 import bench.node.live.ProcessNode;
+import bench.program.BuildException;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 
@@ -30,7 +31,7 @@ final class ProcessTrial implements AutoCloseable {
     private final Thread thread;
     /** Since the last step, and since the last request. */
     private volatile Idleness atStep = new Idleness(0, 0);
-    private volatile Idleness atRequest = new Idleness(0, 0);
+    private Idleness atRequest = new Idleness(0, 0);
 
     /** For how long the processes have been idle while a counter of their progress had this value. */
     private record Idleness(int progress, long millis) {
@@ -40,14 +41,14 @@ final class ProcessTrial implements AutoCloseable {
         }
     }
 
-    ProcessTrial(LaunchSpec launch, TestOptions options) {
+    ProcessTrial(Supplier<LaunchSpec> launch, TestOptions options) {
         thread = Thread.ofPlatform().daemon().name("process-trial").start(() -> run(launch, options));
     }
 
-    private void run(LaunchSpec launch, TestOptions options) {
+    private void run(Supplier<LaunchSpec> launch, TestOptions options) {
         EventLoop loop = new EventLoop(new EventLoop.Clock.Wall());
         try (NodeDisks disks = NodeDisks.temporary()) {
-            Node.Launcher processes = ProcessNode.launcher(loop, launch, disks::of,
+            Node.Launcher processes = ProcessNode.launcher(loop, launch.get(), disks::of,
                     (node, line) -> trial.record(loop.now(), new Event.Log(node, line)));
             Node.Launcher launcher = (id, output) -> {
                 nodes.add(processes.launch(id, output));
@@ -57,7 +58,7 @@ final class ProcessTrial implements AutoCloseable {
             Duration forTimers = Variation.FOR_TIMERS.multipliedBy(2);
             trial.ended(new TestRun(options, loop, launcher, false, trial, TestRun.Observer.NOBODY).withoutTimeouts()
                     .drivenBy(to -> new TrialClient(trial, to, Duration.ZERO).run(options, forTimers)).run());
-        } catch (CancellationException _) {
+        } catch (CancellationException | BuildException _) {
             // The trial has all that happened until now.
         }
     }
@@ -67,15 +68,11 @@ final class ProcessTrial implements AutoCloseable {
             boolean isIdle = nodes.stream().noneMatch(node -> node.isStarved(TIMEOUT));
             atStep = atStep.tick(trial.steps(), isIdle);
             atRequest = atRequest.tick(trial.exchanges(), isIdle);
-            if (trial.hasCrashed() || hasTimedOut()) {
+            if (trial.hasCrashed() || atRequest.millis >= TIMEOUT.toMillis()) {
                 throw new CancellationException("no reply will come");
             }
             watch(loop);
         });
-    }
-
-    boolean hasTimedOut() {
-        return atRequest.millis >= TIMEOUT.toMillis();
     }
 
     /** Waits until the processes have done enough to be compared with this simulated trial, and ends them. */

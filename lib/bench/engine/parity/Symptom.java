@@ -18,8 +18,8 @@ record Symptom(Kind kind, String subject, int step, String text) {
         WRONG_REPLY,
         /** An error that says that the node cannot handle the request. */
         ERROR_REPLY,
-        /** No request of a type has succeeded. This is known only in virtual time: a process may just be slow. */
-        NEVER_SERVED;
+        /** A request gets no reply, or only refusals. This is known only in virtual time: a process may just be slow. */
+        UNSERVED;
 
         /** Whether it is the outcome of a request. The others can also come from a timer. */
         boolean isOfRequest() {

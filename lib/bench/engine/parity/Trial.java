@@ -17,9 +17,9 @@ import bench.workload.model.Exchange;
  */
 final class Trial implements Journal {
 
-    /** The first line of a stack trace. */
-    private static final Pattern EXCEPTION =
-            Pattern.compile("(?:Exception in thread \".*?\" |(?=[\\w.$]+\\w(?:Exception|Error)\\b))([\\w.$]+)");
+    /** The class of an exception that has ended a thread, begins a stack trace, or is named with its package. */
+    private static final Pattern EXCEPTION = Pattern.compile("(?:^Exception in thread \".*?\" "
+            + "|(?:^|(?<=\\s)(?=\\w+\\.))(?=[\\w.$]+\\w(?:Exception|Error)\\b))([\\w.$]+)");
     /** An exception that a slow machine can cause. */
     private static final Pattern TIMEOUT = Pattern.compile("(?i)timed? ?out|Interrupted|Cancellation|RpcError");
     /** What Java says if it cannot start on this machine. */
@@ -42,7 +42,8 @@ final class Trial implements Journal {
     private int exchanges;
     private boolean isComplete;
     private boolean hasOutlastedTimers;
-    private boolean hasHiddenException;
+    /** The last one that a future has swallowed. A process would not show it, but only what follows from it. */
+    private Optional<String> hiddenException = Optional.empty();
     private boolean isExcused;
     private boolean wasStopped;
 
@@ -59,14 +60,14 @@ final class Trial implements Journal {
 
     private void read(String line) {
         Matcher exception = EXCEPTION.matcher(line);
-        if (exception.lookingAt()) {
-            addException(exception.group(1), line);
-        } else if (HelperLine.parse(line).orElse(null) instanceof HelperLine logged) {
+        if (HelperLine.parse(line).orElse(null) instanceof HelperLine logged) {
             switch (logged.code()) {
                 case "exception" -> addException(logged.place() + logged.arguments(), logged.sentence());
-                case "hidden" -> hasHiddenException = true; // a process would not show it
+                case "hidden" -> hiddenException = Optional.of(logged.sentence());
                 default -> { }
             }
+        } else if (!line.startsWith("\t") && exception.find()) { // frames are indented
+            addException(exception.group(1), line);
         }
         isExcused |= NO_JVM.matcher(line).find();
     }
@@ -133,10 +134,14 @@ final class Trial implements Journal {
         }
     }
 
-    /** Counts it against the nodes if they have never served the type of the last request. */
+    /** Counts an unserved request against the nodes if they have thrown, or have never served its type. */
     synchronized void blameSilence() {
-        if (!servedTypes.contains(pendingType) && !hasFailed()) {
-            add(Kind.NEVER_SERVED, pendingType, "never succeeds with " + pendingType);
+        if (isComplete || hasFailed()) {
+            return;
+        } else if (hiddenException.isPresent()) {
+            add(Kind.UNSERVED, pendingType, "does not serve " + pendingType + " after " + hiddenException.get());
+        } else if (!servedTypes.contains(pendingType)) {
+            add(Kind.UNSERVED, pendingType, "never succeeds with " + pendingType);
         }
     }
 
@@ -159,12 +164,12 @@ final class Trial implements Journal {
 
     /** Whether it has a crash or an exception that the other trial has not shown. */
     boolean throwsMoreThan(Trial other) {
-        return hasHiddenException()
+        return hasHiddenException() && !other.hasHiddenException()
                 || symptoms().stream().anyMatch(symptom -> !symptom.kind().isOfRequest() && !other.shows(symptom));
     }
 
     private synchronized boolean hasHiddenException() {
-        return hasHiddenException;
+        return hiddenException.isPresent();
     }
 
     synchronized boolean hasCrashed() {

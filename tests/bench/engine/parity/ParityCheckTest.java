@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Java does not pass on sim if it fails as a process, and does not fail there if it is correct as a process. */
 @Tag("slow")
@@ -107,6 +108,15 @@ class ParityCheckTest {
         assertOnProcesses(run(status, ONCE), reason);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "var task = new FutureTask<>(fail); task.run(); if (task.state() == Future.State.FAILED) return null;",
+        "try { fail.call(); } catch (Exception e) { System.err.println(\"dropped: \" + e); return null; }"})
+    void anExceptionThatOnlyCostsALaterReplyCounts(String handler) throws IOException {
+        write(Form.ORDINARY, "", "Callable<?> fail = () -> 1 / (shared && ++count > 3 ? 0 : 1);" + handler);
+        assertOnProcesses(run(0, ONCE), "ArithmeticException");
+    }
+
     @Test
     void aScriptDoesNotFindAFileBesideIt() throws IOException {
         maelstrom = MaelstromCommand::alone; // a script sees the working folder of its JVM
@@ -163,7 +173,7 @@ class ParityCheckTest {
         write(Form.ORDINARY, "", "if (!shared) return null;");
         String printed = run(0, ONCE);
         assertInJvm(printed);
-        assertHas(printed, "as a process, which did not answer in time");
+        assertHas(printed, "as a process, which did not serve all requests");
     }
 
     @Test
