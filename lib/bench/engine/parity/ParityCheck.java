@@ -135,8 +135,8 @@ public final class ParityCheck implements AutoCloseable {
             repeatWhileSuspicious();
             Optional<ProcessDifference> difference = suspects().stream().filter(this::repeats)
                     .min(Comparator.comparing(Symptom::kind)).map(this::describe);
-            // An exception on both sides may have its cause outside the program, such as a file that is missing.
-            if (difference.isPresent() || !isIncomplete && !real.getFirst().throwsMoreThan(new Trial())) {
+            // An exception of the process may have its cause outside the program, such as a file that is missing.
+            if ((difference.isPresent() || !isIncomplete) && !real.getFirst().throwsMoreThan(new Trial())) {
                 cache.write(options, difference);
             }
             return difference;

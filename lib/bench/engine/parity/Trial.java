@@ -21,7 +21,8 @@ final class Trial implements Journal {
     private static final Pattern EXCEPTION = Pattern.compile("(?:^Exception in thread \".*?\" "
             + "|(?:^|(?<=\\s)(?=\\w+\\.))(?=[\\w.$]+\\w(?:Exception|Error)\\b))([\\w.$]+)");
     /** An exception that a slow machine can cause. */
-    private static final Pattern TIMEOUT = Pattern.compile("(?i)timed? ?out|Interrupted|Cancellation|RpcError");
+    private static final Pattern TIMEOUT =
+            Pattern.compile("(Timeout|Interrupted|Cancellation)\\w*Exception|RpcError|(?i: timed out| timeout$)");
     /** What Java says if it cannot start on this machine. */
     private static final Pattern NO_JVM =
             Pattern.compile("initialization of VM|insufficient memory|Could not create the Java Virtual Machine");

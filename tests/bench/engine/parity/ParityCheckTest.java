@@ -120,13 +120,21 @@ class ParityCheckTest {
     @Test
     void aScriptDoesNotFindAFileBesideIt() throws IOException {
         maelstrom = MaelstromCommand::alone; // a script sees the working folder of its JVM
-        String read = "Files.readString(Path.of(\"beside.txt\"));";
+        String read = "Files.readString(Path.of(\"timeout.txt\"));";
         write(Form.SCRIPT, read, "");
         assertInJvm(run(255, ONCE));
-        Files.createFile(folder.resolve("beside.txt"));
-        assertOnProcesses(run(255, ONCE), "NoSuchFileException: beside.txt. A node starts in the temporary folder");
+        Files.createFile(folder.resolve("timeout.txt"));
+        assertOnProcesses(run(255, ONCE), "NoSuchFileException: timeout.txt. A node starts in the temporary folder");
         write(Form.SCRIPT, "", read);
         assertOnProcesses(run(1, SEARCH), "NoSuchFileException");
+    }
+
+    @Test
+    void aCrashOfTheProcessIsNotCached() throws IOException {
+        write(Form.SCRIPT, "if (!shared) Files.readString(Path.of(folder, \"settings\"));", "");
+        assertOnProcesses(run(255, ONCE), "NoSuchFileException");
+        Files.createFile(folder.resolve("settings"));
+        assertInJvm(run(0, ONCE));
     }
 
     /** The rate makes the official run long, so that the search begins before it. */
