@@ -72,7 +72,7 @@ record ParityGate(SimEngine sim, TestPlan plan, Optional<ParityCheck> check) imp
     }
 
     /** What speaks against the verdict on a run. A race stands in any case, since processes would not show it. */
-    Optional<ProcessDifference> against(RunResult run) {
+    private Optional<ProcessDifference> against(RunResult run) {
         if (!run.ending().isFailure()) {
             return againstPass();
         } else if (run.gaveUp()) {

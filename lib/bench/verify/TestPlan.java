@@ -75,6 +75,7 @@ public record TestPlan(TestSpec spec, Request request, List<Step> steps, List<Fi
 
     /** The same steps for another request, such as one with another build of the node. */
     public TestPlan with(Request other) {
-        return new TestPlan(spec.withOptions(other.options()), other, steps, omissions, memory, rememberedOfficialRun);
+        return new TestPlan(spec.withOptions(other.options()).withDifference(other.difference()), other, steps,
+                omissions, memory, rememberedOfficialRun);
     }
 }

@@ -3,11 +3,14 @@ package bench.verify;
 import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
+import bench.engine.Engine.Request;
 import bench.engine.Engines;
 import bench.engine.ProcessDifference;
 import bench.history.Journal;
 import bench.program.BuildException;
 import bench.program.BuildMemo;
+import bench.run.TestOptions;
+import bench.search.why.RaceDiagnosis;
 
 /**
  * Runs tests, one at a time, and prints nothing. An interrupt of the calling thread cancels a test.
@@ -39,24 +42,23 @@ public record TestService(Engines engines, int cores) {
         return Planner.plan(engines, spec);
     }
 
-    /** Prepares a test of which many runs will be made, on processes if it differs in this JVM. */
+    /** Prepares a test whose runs the caller chooses. Its nodes are processes if they differ in this JVM. */
     public TestPlan prepareSeries(TestSpec spec) throws IOException {
-        return prepare(spec, gate -> gate.againstAny(spec.options()));
-    }
-
-    /** Prepares a test whose one run will be looked into, on processes if its verdict in this JVM would not count. */
-    public TestPlan prepareInvestigation(TestSpec spec) throws IOException {
-        return prepare(spec, gate -> gate.againstAny(spec.options()).flatMap(_ ->
-                gate.against(engines.sim().player(gate.plan().request()).play(spec.options(), Journal.NOBODY))));
-    }
-
-    private TestPlan prepare(TestSpec spec, Function<ParityGate, Optional<ProcessDifference>> question)
-            throws IOException {
         TestPlan plan = prepare(spec);
         try (ParityGate parity = ParityGate.begin(engines.sim(), plan)) {
-            Optional<ProcessDifference> difference = question.apply(parity);
+            Optional<ProcessDifference> difference = parity.againstAny(spec.options());
             return difference.isEmpty() ? plan : prepare(spec.withDifference(difference));
         }
+    }
+
+    /** The plan for one run of a series. A run that fails by a race stays in this JVM, in spite of a difference. */
+    public TestPlan planOfRun(TestPlan series, TestOptions run) {
+        TestPlan plan = series.withOptions(run);
+        Request inJvm = plan.request().withDifference(Optional.empty());
+        boolean failsByRace = series.spec().difference().isPresent()
+                && RaceDiagnosis.of(engines.sim(), inJvm).isPresent()
+                && engines.sim().player(inJvm).play(run, Journal.NOBODY).asVariant().ending().isFailure();
+        return failsByRace ? plan.with(inJvm) : plan;
     }
 
     /** Runs a whole test. */

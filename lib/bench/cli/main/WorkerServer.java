@@ -46,7 +46,7 @@ public final class WorkerServer {
     /** Null until the first seed. All seeds use that build, even if the source is edited meanwhile. */
     private LoadedProgram program;
 
-    private record LoadedProgram(Investigation investigation, Player player) {
+    private record LoadedProgram(TestService service, TestPlan plan, Player player) {
     }
 
     public WorkerServer(Context process) {
@@ -113,10 +113,15 @@ public final class WorkerServer {
         if (program == null) {
             program = load(job, test);
         }
+        TestService service = program.service;
+        TestPlan run = service.planOfRun(program.plan, test);
         if (job.isToBeStored()) {
-            return program.investigation.store(program.investigation.replay(test)).folder().toString();
+            Investigation investigation = service.investigate(run, TestListener.NONE);
+            return investigation.store(investigation.replay(test)).folder().toString();
         }
-        return Tally.of(job.run(), program.player.play(test, Journal.NOBODY), job.origin()).toLine();
+        Player player = run.spec().program().equals(job.program()) ? program.player
+                : service.engines().sim().player(run.request());
+        return Tally.of(job.run(), player.play(test, Journal.NOBODY), job.origin()).toLine();
     }
 
     private LoadedProgram load(SeedJob job, TestOptions test) throws IOException, InterruptedException {
@@ -129,7 +134,7 @@ public final class WorkerServer {
         if (number != null && !sim.sharesJvm(plan.request())) {
             CpuAffinity.stay(Integer.parseInt(number));
         }
-        return new LoadedProgram(service.investigate(plan, TestListener.NONE), player);
+        return new LoadedProgram(service, plan, player);
     }
 
     /** A context whose output becomes messages. */

@@ -91,7 +91,8 @@ record ManyRuns(RootCommand cli, TestPlan test, HuntOptions search, Arguments co
             printer.print(tally, result, stored);
             Stream<Long> failed = Stream.concat(stored.keySet().stream(),
                     tally.failures().stream().map(Tally.Failure::seed));
-            return new Swept(tally, stored, failed.findFirst().map(seed -> test.withOptions(pool.shown(seed).test())));
+            return new Swept(tally, stored, failed.findFirst()
+                    .map(seed -> new TestService(cli.engines).planOfRun(test, pool.shown(seed).test())));
         }
     }
 

@@ -115,7 +115,8 @@ final class TestInvocation {
         search.check(input.singleRun(Optional.of("why")));
         require(!input.flags.watch, "--watch cannot be combined with why");
         TestSpec spec = spec(Optional.of("why")).withShrinkTime(search.shrinkTime());
-        TestPlan test = search.seeds().isPresent() ? service.prepareSeries(spec) : service.prepareInvestigation(spec);
+        TestPlan test = service.prepareSeries(spec);
+        test = search.seeds().isPresent() ? test : service.planOfRun(test, spec.options());
         if (awaitsDebugger(test)) {
             require(cli.engines.sim().isDebuggable(test.request()), "why --debug needs nodes in the bench's JVM: "
                     + "other programs are debugged in real time, with maelstrom test --debug");
