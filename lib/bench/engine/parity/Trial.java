@@ -22,7 +22,7 @@ final class Trial implements Journal {
             + "|(?:^|(?<=\\s)(?=\\w+\\.))(?=[\\w.$]+\\w(?:Exception|Error)\\b))([\\w.$]+)");
     /** An exception that a slow machine can cause. */
     private static final Pattern TIMEOUT =
-            Pattern.compile("(Timeout|Interrupted|Cancellation)\\w*Exception|RpcError|(?i: timed out| timeout$)");
+            Pattern.compile("(Timeout|Interrupted|Cancellation)\\w*Exception|RpcError|(?i: timed out)");
     /** What Java says if it cannot start on this machine. */
     private static final Pattern NO_JVM =
             Pattern.compile("initialization of VM|insufficient memory|Could not create the Java Virtual Machine");
