@@ -22,8 +22,6 @@ final class OpenRequests {
 
     private enum State {
         OPEN,
-        /** Its handler has sent a request of its own, and may wait for the reply. */
-        ASKING,
         SERVED,
         CRASHED_AT_ONCE,
         FAILED_OTHERWISE
@@ -60,9 +58,6 @@ final class OpenRequests {
             }
         } else if (!header.msgId().isEmpty()) {
             open(new Request(send), header.msgId());
-            if (byArrival.get(cause) instanceof Request handled && handled.state == State.OPEN) {
-                handled.state = State.ASKING;
-            }
         }
     }
 

@@ -24,13 +24,16 @@ class HandlerCheckerTest {
                     traceback.print_exc()
                 if "silent" not in habit:
                     reply(request, type="error", code=13, text="ValueError: cancelled")
-            for count, line in enumerate(sys.stdin):
+            for count, line in enumerate(line for line in sys.stdin if "write_ok" not in line):
                 request = json.loads(line)
                 if parked:
                     fail(parked.pop())
                 if "parks" in habit and count in (5, 6):
                     parked.append(request)
                 elif count == 5:
+                    if "sends" in habit:
+                        write = {"type": "write", "key": 1, "value": 1, "msg_id": 1}
+                        print(json.dumps({"src": "n0", "dest": "lin-kv", "body": write}), flush=True)
                     if "sleeps" in habit:
                         time.sleep(0.0001)
                     fail(request)
@@ -113,7 +116,7 @@ class HandlerCheckerTest {
     /** A parked request fails just as the next one arrives, which is then parked, too. */
     @ParameterizedTest
     @CsvSource({"replies, true", "silent, true", "rewords, true", "sleeps, false", "sleeps-silent, false",
-        "sleeps-rewords, false", "parks, false", "parks-silent, false"})
+        "sleeps-rewords, false", "parks, false", "parks-silent, false", "sends-silent, true"})
     void python(String habit, boolean fails) throws IOException {
         Python.assumeSimulated();
         assertVerdict(fails, "node.py", PYTHON, habit);
