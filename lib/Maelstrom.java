@@ -1,4 +1,5 @@
-// Each type is imported by name: a script's own class, such as a Queue, would hide one from a wildcard or a module.
+import module java.base;
+// Each type is also imported by name, or else a script's own class, such as a Queue, would hide it.
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.io.BufferedReader;
