@@ -157,9 +157,10 @@ class ParityCheckTest {
 
     @Test
     void whatSimulatedProcessesDoNotShowNeedsRealTime() throws IOException {
-        write(Form.SCRIPT, "", "if (shared || System.getenv(\"LD_PRELOAD\") != null) return null;");
-        assertHas(run(0, ONCE), "Engine: live", "never succeeds with echo");
+        write(Form.SCRIPT, "", "if (!shared && System.getenv(\"LD_PRELOAD\") == null) return 0;");
+        assertHas(run(1, ONCE), "Engine: live", "wrongly answers echo");
         assertHas(run(255, SEARCH), "behaves differently as a process");
+        assertHas(run(255, "soak 1 node.java --runs 1"), "behaves differently as a process");
     }
 
     /** A busy machine, a timeout, chance, the time between requests, and the order of threads. */
