@@ -18,7 +18,7 @@ record Symptom(Kind kind, String subject, int step, String text) {
         WRONG_REPLY,
         /** An error that says that the node cannot handle the request. */
         ERROR_REPLY,
-        /** A request gets no reply, or only refusals. This is known only in virtual time: a process may just be slow. */
+        /** A request gets no reply, or only refusals. This counts only in virtual time: a process may be slow. */
         UNSERVED;
 
         /** Whether it is the outcome of a request. The others can also come from a timer. */
