@@ -9,47 +9,98 @@ import tools.jackson.databind.node.ObjectNode;
 // How long `maelstrom challenge` keeps somebody waiting, with this checkout and with another one, in pairs. Each cell
 // has the median here, and in parentheses the median of its ratio to the other checkout. At the levels with one node,
 // the last column is the floor: the same requests, sent to the node one at a time by a driver that checks nothing.
-// It needs Linux, GNU time, Go and Python.
+// A second table has commands that fail, with and without --json. It needs Linux, GNU time, Go and Python.
 //
-//     lib/bin/jbang tests/benchmarks/Wait.java OTHER-CHECKOUT [pairs, 3 by default] [languages and levels ...]
+//     lib/bin/jbang tests/benchmarks/Wait.java OTHER-CHECKOUT [pairs, 3 by default] [selection ...]
+//
+// The selection has languages, levels, and "passing" or "failing".
 
 static final List<String> LEVELS = List.of("1", "2", "3a", "3b", "3c", "3d", "4", "5a", "5c", "6a", "6c");
 static final Set<String> ONLY_IN_JAVA = Set.of("1", "3c", "4");
 static final List<String> LANGUAGES = List.of("Java", "Go", "Python");
 static final Map<Character, String> SCRIPTS = Map.of('1', "echo.java", '2', "unique_ids.java", '3', "broadcast.java",
         '4', "counter.java", '5', "kafka.java", '6', "txn.java");
+/** By level. Each passes the quiet run, so that a run of full length is checked, shrunk and explained. */
+static final Map<String, String> BUGGY_NODES = Map.of("3c", "lib/examples/flooding.java",
+        "6a", "tests/benchmarks/nodes/unlocked_txn.java");
+static final int VALID = 0;
+static final int INVALID = 1;
 static final Duration ARCHIVE_PATIENCE = Duration.ofMinutes(3);
 
 final Path here = Path.of("").toAbsolutePath();
 final Path nodes = here.resolve("tests/benchmarks/nodes");
+Path other;
+int pairCount;
 Path folder;
 
 record Sample(double endSeconds, double cpuSeconds, double megabytes) {}
 record Pair(Sample ours, Sample theirs) {}
 
+/** @param node relative to the checkout that tests it, or absolute */
+record Challenge(String level, Path node, int status) {}
+
 void main(String... args) throws Exception {
-    Path other = Path.of(args[0]).toAbsolutePath();
-    int count = args.length > 1 ? Integer.parseInt(args[1]) : 3;
+    other = Path.of(args[0]).toAbsolutePath();
+    pairCount = args.length > 1 ? Integer.parseInt(args[1]) : 3;
     folder = Files.createTempDirectory("wait");
+    List<String> tables = chosen(List.of("passing", "failing"), args);
+    List<String> languages = chosen(LANGUAGES, args);
+    if (tables.contains("passing")) {
+        printPassing(chosen(LEVELS, args), languages);
+    }
+    if (tables.contains("failing") && languages.contains("Java")) {
+        printFailing(chosen(LEVELS, args).stream().filter(BUGGY_NODES::containsKey).toList());
+    }
+    new ProcessBuilder("rm", "-rf", folder.toString()).start().waitFor();
+}
+
+/** Each checkout tests its own solution in Java, and both test the same nodes in Go and Python. */
+void printPassing(List<String> levels, List<String> languages) throws Exception {
     IO.println("| level | node | end (s) | CPU time (s) | memory (MB) | bare driver (s) |");
     IO.println("| --- | --- | --- | --- | --- | --- |");
-    for (String level : chosen(LEVELS, args)) {
-        for (String language : ONLY_IN_JAVA.contains(level) ? List.of("Java") : chosen(LANGUAGES, args)) {
-            measure(other, level, language, "--once", "--time-limit", "1"); // builds what is not built yet
-            measure(here, level, language, "--once", "--time-limit", "1");
-            awaitStartupArchives();
-            List<Pair> pairs = new ArrayList<>();
-            while (pairs.size() < count) {
-                Sample theirs = measure(other, level, language);
-                pairs.add(new Pair(measure(here, level, language), theirs));
-            }
-            IO.println("| %s | %s | %s | %s | %s | %s |".formatted(level, language,
-                    cell("%.1f", pairs, Sample::endSeconds),
-                    cell("%.1f", pairs, Sample::cpuSeconds), cell("%.0f", pairs, Sample::megabytes),
+    for (String level : levels) {
+        for (String language : ONLY_IN_JAVA.contains(level) ? List.of("Java") : languages) {
+            Path node = language.equals("Java") ? Path.of(SCRIPTS.get(level.charAt(0)))
+                    : nodes.resolve(language.equals("Go") ? "all_levels.go" : "all_levels.py");
+            Challenge challenge = new Challenge(level, node, VALID);
+            warmUp(challenge, "--once", "--time-limit", "1");
+            IO.println("| %s | %s | %s | %s |".formatted(level, language, compare(challenge),
                     level.endsWith("a") && !language.equals("Java") ? "%.1f".formatted(bareDriver(language)) : ""));
         }
     }
-    new ProcessBuilder("rm", "-rf", folder.toString()).start().waitFor();
+    IO.println();
+}
+
+/** With a seed, both checkouts explain the same history, and neither begins with a remembered failure. */
+void printFailing(List<String> levels) throws Exception {
+    IO.println("| level | buggy node | --json | end (s) | CPU time (s) | memory (MB) |");
+    IO.println("| --- | --- | --- | --- | --- | --- |");
+    for (String level : levels) {
+        Path node = here.resolve(BUGGY_NODES.get(level));
+        Challenge challenge = new Challenge(level, node, INVALID);
+        warmUp(challenge, "--seed", "1");
+        IO.println("| %s | %s | no | %s |".formatted(level, node.getFileName(), compare(challenge, "--seed", "1")));
+        IO.println("| %s | %s | yes | %s |".formatted(level, node.getFileName(),
+                compare(challenge, "--seed", "1", "--json", "result.json")));
+    }
+}
+
+/** Builds what is not built yet. */
+void warmUp(Challenge challenge, String... options) throws Exception {
+    measure(other, challenge, options);
+    measure(here, challenge, options);
+    awaitStartupArchives();
+}
+
+/** The cells for the elapsed time, the CPU time and the memory. */
+String compare(Challenge challenge, String... options) throws Exception {
+    List<Pair> pairs = new ArrayList<>();
+    while (pairs.size() < pairCount) {
+        Sample theirs = measure(other, challenge, options);
+        pairs.add(new Pair(measure(here, challenge, options), theirs));
+    }
+    return String.join(" | ", cell("%.1f", pairs, Sample::endSeconds), cell("%.1f", pairs, Sample::cpuSeconds),
+            cell("%.0f", pairs, Sample::megabytes));
 }
 
 List<String> chosen(List<String> all, String... args) {
@@ -67,18 +118,17 @@ double median(List<Pair> pairs, ToDoubleFunction<Pair> metric) {
     return pairs.stream().mapToDouble(metric).sorted().toArray()[pairs.size() / 2];
 }
 
-/** Each checkout tests its own solution in Java, and both test the same nodes in Go and Python. */
-Sample measure(Path checkout, String level, String language, String... more) throws Exception {
-    Path node = language.equals("Java") ? checkout.resolve(SCRIPTS.get(level.charAt(0)))
-            : nodes.resolve(language.equals("Go") ? "all_levels.go" : "all_levels.py");
+Sample measure(Path checkout, Challenge challenge, String... options) throws Exception {
     Path usage = folder.resolve("usage");
-    List<String> command = new ArrayList<>(List.of("time", "-o", usage.toString(), "-f", "%e %U %S %M",
-            checkout.resolve("lib/bin/maelstrom").toString(), "challenge", level, node.toString(), "--engine", "sim"));
-    command.addAll(List.of(more));
+    List<String> command = new ArrayList<>(List.of("time", "-q", "-o", usage.toString(), "-f", "%e %U %S %M",
+            checkout.resolve("lib/bin/maelstrom").toString(), "challenge", challenge.level(),
+            checkout.resolve(challenge.node()).toString(), "--engine", "sim"));
+    command.addAll(List.of(options));
     Process process = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
-    if (process.waitFor() != 0) {
-        throw new IllegalStateException("this command has failed: " + String.join(" ", command));
+    if (process.waitFor() != challenge.status()) {
+        throw new IllegalStateException("expected status %d, but got %d: %s"
+                .formatted(challenge.status(), process.exitValue(), String.join(" ", command)));
     }
     double[] used = Stream.of(Files.readString(usage).strip().split(" ")).mapToDouble(Double::parseDouble).toArray();
     return new Sample(used[0], used[1] + used[2], used[3] / 1_000);

@@ -1,0 +1,25 @@
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.2.4
+//SOURCES ../../../lib/Maelstrom.java
+
+// A buggy node for level 6a: it waits after each micro-operation and holds no lock, so transactions interleave.
+
+record Txn(List<List<Object>> txn) {}
+record TxnOk(List<List<Object>> txn) {}
+
+final Map<Object, Object> registers = new HashMap<>();
+
+void main() {
+    Maelstrom.serve(node -> node.on(Txn.class,
+            request -> new TxnOk(request.txn().stream().map(operation -> execute(node, operation)).toList())));
+}
+
+List<Object> execute(Maelstrom.Node node, List<Object> operation) {
+    Object key = operation.get(1);
+    if (operation.getFirst().equals("w")) {
+        registers.put(key, operation.getLast());
+    }
+    List<Object> result = Arrays.asList(operation.getFirst(), key, registers.get(key));
+    node.sleep(1);
+    return result;
+}
