@@ -87,7 +87,7 @@ final class CheckerMutation {
     }
 
     /** The package of a class, or of a name that begins with one. Only classes begin with a capital letter. */
-    private static String packageOf(String name) {
+    static String packageOf(String name) {
         return name.replaceFirst("(?s)\\.[A-Z].*", "");
     }
 

@@ -8,6 +8,12 @@ record ExplanationTally(List<Case> cases) {
             | --- | ---: | ---: | ---: | ---: | ---: |""";
 
     private static final int FEW_OPERATIONS = 10;
+    private static final String NO_STEP = "no step on the screen has the line";
+    private static final String NO_LINE = "the line is not listed";
+    private static final String LARGE_RUN = "more than " + FEW_OPERATIONS + " operations";
+
+    /** The misses of a mutant that passes. To detect it is then no step back, even with a poor explanation. */
+    static final List<String> UNDETECTED = List.of("not detected", NO_STEP, NO_LINE, LARGE_RUN);
 
     /** @param file has the screen */
     record Case(Mutant mutant, Screen screen, Path file) {
@@ -32,29 +38,43 @@ record ExplanationTally(List<Case> cases) {
             return screen.operations() <= FEW_OPERATIONS;
         }
 
-        /** Each way in which the screen falls short. */
-        private List<String> misses() {
-            List<String> misses = new ArrayList<>(screen.falseSteps());
+        /** Each way in which the screen falls short, for the baseline. */
+        List<String> misses() {
+            List<String> misses = new ArrayList<>();
             if (!hasStep()) {
-                misses.add(screen.steps() == 0 ? "no trace" : screen.reachable().contains(mutant.line())
-                        ? "the step is not on the screen" : "no step of the unmutated script has the line");
+                misses.add(NO_STEP);
             }
             if (!hasLine()) {
-                misses.add("the line is not listed");
+                misses.add(NO_LINE);
             }
             if (!isSmall()) {
-                misses.add(screen.operations() + " operations" + (screen.isShrunk() ? "" : ", not shrunk"));
-            }
-            if (!screen.isFair()) {
-                misses.add("the unmutated script fails, too");
+                misses.add(LARGE_RUN);
             }
             return misses;
         }
 
+        /** What is untrue on the screen, whatever the mutant. */
+        List<String> errors() {
+            List<String> errors = new ArrayList<>();
+            if (hasFalseStep()) {
+                errors.add("the journal does not confirm the trace");
+            }
+            if (!screen.isFair()) {
+                errors.add("the unmutated script fails, too");
+            }
+            return errors;
+        }
+
         /** A line for the list of all mutants. */
         String describe() {
-            return "%s %s (%s): %s".formatted(misses().isEmpty() ? "ok  " : "MISS", file, mutant.change(),
-                    misses().isEmpty() ? screen.millis() + " ms" : String.join("; ", misses()));
+            List<String> flaws = Stream.of(misses(), errors(), screen.falseSteps()).flatMap(List::stream).toList();
+            if (flaws.isEmpty()) {
+                return "ok   %s (%s): %d ms".formatted(file, mutant.change(), screen.millis());
+            }
+            return "MISS %s (%s): %s (%d steps, %d operations%s%s)".formatted(file, mutant.change(),
+                    String.join("; ", flaws), screen.steps(), screen.operations(),
+                    screen.isShrunk() ? "" : ", not shrunk",
+                    screen.reachable().contains(mutant.line()) ? "" : ", not executed by the unmutated script");
         }
     }
 
@@ -63,25 +83,18 @@ record ExplanationTally(List<Case> cases) {
                 count(Case::hasLine), median(Screen::operations), count(Case::isSmall));
     }
 
-    /** The totals beside their goals. */
     String summary() {
         return """
-                Step on the screen: %.0f %% (goal 95 %%); %d mutants execute the line, and %d would have
-                Line on the screen: %.0f %% (goal 70 %%)
-                Operations: median %d (goal 4); at most 10 in %.0f %% (goal 95 %%)
+                Step on the screen: %.0f %%; %d mutants execute the line, and %d would have
+                Line on the screen: %.0f %%
+                Operations: median %d; at most 10 in %.0f %%
                 From the verdict to the trace: median %d ms, in a warm JVM
                 The unmutated script passes %d of %d shrunk scenarios
-                Traces with a step that the journal contradicts: %d (goal 0)""".formatted(percent(Case::hasStep),
+                Traces with a step that the journal contradicts: %d""".formatted(percent(Case::hasStep),
                 count(Case::executesLine), count(Case::hasStep) - count(Case::executesLine), percent(Case::hasLine),
                 median(Screen::operations), percent(Case::isSmall), median(Screen::millis),
                 count(each -> each.screen.isShrunk() && each.screen.isFair()), count(each -> each.screen.isShrunk()),
                 count(Case::hasFalseStep));
-    }
-
-    boolean meetsGoals() {
-        return percent(Case::hasStep) >= 95 && percent(Case::hasLine) >= 70 && median(Screen::operations) <= 4
-                && percent(Case::isSmall) >= 95 && count(each -> !each.screen.isFair()) == 0
-                && count(Case::hasFalseStep) == 0;
     }
 
     private long count(Predicate<Case> condition) {

@@ -48,7 +48,7 @@ final class KnownEquivalents {
         List<String> keys = new ArrayList<>();
         for (Mutant mutant : mutants) {
             String line = mutant.sourceLine(folders).strip();
-            String what = mutant.type() + "." + mutant.method() + ": " + mutant.change();
+            String what = mutant.name();
             int number = counts.merge(what + "\n" + line, 1, Integer::sum);
             keys.add(what + (number > 1 ? " #" + number : "") + "\n" + line);
         }

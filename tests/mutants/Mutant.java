@@ -25,8 +25,13 @@ record Mutant(String type, String method, String file, int line, String change) 
         return Files.readAllLines(source).get(line - 1);
     }
 
+    /** The method and the change, which stay the same when lines move. Several mutants may share them. */
+    String name() {
+        return type + "." + method + ": " + change;
+    }
+
     @Override
     public String toString() {
-        return file + ":" + line + " " + type + "." + method + ": " + change;
+        return file + ":" + line + " " + name();
     }
 }

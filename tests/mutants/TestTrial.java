@@ -34,7 +34,7 @@ final class TestTrial {
             String last = lines.reduce("", (_, line) -> line);
             int status = process.waitFor();
             if (end.isCompletedExceptionally()) {
-                return Optional.of(tests + ", which does not end");
+                return Optional.of(tests + " " + Tally.TIMED_OUT);
             }
             if (status != 0 && last.isEmpty()) { // as after Ctrl-C, which must not be stored as a verdict
                 throw new IOException(tests + " ended with status " + status + ", and named no test");
@@ -61,7 +61,8 @@ final class TestTrial {
         @Override
         public void executionFinished(TestIdentifier test, TestExecutionResult result) {
             if (result.getStatus() == TestExecutionResult.Status.FAILED) {
-                out.println("\n" + test.getLegacyReportingName());
+                boolean hasTimedOut = result.getThrowable().orElse(null) instanceof TimeoutException;
+                out.println("\n" + test.getLegacyReportingName() + (hasTimedOut ? " " + Tally.TIMED_OUT : ""));
                 System.exit(1);
             }
         }

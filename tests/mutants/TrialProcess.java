@@ -48,7 +48,7 @@ final class TrialProcess implements AutoCloseable {
             String line = lines.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
             if (line == null) {
                 close();
-                return Optional.of(run + ": the simulation does not end");
+                return Optional.of(run + ": the simulation " + Tally.TIMED_OUT);
             }
             String[] words = line.split(" ", 2);
             switch (words[0]) {

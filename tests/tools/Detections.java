@@ -20,8 +20,12 @@ import bench.search.swarm.SwarmSearch;
 //
 // The official run is made only with the seeds whose search misses the bug. A mutant gets no search if it fails the
 // quiet run, or if tests/mutants/equivalent_levels.txt lists it.
+//
+// The exit status is 1 if more seeds miss a bug than in tests/baselines/detections.txt. REWRITE=1 updates that file.
 
 static final List<String> ALL_TARGETS = List.of("tests/broken", "3b", "3c", "4", "5b", "6c", "7a");
+/** The baseline counts the misses of this many seeds. Fewer cannot have more misses, and later ones do not count. */
+static final int BASELINE_SEEDS = 10;
 
 /** @param run the number of the first failing run, from 1 */
 record Detection(int run, String kind) {
@@ -29,13 +33,18 @@ record Detection(int run, String kind) {
 
 /** By level and cost model, which together decide a plan. */
 final Map<String, RunKinds> tables = new TreeMap<>();
+final Baseline baseline = Baseline.named("detections");
 int simVersion;
 int seeds;
 
 void main(String... args) throws Exception {
     ToolArguments arguments = new ToolArguments(args);
     simVersion = arguments.takeOption("--sim-version", TestOptions.LATEST_SIM_VERSION);
-    seeds = arguments.takeNumber().orElse(10);
+    seeds = arguments.takeNumber().orElse(BASELINE_SEEDS);
+    if (TestSwitch.REWRITE.isOn() && seeds < BASELINE_SEEDS) {
+        System.err.println("The baseline is written with " + BASELINE_SEEDS + " seeds");
+        System.exit(2);
+    }
     IO.println("| node | level | quiet run | detected | median run | latest run | official run detects | kinds |");
     IO.println("| --- | --- | --- | ---: | ---: | ---: | ---: | --- |");
     for (String target : arguments.restOr(ALL_TARGETS)) {
@@ -44,12 +53,19 @@ void main(String... args) throws Exception {
         } else {
             for (NodeAtLevel node : NodeAtLevel.in(target)) {
                 BuiltNode built = node.build();
-                measure(node.file().getFileName().toString(), node, built, failsQuietRun(node, built));
+                String name = node.file().getFileName().toString();
+                baseline.add(subject(name, node), measure(name, node, built, failsQuietRun(node, built)));
             }
         }
     }
     tables.forEach((title, kinds) -> IO.print("\n" + title + "\n\n" + kinds.table()));
-    System.exit(0);
+    IO.println();
+    System.exit(baseline.report(IO::println));
+}
+
+/** The latest version has no suffix, so that a new one is compared with the one before it. */
+String subject(String name, NodeAtLevel node) {
+    return name + ", " + node.level() + (simVersion == TestOptions.LATEST_SIM_VERSION ? "" : ", version " + simVersion);
 }
 
 void measureMutants(Catalogue.Challenge level) throws IOException, InterruptedException {
@@ -62,6 +78,7 @@ void measureMutants(Catalogue.Challenge level) throws IOException, InterruptedEx
     KnownEquivalents equivalents = KnownEquivalents.in(Shell.home().resolve("tests/mutants/equivalent_levels.txt"));
     List<String> keys = KnownEquivalents.keys(mutants.stream().map(MutatedClass::mutant).toList(),
             List.of(script.getParent()));
+    List<String> misses = new ArrayList<>();
     for (int i = 0; i < mutants.size(); i++) {
         MutatedClass mutated = mutants.get(i);
         String name = "mutant " + (i + 1) + ", " + mutated.mutant();
@@ -72,32 +89,44 @@ void measureMutants(Catalogue.Challenge level) throws IOException, InterruptedEx
         } else if (equivalents.reason(keys.get(i)).isPresent()) {
             IO.println("| %s | %s | passes | equivalent | - | - | - | |".formatted(name, node.level()));
         } else {
-            measure(name, node, built, false);
+            measure(name, node, built, false).forEach(miss -> misses.add(miss + ": " + mutated.mutant().name()));
         }
         mutated.restore(originals, classes);
     }
+    baseline.add(subject("mutants of " + script.getFileName(), node), misses);
 }
 
-void measure(String name, NodeAtLevel node, BuiltNode built, boolean failsQuietRun) throws InterruptedException {
+/** Prints the row of a node, and returns its misses for the baseline. */
+List<String> measure(String name, NodeAtLevel node, BuiltNode built, boolean failsQuietRun)
+        throws InterruptedException {
     RunKinds kinds = node.challenge().isEmpty() ? new RunKinds() // a node's own test gets no table
             : tables.computeIfAbsent("Level " + node.level() + ", " + built.costs(), _ -> new RunKinds());
     List<Detection> detections = new ArrayList<>();
+    List<String> misses = new ArrayList<>();
     int officialFailures = 0;
     for (int seed = 1; seed <= seeds; seed++) {
         TestOptions official = officialTest(node).withSeed(seed);
         Optional<Detection> detection = search(name, built, official, kinds);
         if (detection.isPresent()) {
             detections.add(detection.get());
-        } else if (fails(built.run(official))) {
-            officialFailures++;
+            continue;
+        }
+        boolean failsOfficialRun = fails(built.run(official));
+        officialFailures += failsOfficialRun ? 1 : 0;
+        if (seed <= BASELINE_SEEDS) {
+            misses.add("passes the search");
+            if (!failsOfficialRun && !failsQuietRun) {
+                misses.add("passes all runs");
+            }
         }
     }
     List<Integer> runs = detections.stream().map(Detection::run).sorted().toList();
-    int misses = seeds - runs.size();
+    int missedSeeds = seeds - runs.size();
     IO.println("| %s | %s | %s | %d/%d | %s | %s | %s | %s |".formatted(name, node.level(),
             failsQuietRun ? "fails" : "passes", runs.size(), seeds,
             runs.isEmpty() ? "-" : runs.get(runs.size() / 2), runs.isEmpty() ? "-" : runs.getLast(),
-            misses == 0 ? "-" : officialFailures + "/" + misses, describeKinds(detections)));
+            missedSeeds == 0 ? "-" : officialFailures + "/" + missedSeeds, describeKinds(detections)));
+    return misses;
 }
 
 Optional<Detection> search(String name, BuiltNode node, TestOptions official, RunKinds kinds)

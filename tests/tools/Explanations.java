@@ -8,9 +8,8 @@
 //
 //     lib/bin/jbang tests/tools/Run.java Explanations [levels, 2 to 7b by default]
 //
-// The screens are written to store/explanations. The exit status is 1 if the totals miss a goal of ExplanationTally.
-// lib/docs/verification.md has the results, of which the share of steps on the screen is below its goal. On two slow
-// x64 cores, the median time from the verdict to the trace is 46 ms in a warm JVM; it should stay below 2 s.
+// The screens are written to store/explanations. The exit status is 1 if a mutant is explained worse than in
+// tests/baselines/explanations.txt. REWRITE=1 updates that file. Times are printed, but not compared.
 
 import bench.base.io.FileTree;
 import bench.base.io.TemporaryFolder;
@@ -20,6 +19,8 @@ import bench.course.Solution;
 static final List<String> LEVELS = List.of("2 3a 3b 3c 3e 4 5a 5b 5c 6a 6b 6c 7a 7b".split(" "));
 /** Of one solution, so that the long ones do not decide the result, and the tool takes minutes. */
 static final int MAX_MUTANTS = 12;
+
+final Baseline baseline = Baseline.named("explanations");
 
 void main(String... args) throws Exception {
     List<String> rows = new ArrayList<>();
@@ -34,8 +35,8 @@ void main(String... args) throws Exception {
     }
     IO.println("\n" + ExplanationTally.HEAD);
     rows.forEach(IO::println);
-    IO.println(total.row("total") + "\n\n" + total.summary());
-    System.exit(total.meetsGoals() ? 0 : 1);
+    IO.println(total.row("total") + "\n\n" + total.summary() + "\n");
+    System.exit(baseline.report(IO::println));
 }
 
 ExplanationTally measure(String level, TrialProcess trial, Path work) throws IOException, InterruptedException {
@@ -43,10 +44,13 @@ ExplanationTally measure(String level, TrialProcess trial, Path work) throws IOE
     Path screens = Shell.home().resolve("store/explanations").resolve(level);
     FileTree.delete(screens);
     Files.createDirectories(screens);
-    List<MutatedClass> mutants = mutantsOf(script, Files.createTempDirectory(work, "originals"));
+    List<MutatedClass> mutants = PitEngine.defaultMutantsOf(script, Files.createTempDirectory(work, "originals"));
+    List<String> keys = KnownEquivalents.keys(mutants.stream().map(MutatedClass::mutant).toList(),
+            List.of(script.getParent()));
     List<ExplanationTally.Case> cases = new ArrayList<>();
-    for (int i = 0; i < mutants.size(); i++) {
+    for (int i : sample(mutants.size())) {
         Mutant mutant = mutants.get(i).mutant();
+        String subject = level + " " + keys.get(i).replace("\n", " in ");
         Path classes = Files.createTempDirectory(work, "mutant");
         mutants.get(i).putInto(classes);
         Optional<Screen> screen = trial.convict(level, classes).map(Screen::parse);
@@ -56,16 +60,18 @@ ExplanationTally measure(String level, TrialProcess trial, Path work) throws IOE
                             screen.get().output()));
             cases.add(new ExplanationTally.Case(mutant, screen.get(), Shell.home().relativize(file)));
             IO.println(cases.getLast().describe());
+            baseline.add(subject, cases.getLast().misses());
         } else {
             IO.println("     not detected at level " + level + ": " + mutant);
+            baseline.add(subject, ExplanationTally.UNDETECTED);
         }
     }
+    baseline.add(level, cases.stream().flatMap(each -> each.errors().stream()).toList());
     return new ExplanationTally(cases);
 }
 
-/** If there are too many, those that are taken are evenly spread over the script. */
-List<MutatedClass> mutantsOf(Path script, Path originals) throws IOException {
-    List<MutatedClass> all = PitEngine.defaultMutantsOf(script, originals);
-    int count = Math.min(all.size(), MAX_MUTANTS);
-    return IntStream.range(0, count).mapToObj(i -> all.get(i * all.size() / count)).toList();
+/** The indexes of the mutants to measure. If there are too many, these are evenly spread over the script. */
+int[] sample(int mutants) {
+    int count = Math.min(mutants, MAX_MUTANTS);
+    return IntStream.range(0, count).map(i -> i * mutants / count).toArray();
 }

@@ -14,14 +14,25 @@
 // target is a class without a package (Replica), a package (bench.check.elle), or the beginning of the names of classes
 // in one (bench.check.elle.C).
 //
-// Verdicts are kept in store/mutants, so the command goes on where it was interrupted. Delete that folder when the
-// bench has changed. One simulation runs at a time; to use more processors, run the targets side by side.
+// The exit status is 1 if a mutant survives that tests/baselines/mutants.txt does not list, or if an equivalent one
+// fails. REWRITE=1 updates that file.
+//
+// Verdicts are kept in store/mutants, so the command goes on where it was interrupted, unless a source has changed.
+// One simulation runs at a time; to use more processors, run the targets side by side.
+
+import bench.program.Cache;
 
 static final String MUTATORS = "DEFAULTS"; // PIT's name for its usual group
 
 void main(String... args) throws Exception {
-    int seeds = args.length > 0 ? Integer.parseInt(args[0]) : 50;
-    Path store = Shell.home().resolve("store/mutants");
+    ToolArguments arguments = new ToolArguments(args);
+    int seeds = arguments.takeNumber().orElse(50);
+    if (TestSwitch.REWRITE.isOn() && seeds != 1) {
+        System.err.println("The baseline is written with 1 seed, so that it holds for any number of seeds");
+        System.exit(2);
+    }
+    Baseline baseline = Baseline.named("mutants");
+    Path store = Shell.home().resolve("store/mutants").resolve(checksumOfSources());
     Map<String, ScriptMutation> targets = new LinkedHashMap<>();
     targets.put("echo", script("echo", store));
     targets.put("unique_ids", script("unique_ids", store));
@@ -44,16 +55,34 @@ void main(String... args) throws Exception {
     KnownEquivalents ofLevels = KnownEquivalents.in(mutants.resolve("equivalent_levels.txt"));
     KnownEquivalents ofOthers = KnownEquivalents.in(mutants.resolve("equivalent.txt"));
     List<Tally> tallies = new ArrayList<>();
-    for (String name : args.length > 1 ? List.of(args).subList(1, args.length) : targets.keySet()) {
+    for (String name : arguments.restOr(List.copyOf(targets.keySet()))) {
         KnownEquivalents known = name.startsWith("records/") ? ofRecords : name.matches("\\d.?") ? ofLevels : ofOthers;
         tallies.add(targets.containsKey(name)
                 ? targets.get(name).run(seeds, MUTATORS, known, IO::println)
                 : new CheckerMutation(name, store).run(MUTATORS, known));
+        tallies.getLast().addTo(baseline, CheckerMutation.packageOf(name));
     }
-    tallies.forEach(tally -> tally.complaints().forEach(complaint -> IO.println("✗ " + complaint)));
+    tallies.forEach(tally -> tally.complaints().forEach(IO::println));
     IO.println("\n" + Tally.HEAD);
     tallies.forEach(tally -> IO.println(tally.row()));
-    System.exit(tallies.stream().allMatch(tally -> tally.complaints().isEmpty()) ? 0 : 1);
+    IO.println();
+    System.exit(baseline.report(IO::println));
+}
+
+/** Covers the bench, the helper and the tests, whose stored verdicts would otherwise hide a step back. */
+String checksumOfSources() throws IOException {
+    Path baselines = Shell.home().resolve("tests/baselines");
+    List<String> contents = new ArrayList<>();
+    for (String folder : List.of("lib", "tests")) {
+        try (Stream<Path> files = Files.walk(Shell.home().resolve(folder))) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                if (!file.startsWith(baselines) && !file.toString().endsWith(".md")) {
+                    contents.add(Files.readString(file, StandardCharsets.ISO_8859_1));
+                }
+            }
+        }
+    }
+    return Cache.key(contents);
 }
 
 ScriptMutation script(String name, Path store, Class<?>... tests) {
