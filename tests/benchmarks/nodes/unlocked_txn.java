@@ -4,6 +4,8 @@
 
 // A buggy node for level 6a: it waits after each micro-operation and holds no lock, so transactions interleave.
 
+static final int WAIT_MILLIS = 3; // long enough for the requests of the official run to overlap
+
 record Txn(List<List<Object>> txn) {}
 record TxnOk(List<List<Object>> txn) {}
 
@@ -20,6 +22,6 @@ List<Object> execute(Maelstrom.Node node, List<Object> operation) {
         registers.put(key, operation.getLast());
     }
     List<Object> result = Arrays.asList(operation.getFirst(), key, registers.get(key));
-    node.sleep(1);
+    node.sleep(WAIT_MILLIS);
     return result;
 }
