@@ -21,6 +21,7 @@ final class Baseline {
     private final List<String> stepsBack = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private int subjects;
+    private boolean hasUncomparedMisses;
 
     Baseline(Path file, boolean isRewriting) {
         this.file = file;
@@ -50,6 +51,7 @@ final class Baseline {
             write(recorded);
         } else if (!recorded.containsKey(subject)) {
             notes.add("Not in the baseline, so not compared: " + subject);
+            hasUncomparedMisses |= !misses.isEmpty();
             return;
         }
         subjects++;
@@ -65,13 +67,16 @@ final class Baseline {
         }
     }
 
-    /** Prints what differs from the baseline, and returns the exit status of the tool. */
+    /** Prints what differs from the baseline, and returns the exit status: 1 for a step back, 2 if unknown. */
     int report(Consumer<String> out) {
         notes.forEach(out);
         stepsBack.forEach(out);
         out.accept(isRewriting ? "Subjects written to %s: %d. Read the diff.".formatted(file, subjects)
                 : "Subjects compared with %s: %d. Steps back: %d.".formatted(file, subjects, stepsBack.size()));
-        return stepsBack.isEmpty() ? 0 : 1;
+        if (!stepsBack.isEmpty()) {
+            return 1;
+        }
+        return hasUncomparedMisses ? 2 : 0;
     }
 
     private static Map<String, Long> count(Stream<String> misses) {

@@ -53,8 +53,14 @@ class BaselineTest {
 
     @Test
     void aNewSubjectIsNamedAndPasses() throws IOException {
-        baseline.add("new", List.of("passes the search"));
+        baseline.add("new", List.of());
         assertReport(0, "Not in the baseline, so not compared: new");
+    }
+
+    @Test
+    void theMissesOfANewSubjectAreUnknown() throws IOException {
+        baseline.add("new", List.of("passes the search"));
+        assertReport(2, "Not in the baseline, so not compared: new");
     }
 
     @Test
