@@ -343,11 +343,11 @@ class BuildTest {
                 StringBuilder::append).toString();
     }
 
-    /** The files in the cache that are neither builds, answers nor the lock. */
+    /** The files in the cache that are neither one of its folders nor the lock. */
     private List<Path> leftovers() throws IOException {
         try (Stream<Path> all = Files.list(folder.resolve("cache"))) {
-            return all.filter(file -> !List.of("builds", "answers", "archives", "lock").contains(file.getFileName()
-                    .toString())).toList();
+            List<String> known = List.of("builds", "answers", "archives", "parity", "lock");
+            return all.filter(file -> !known.contains(file.getFileName().toString())).toList();
         }
     }
 
