@@ -195,7 +195,7 @@ class ParityCheckTest {
                 """);
         assertOnProcesses(run(0, ONCE), "IllegalStateException");
         assertInJvm(run(1, "challenge 1 node.java --engine sim --search-seed 1"));
-        assertHas(run(1, "test " + TEST + "--stress --sim-version 2 --seeds 1..20"), "echo-mismatch");
+        assertHas(run(1, "test " + TEST + "--stress --sim-version 2 --seeds 1..20"), "a wrong echo");
     }
 
     @ParameterizedTest
