@@ -129,7 +129,8 @@ class CommandsAgreeTest {
         Path node = folder.resolve(copy("echo", "1"));
         Files.writeString(node, Files.readString(node).replace("void main() {",
                 "void main() { assert !System.getProperty(\"java.class.path\").contains(\"script.jar\");"));
-        assertTrue(run(255, command.formatted(node.getFileName())).out().contains("as a process"));
+        Shell.Result result = run(255, command.formatted(node.getFileName()));
+        assertTrue((result.out() + result.err()).contains("As a process, but not in the bench's"), result::toString);
     }
 
     @Test
