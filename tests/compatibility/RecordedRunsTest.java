@@ -1,0 +1,137 @@
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import module java.base;
+import bench.engine.CostModel;
+import bench.engine.sim.Player;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.run.TestOptions;
+import bench.run.result.RunResult;
+import bench.scenario.CommandReader;
+import bench.scenario.CommandWriter;
+import bench.search.RecordedRun;
+import bench.search.pool.SimulationPool;
+import bench.search.swarm.RunsPerWorkload;
+import bench.search.swarm.SwarmPlan;
+import bench.search.swarm.SwarmResult;
+import bench.search.swarm.SwarmSearch;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A seed of a released version keeps its search and its run. Each line in the folder {@code runs} has a node, the
+ * options of a test, and what they gave. {@code REWRITE=1} completes new lines, and changes no result.
+ */
+@Tag("slow")
+class RecordedRunsTest {
+
+    private static final String ARROW = " => ";
+
+    @TempDir
+    private Path folder;
+    private final Map<String, Player> players = new HashMap<>();
+
+    private interface Summary {
+        String of(Player player, TestOptions test) throws InterruptedException;
+    }
+
+    /** A soak goes on beyond the end of a plan, so the checksum covers twice its length. */
+    @Test
+    void searchesPlanTheSameRuns() throws Exception {
+        compare("plans.txt", (player, official) -> {
+            StringJoiner summary = new StringJoiner(" ");
+            for (CostModel costs : CostModel.values()) {
+                SwarmPlan plan = SwarmPlan.of(official, RunsPerWorkload.of(official, player), costs);
+                Digest commands = new Digest();
+                for (int i = 0; i < 2 * plan.size(); i++) {
+                    commands.add(CommandWriter.write(plan.run(i), true, List.of(), List.of()));
+                }
+                summary.add(plan.size() + "/" + plan.earlyRuns() + "/" + commands);
+            }
+            return summary.toString();
+        });
+    }
+
+    @Test
+    void costlyNodesGetTheSamePartOfTheirPlan() throws Exception {
+        compare("budgets.txt", (player, official) -> {
+            SwarmSearch search = new SwarmSearch(official, RunsPerWorkload.of(official, player), CostModel.IN_JVM);
+            try (SimulationPool pool = new SimulationPool(1, () -> player)) {
+                SwarmResult result = search.play(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> { });
+                return "%d of %d runs, %d valid, %d cut short".formatted(result.played(), search.plan().size(),
+                        result.valid(), result.cutShort());
+            }
+        });
+    }
+
+    @Test
+    void runsAndTheirScenariosHaveTheSameEvents() throws Exception {
+        compare("histories.txt", (player, test) -> {
+            Digest drawn = new Digest();
+            Digest replayed = new Digest();
+            RecordedRun run = RecordedRun.of(test, player, drawn);
+            RunResult replay = player.play(run.scenario(), replayed);
+            return drawn + " " + run.result().reason() + "; " + replayed + " " + replay.reason();
+        });
+    }
+
+    private void compare(String name, Summary summary) throws IOException, InterruptedException {
+        Path file = Shell.home().resolve("tests/compatibility/runs").resolve(name);
+        List<String> lines = Files.readAllLines(file);
+        List<Executable> comparisons = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i);
+            if (line.isBlank() || line.startsWith("#")) {
+                continue;
+            }
+            String input = line.split(ARROW)[0];
+            List<String> arguments = List.of(input.split(" "));
+            String actual = input + ARROW + summary.of(player(arguments.getFirst()),
+                    CommandReader.parse(arguments.subList(1, arguments.size())));
+            if (TestSwitch.REWRITE.isOn() && line.equals(input)) {
+                lines.set(i, actual);
+                Files.write(file, lines);
+            } else {
+                comparisons.add(() -> assertEquals(line, actual));
+            }
+        }
+        assertAll(name, comparisons);
+    }
+
+    private Player player(String script) throws IOException {
+        if (!players.containsKey(script)) {
+            Path file = Shell.home().resolve(script);
+            String name = file.getFileName().toString().replace(".java", "");
+            players.put(script, script.startsWith("tests/races/") ? RacyNode.named(name).build(folder)
+                    : Scripts.compile(List.of(file), Files.createTempDirectory(folder, name)).player(name));
+        }
+        return players.get(script);
+    }
+
+    /** A checksum of values, or of a run's operations and messages. The latter also show its closing phases. */
+    private static final class Digest implements Journal {
+        private final CRC32 crc = new CRC32();
+
+        void add(Object... values) {
+            crc.update(Arrays.toString(values).getBytes(StandardCharsets.UTF_8));
+        }
+
+        @Override
+        public void record(long nanos, Event event) {
+            switch (event) {
+                case Event.Send send -> add(nanos, send.src(), send.dest(), send.body());
+                case Event.Recv recv -> add(nanos, recv.id());
+                case Event.Operation each -> add(nanos, each.op().process(), each.op().type(), each.op().f());
+                default -> { }
+            }
+        }
+
+        @Override
+        public String toString() {
+            return "%08x".formatted(crc.getValue());
+        }
+    }
+}
