@@ -9,7 +9,7 @@ import bench.history.FaultTarget;
 import bench.history.Op;
 import bench.history.Partition;
 import bench.run.Plan;
-import bench.workload.Workload.Invocation;
+import bench.workload.Invocation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -6,8 +6,8 @@ import bench.history.FaultTarget;
 import bench.history.Op;
 import bench.net.nemesis.CausalMishap;
 import bench.net.nemesis.Fates.Mishap;
-import bench.workload.Workload.Invocation;
-import bench.workload.Workload.Settings;
+import bench.workload.Invocation;
+import bench.workload.Settings;
 
 /**
  * The steps of a run, in the order of time, in place of those that clients and the nemesis would draw. From its fork

@@ -7,8 +7,9 @@ import bench.base.UsageException;
 import bench.check.Requirement;
 import bench.net.nemesis.Fates.Latency;
 import bench.workload.CustomRequests;
+import bench.workload.Generator;
+import bench.workload.Settings;
 import bench.workload.Workload;
-import bench.workload.Workload.Settings;
 import bench.workload.Workloads;
 import bench.workload.model.QuietRun;
 import bench.workload.range.Dimension;
@@ -271,8 +272,8 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
     }
 
     /** The operations of this generator that the test has. */
-    Workload.Generator chosen(Workload.Generator all) {
-        return without().isEmpty() ? all : Workload.Generator.without(without(), all);
+    Generator chosen(Generator all) {
+        return without().isEmpty() ? all : Generator.without(without(), all);
     }
 
     public TestOptions withSeed(long seed) {

@@ -31,6 +31,7 @@ import bench.run.result.RequirementChecker;
 import bench.run.result.RunResult;
 import bench.run.result.ServiceUseChecker;
 import bench.run.stress.Stress;
+import bench.workload.Generator;
 import bench.workload.Workload;
 import bench.workload.model.Exchange;
 import bench.workload.model.QuietRun;
@@ -87,7 +88,7 @@ public final class TestRun {
     private final Interpreter interpreter;
     private final ClosingChecks closing;
     final Faults faults;
-    private Workload.Generator generator;
+    private Generator generator;
     private Consumer<QuietRun.Transport> quietClient;
     private long lastClient = -1;
     private boolean isPatient;
@@ -364,9 +365,9 @@ public final class TestRun {
     }
 
     /** Runs the final operations, and once more if they failed when the simulated services were too slow. */
-    private void finalOperations(Supplier<Workload.Generator> generators, boolean mayRetry, Runnable next) {
+    private void finalOperations(Supplier<Generator> generators, boolean mayRetry, Runnable next) {
         phase = "final reads";
-        Workload.Generator finals = generators.get();
+        Generator finals = generators.get();
         interpreter.run(finals, stress.stagger(random, 0), FINAL_LIMIT_NANOS, () -> {
             if (mayRetry && !finals.isDone() && deliveryCost.mayHaveCausedFailure()) {
                 finalOperations(generators, false, next);

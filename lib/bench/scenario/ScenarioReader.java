@@ -13,7 +13,7 @@ import bench.net.nemesis.Fates.Mishap;
 import bench.net.nemesis.Faults;
 import bench.run.Plan;
 import bench.run.result.Reason;
-import bench.workload.Workload.Invocation;
+import bench.workload.Invocation;
 
 /** Reads the text of a scenario as people write it, paste it, and send it. {@link Scenario} says what is in it. */
 final class ScenarioReader {

@@ -9,7 +9,7 @@ import bench.net.Service;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.Plan;
 import bench.run.TestOptions;
-import bench.workload.Workload.Settings;
+import bench.workload.Settings;
 import bench.workload.Workloads;
 
 /**

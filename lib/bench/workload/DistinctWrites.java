@@ -3,8 +3,6 @@ package bench.workload;
 import module java.base;
 import bench.check.linear.RegisterCall;
 import bench.history.Op;
-import bench.workload.Workload.Generator;
-import bench.workload.Workload.Invocation;
 
 /**
  * Operations of {@code lin-kv} that write each value once. Maelstrom's clients write five values to one key, so after

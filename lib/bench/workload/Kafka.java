@@ -16,7 +16,6 @@ import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
-import bench.history.format.Keyword;
 import bench.workload.ClientStep.Ask;
 import bench.workload.ClientStep.Done;
 import bench.workload.model.LogModel;
@@ -32,8 +31,6 @@ import tools.jackson.databind.node.ObjectNode;
  * order of offsets, and commit how far they have come.
  */
 public final class Kafka implements Workload {
-
-    public static final Invocation POLL = new Invocation("poll", List.of(List.of(Keyword.of("poll"))));
 
     private static final double ASSIGN_PROBABILITY = 1.0 / 64;
     /** A client polls nothing before its first assignment. */
@@ -88,7 +85,7 @@ public final class Kafka implements Workload {
             operations.add(new Invocation("crash", null));
         }
         operations.add(new Invocation("assign", List.copyOf(sends.keySet()), List.of(SEEK_TO_BEGINNING)));
-        operations.addAll(Collections.nCopies(Collections.max(sends.values()), POLL));
+        operations.addAll(Collections.nCopies(Collections.max(sends.values()), LogOperations.POLL));
         return operations;
     }
 
@@ -209,7 +206,7 @@ public final class Kafka implements Workload {
             }
             KeyAccess access = ahead;
             ahead = keys.next();
-            return access.isWrite() ? send(access) : POLL;
+            return access.isWrite() ? LogOperations.send(access) : LogOperations.POLL;
         }
 
         private List<String> keysToAssign() {
@@ -281,7 +278,7 @@ public final class Kafka implements Workload {
                 return null;
             }
             pending.nextPollNanos = nowNanos + random.nextLong(2 * MEAN_PAUSE_NANOS);
-            return POLL;
+            return LogOperations.POLL;
         }
 
         @Override
@@ -369,11 +366,6 @@ public final class Kafka implements Workload {
                 return polled.isEmpty() ? done : new Ask(withOffsets("commit_offsets", polled), done);
             });
         }
-    }
-
-    /** The operation that appends this value to this key's log. */
-    public static Invocation send(KeyAccess write) {
-        return new Invocation("send", List.of(List.of(Keyword.of("send"), Work.name(write), write.value())));
     }
 
     /** Polls from these offsets, and goes on with the messages of each key. */

@@ -31,7 +31,7 @@ final class LogBacklog implements Backlog {
     }
 
     /** The backlog of each node that has one. The final polls are those that read logs again after the last send. */
-    static List<Backlog> in(History history, Workload.Settings settings) {
+    static List<Backlog> in(History history, Settings settings) {
         Map<String, NavigableMap<Long, Op>> sends = new HashMap<>();
         Map<String, LogBacklog> byNode = new TreeMap<>();
         for (Op op : history.clientOps().filter(end -> end.isOk() || end.isFinal() && !end.isInvoke()).toList()) {

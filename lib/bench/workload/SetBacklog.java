@@ -38,7 +38,7 @@ final class SetBacklog implements Backlog {
      *
      * @param field the field of a reply that has the values
      */
-    static List<Backlog> in(History history, Workload.Settings settings, String field) {
+    static List<Backlog> in(History history, Settings settings, String field) {
         Map<Object, Op> known = knownValues(history);
         Map<String, Backlog> byNode = new TreeMap<>();
         for (Op end : finalReads(history)) {

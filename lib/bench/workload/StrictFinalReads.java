@@ -2,8 +2,6 @@ package bench.workload;
 
 import module java.base;
 import bench.history.Op;
-import bench.workload.Workload.Generator;
-import bench.workload.Workload.Invocation;
 
 /**
  * Final reads of a set, and then one more by the client that has got the fewest elements, unless all got as many.

@@ -22,7 +22,7 @@ final class SumBacklog implements Backlog {
     }
 
     /** The backlog of each node that has one, after the last round of final reads. */
-    static List<Backlog> in(History history, Workload.Settings settings) {
+    static List<Backlog> in(History history, Settings settings) {
         List<Op> ops = history.clientOps().toList();
         Counter.Total total = Counter.Total.of(ops);
         Map<String, Backlog> byNode = new TreeMap<>();

@@ -5,7 +5,7 @@ import module java.base;
 /** All workloads by their names in Maelstrom. */
 public final class Workloads {
 
-    private static final Map<String, Function<Workload.Settings, Workload>> ALL = new TreeMap<>();
+    private static final Map<String, Function<Settings, Workload>> ALL = new TreeMap<>();
 
     static {
         ALL.put("echo", Echo::new);
@@ -32,7 +32,7 @@ public final class Workloads {
         return name.equals("lin-kv") ? LinKv.CLIENTS_PER_NODE : 1;
     }
 
-    public static Workload create(String name, Workload.Settings settings) {
+    public static Workload create(String name, Settings settings) {
         if (!ALL.containsKey(name)) {
             throw new IllegalArgumentException("no workload " + name);
         }

@@ -13,8 +13,9 @@ import bench.history.History;
 import bench.history.format.Keyword;
 import bench.net.nemesis.Fates.Latency;
 import bench.workload.Counter;
+import bench.workload.Generator;
+import bench.workload.Settings;
 import bench.workload.Transactions;
-import bench.workload.Workload.Settings;
 import bench.workload.Workload;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,7 @@ class ScaleTest {
     private static History transactions(boolean ofLists, int lag) {
         Workload workload = new Transactions(
                 new Settings(List.of("n0"), PROCESSES, Latency.NONE, "grid", null, 4, 16, List.of()), ofLists);
-        Workload.Generator generator = workload.generator(new SplittableRandom(1));
+        Generator generator = workload.generator(new SplittableRandom(1));
         HistoryBuilder history = new HistoryBuilder();
         Map<Object, Object> store = new HashMap<>();
         Map<Object, Object> behind = new HashMap<>();

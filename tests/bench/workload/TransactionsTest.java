@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.history.format.Keyword;
 import bench.net.nemesis.Fates.Latency;
+import bench.workload.Generator;
+import bench.workload.Settings;
 import bench.workload.Transactions;
-import bench.workload.Workload.Generator;
-import bench.workload.Workload.Settings;
 import bench.workload.Workload;
 import org.junit.jupiter.api.Test;
 

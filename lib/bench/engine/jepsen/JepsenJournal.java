@@ -15,7 +15,7 @@ import bench.history.Partition;
 import bench.net.Message;
 import bench.net.StdoutLine;
 import bench.scenario.Steps;
-import bench.workload.Workload.Settings;
+import bench.workload.Settings;
 import org.fressian.FressianReader;
 import org.fressian.handlers.ILookup;
 import org.fressian.handlers.ReadHandler;

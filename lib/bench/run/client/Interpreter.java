@@ -10,8 +10,10 @@ import bench.history.OpError;
 import bench.net.EventLoop;
 import bench.run.Plan;
 import bench.workload.ClientStep;
+import bench.workload.Generator;
+import bench.workload.Invocation;
+import bench.workload.Settings;
 import bench.workload.Workload;
-import bench.workload.Workload.Invocation;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -29,7 +31,7 @@ public final class Interpreter {
 
     private final EventLoop loop;
     private final Workload workload;
-    private final Workload.Settings settings;
+    private final Settings settings;
     private final MessageIds messageIds = new MessageIds();
     private final History.Recorder recorder;
     private final RandomGenerator random;
@@ -54,7 +56,7 @@ public final class Interpreter {
     }
 
     /** @param connections makes a new client in the network */
-    public Interpreter(EventLoop loop, Workload workload, Workload.Settings settings,
+    public Interpreter(EventLoop loop, Workload workload, Settings settings,
                        History.Recorder recorder, RandomGenerator random, Supplier<RpcClient> connections,
                        Conduct conduct,
                        Journal journal) {
@@ -72,7 +74,7 @@ public final class Interpreter {
     }
 
     /** Performs operations at this pace, up to the limit; calls {@code done} at the end. */
-    public void run(Workload.Generator generator, Stagger pace, long limitNanos, Runnable done) {
+    public void run(Generator generator, Stagger pace, long limitNanos, Runnable done) {
         long endNanos = loop.now() + limitNanos;
         phase = new Phase() {
             private final Runnable nextCall = this::proceed;

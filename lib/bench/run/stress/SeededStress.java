@@ -11,6 +11,7 @@ import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.client.Stagger;
+import bench.workload.Generator;
 import bench.workload.Workload;
 
 /**
@@ -68,7 +69,7 @@ final class SeededStress implements Stress {
     }
 
     @Override
-    public Workload.Generator generator(Workload workload, RandomGenerator random) {
+    public Generator generator(Workload workload, RandomGenerator random) {
         return test.get(TestOption.CHAOS) ? workload.chaosGenerator(random) : workload.briefGenerator(random);
     }
 
@@ -121,7 +122,7 @@ final class SeededStress implements Stress {
 
     /** The node that lacks the most values of a set is read last, because only the last read counts. */
     @Override
-    public Workload.Generator finalGenerator(Workload workload) {
+    public Generator finalGenerator(Workload workload) {
         return workload.strictFinalGenerator();
     }
 }

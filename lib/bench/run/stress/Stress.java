@@ -7,6 +7,7 @@ import bench.net.nemesis.Fates.Delays;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.client.Stagger;
+import bench.workload.Generator;
 import bench.workload.Workload;
 
 /**
@@ -45,7 +46,7 @@ public interface Stress {
 
     // ---- clients ----
 
-    default Workload.Generator generator(Workload workload, RandomGenerator random) {
+    default Generator generator(Workload workload, RandomGenerator random) {
         return workload.generator(random);
     }
 
@@ -89,7 +90,7 @@ public interface Stress {
     }
 
     /** The final operations; null if the workload has none. */
-    default Workload.Generator finalGenerator(Workload workload) {
+    default Generator finalGenerator(Workload workload) {
         return workload.finalGenerator();
     }
 }

@@ -5,7 +5,7 @@ import bench.net.nemesis.Fates.Latency;
 import bench.net.nemesis.Fates.Latency.Distribution;
 import bench.run.TestOption;
 import bench.run.TestOptions;
-import bench.workload.Workload.Settings;
+import bench.workload.Settings;
 
 /**
  * A challenge as it is, and under other conditions: only those that it asks for, or each mix of faults at each latency.

@@ -12,7 +12,7 @@ import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.run.result.RequirementChecker;
-import bench.workload.Workload.Invocation;
+import bench.workload.Invocation;
 
 /**
  * Keeps a failure of liveness from shrinking to requests that a correct node fails, too: during a fault or an election,

@@ -7,7 +7,7 @@ import bench.net.nemesis.CausalMishap;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.TestRun;
-import bench.workload.Workload.Invocation;
+import bench.workload.Invocation;
 
 /**
  * Keeps a part of a run a fair test, which a correct node passes. Nodes and checkers rely on what every whole run has:

@@ -15,7 +15,7 @@ import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.scenario.ScenarioValidator;
-import bench.workload.Workload.Invocation;
+import bench.workload.Invocation;
 
 /** The ways to make a scenario smaller. None of them runs it. */
 final class Reductions {

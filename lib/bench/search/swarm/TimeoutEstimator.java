@@ -11,7 +11,7 @@ import bench.net.Message;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.TestRun;
-import bench.workload.Workload;
+import bench.workload.Generator;
 
 /**
  * Measures how long nodes wait for each other. It lets a cluster settle, separates all nodes, and gives each a request.
@@ -37,7 +37,7 @@ final class TimeoutEstimator implements Journal {
         List<String> nodes = official.settings().nodes();
         Map<String, Set<String>> drops = new LinkedHashMap<>();
         nodes.forEach(node -> drops.put(node, Set.copyOf(nodes.stream().filter(not(node::equals)).toList())));
-        Workload.Generator requests = official.newWorkload().generator(new SplittableRandom(official.seed()));
+        Generator requests = official.newWorkload().generator(new SplittableRandom(official.seed()));
         List<Plan.Call> calls = LongStream.of(SPLIT_NANOS, 2 * SPLIT_NANOS).boxed()
                 .flatMap(nanos -> nodes.stream().map(node -> new Plan.Call(nanos, node, 0, requests.next(0, nanos))))
                 .toList();

@@ -7,15 +7,16 @@ import bench.check.Violation;
 import bench.check.liveness.Coordination;
 import bench.history.History;
 import bench.history.Op;
+import bench.workload.Invocation;
+import bench.workload.Settings;
 import bench.workload.Workload;
-import bench.workload.Workload.Invocation;
 
 /**
  * Drives a quiet run with a workload's model, and checks its history.
  *
  * @param isAlwaysAvailable whether the test demands availability, which leaves no room for elections and followers
  */
-public record QuietRun(Workload workload, Workload.Settings settings, boolean isAlwaysAvailable) {
+public record QuietRun(Workload workload, Settings settings, boolean isAlwaysAvailable) {
 
     /** Gets requests to the nodes. */
     public interface Transport {

@@ -1,9 +1,9 @@
 package bench.workload.range;
 
 import module java.base;
-import bench.workload.Workload.Generator;
-import bench.workload.Workload.Invocation;
-import bench.workload.Workload.Settings;
+import bench.workload.Generator;
+import bench.workload.Invocation;
+import bench.workload.Settings;
 
 /** Deals final reads out to the first client of each node. Each read is made, and each node gets at least one. */
 final class FinalReads implements Generator {

@@ -1,16 +1,18 @@
 package bench.workload.range;
 
 import module java.base;
+import bench.check.KeyAccess;
 import bench.check.kafka.OpRecords;
 import bench.history.Op;
-import bench.workload.Kafka;
-import bench.workload.Workload.Generator;
-import bench.workload.Workload.Invocation;
-import bench.workload.Workload.Settings;
+import bench.history.format.Keyword;
+import bench.workload.Generator;
+import bench.workload.Invocation;
+import bench.workload.Settings;
 
 /** The operations on logs. Readers often crash and begin again at offset 0, so some are always far behind. */
 public final class LogOperations implements Operations {
 
+    public static final Invocation POLL = new Invocation("poll", List.of(List.of(Keyword.of("poll"))));
     private static final Invocation CRASH = new Invocation("crash", null);
     private static final double CRASH_PROBABILITY = 1.0 / 8;
     private static final int MAX_ASSIGNED_KEYS = 4;
@@ -33,16 +35,21 @@ public final class LogOperations implements Operations {
         this.random = random;
     }
 
+    /** The operation that appends this value to this key's log. */
+    public static Invocation send(KeyAccess write) {
+        return new Invocation("send", List.of(List.of(Keyword.of("send"), write.key().toString(), write.value())));
+    }
+
     @Override
     public Invocation write() {
-        return Kafka.send(keys.write());
+        return send(keys.write());
     }
 
     @Override
     public Invocation read(int thread) {
         return switch (readers.getOrDefault(thread, Reader.UNASSIGNED)) {
             case UNASSIGNED -> assign(LongStream.generate(keys::used).limit(MAX_ASSIGNED_KEYS).distinct());
-            case POLLING -> random.nextDouble() < CRASH_PROBABILITY ? CRASH : Kafka.POLL;
+            case POLLING -> random.nextDouble() < CRASH_PROBABILITY ? CRASH : POLL;
             case SPOILED -> CRASH;
         };
     }
@@ -79,7 +86,7 @@ public final class LogOperations implements Operations {
 
         FinalPolls() {
             Invocation few = assign(keys.allUsed().limit(MAX_ASSIGNED_KEYS));
-            List<Invocation> opening = List.of(CRASH, few, few, assign(keys.allUsed()), Kafka.POLL);
+            List<Invocation> opening = List.of(CRASH, few, few, assign(keys.allUsed()), POLL);
             IntStream.range(0, settings.nodesWithClients()).forEach(_ -> due.add(new ArrayDeque<>(opening)));
         }
 

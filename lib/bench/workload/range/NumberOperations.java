@@ -1,9 +1,9 @@
 package bench.workload.range;
 
 import module java.base;
-import bench.workload.Workload.Generator;
-import bench.workload.Workload.Invocation;
-import bench.workload.Workload.Settings;
+import bench.workload.Generator;
+import bench.workload.Invocation;
+import bench.workload.Settings;
 
 /**
  * The operations on a set or a counter: clients add a number, or read what all numbers have come to.

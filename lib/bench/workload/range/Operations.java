@@ -2,8 +2,8 @@ package bench.workload.range;
 
 import module java.base;
 import bench.history.Op;
-import bench.workload.Workload.Generator;
-import bench.workload.Workload.Invocation;
+import bench.workload.Generator;
+import bench.workload.Invocation;
 
 /** A workload's operations in a run with {@code --writes}, whose {@link SizedGenerator} says who writes, and when. */
 public interface Operations {

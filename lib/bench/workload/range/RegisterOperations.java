@@ -4,9 +4,9 @@ import module java.base;
 import bench.check.KeyAccess;
 import bench.check.linear.RegisterCall;
 import bench.history.Op;
-import bench.workload.Workload.Generator;
-import bench.workload.Workload.Invocation;
-import bench.workload.Workload.Settings;
+import bench.workload.Generator;
+import bench.workload.Invocation;
+import bench.workload.Settings;
 
 /** The operations of {@code lin-kv}. No value is written twice to a key, so a stale or lost one shows. */
 public final class RegisterOperations implements Operations {

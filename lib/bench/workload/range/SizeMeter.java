@@ -5,7 +5,7 @@ import bench.check.KeyAccess;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.Partition;
-import bench.workload.Workload.Settings;
+import bench.workload.Settings;
 
 /** Measures the sizes that a history shows, which are all but the latency of services. */
 public final class SizeMeter {

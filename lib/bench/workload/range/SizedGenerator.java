@@ -3,10 +3,10 @@ package bench.workload.range;
 import module java.base;
 import bench.check.linear.RegisterCall;
 import bench.history.Op;
+import bench.workload.Generator;
+import bench.workload.Invocation;
+import bench.workload.Settings;
 import bench.workload.Workload;
-import bench.workload.Workload.Generator;
-import bench.workload.Workload.Invocation;
-import bench.workload.Workload.Settings;
 
 /** Generates the operations of a run with {@code --writes}, until that many writes are acknowledged. */
 public final class SizedGenerator implements Generator {

@@ -1,0 +1,78 @@
+package bench.workload;
+
+import module java.base;
+import bench.history.Op;
+
+/** Hands out operations to free processes. */
+public interface Generator {
+
+    /** How often to look for another operation. Some threads have only one kind, which may be left out. */
+    int MAX_DRAWS = 100;
+
+    /** The next operation for this thread's process, or null; the time is that since clients began to work. */
+    Invocation next(int thread, long nowNanos);
+
+    /** Called for each operation of its phase that begins or ends. */
+    default void update(int thread, Op op) {
+    }
+
+    /** Whether no process will ever get another operation. */
+    default boolean isDone() {
+        return false;
+    }
+
+    /** Operations without end, each by a random one of the choices, all equally likely. */
+    static Generator mix(RandomGenerator random, List<Supplier<Invocation>> choices) {
+        return (_, _) -> choices.get(random.nextInt(choices.size())).get();
+    }
+
+    /** The same operations, but none of these kinds. */
+    static Generator without(Set<String> kinds, Generator all) {
+        return new Generator() {
+            @Override
+            public Invocation next(int thread, long nowNanos) {
+                return Stream.generate(() -> Optional.ofNullable(all.next(thread, nowNanos))).limit(MAX_DRAWS)
+                        .filter(next -> next.isEmpty() || !kinds.contains(next.get().f())).findFirst()
+                        .flatMap(next -> next).orElse(null);
+            }
+
+            @Override
+            public void update(int thread, Op op) {
+                all.update(thread, op);
+            }
+
+            @Override
+            public boolean isDone() {
+                return all.isDone();
+            }
+        };
+    }
+
+    /** Reads, and operations with the values 0, 1, 2, …, half and half. */
+    static Generator counting(RandomGenerator random, String f) {
+        AtomicLong next = new AtomicLong();
+        return mix(random, List.of(
+                () -> new Invocation(f, next.getAndIncrement()),
+                () -> new Invocation("read", null)));
+    }
+
+    /** The same operation once for each thread. */
+    static Generator once(int threads, Invocation invocation) {
+        BitSet asked = new BitSet();
+        return new Generator() {
+            @Override
+            public Invocation next(int thread, long nowNanos) {
+                if (asked.get(thread)) {
+                    return null;
+                }
+                asked.set(thread);
+                return invocation;
+            }
+
+            @Override
+            public boolean isDone() {
+                return asked.cardinality() == threads;
+            }
+        };
+    }
+}
