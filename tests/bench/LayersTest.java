@@ -38,24 +38,27 @@ class LayersTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             base     |
+            rules    |
             launch   | base
             finding  | base
             history  | base
             net      | finding, history
             check    | base, history
-            workload | base, finding, history, net, check
+            workload | base, rules, finding, history, net, check
             program  | base, launch
             node     | base, finding, history, net, program
-            run      | base, finding, history, net, check, workload, node
+            run      | base, rules, finding, history, net, check, workload, node
             scenario | base, history, net, check, workload, program, run
-            engine   | base, finding, history, net, check, workload, program, node, run, scenario
-            search   | base, launch, finding, history, net, check, workload, program, node, run, scenario, engine
-            report   | base, finding, history, net, check, workload, program, node, run, scenario, engine
-            verify   | base, finding, history, net, check, workload, program, node, run, scenario, engine, search, \
-                       report
-            course   | base, finding, history, net, check, workload, program, node, run, scenario, engine, search, \
-                       report, verify
-            testkit  | base, finding, history, net, check, workload, program, node, run, engine, report, verify, course
+            engine   | base, rules, finding, history, net, check, workload, program, node, run, scenario
+            search   | base, rules, launch, finding, history, net, check, workload, program, node, run, scenario, \
+                       engine
+            report   | base, rules, finding, history, net, check, workload, program, node, run, scenario, engine
+            verify   | base, rules, finding, history, net, check, workload, program, node, run, scenario, engine, \
+                       search, report
+            course   | base, rules, finding, history, net, check, workload, program, node, run, scenario, engine, \
+                       search, report, verify
+            testkit  | base, rules, finding, history, net, check, workload, program, node, run, engine, report, verify, \
+                       course
             """)
     void aPackageUsesOnlyThese(String layer, String below) {
         assertTrue(CLASSES.stream().anyMatch(resideInAPackage("bench." + layer + "..")), "there is no such package");

@@ -1,6 +1,7 @@
 //RUNTIME_OPTIONS -Djdk.virtualThreadScheduler.parallelism=1 -Djdk.trackAllThreads=false -XX:+UseSerialGC
 
 import bench.program.ShellWords;
+import bench.rules.SimVersion;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.scenario.CommandWriter;
@@ -27,7 +28,7 @@ OptionalInt runs;
 
 void main(String... args) throws Exception {
     ToolArguments arguments = new ToolArguments(args);
-    simVersion = arguments.takeOption("--sim-version", TestOptions.LATEST_SIM_VERSION);
+    simVersion = arguments.takeOption("--sim-version", SimVersion.LATEST);
     seeds = arguments.takeOption("--seeds", 1);
     runs = arguments.takeNumber();
     List<String> places = arguments.restOr(CORRECT_NODES);

@@ -3,6 +3,7 @@
 
 import bench.course.Catalogue;
 import bench.course.Solution;
+import bench.rules.SimVersion;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -39,7 +40,7 @@ int seeds;
 
 void main(String... args) throws Exception {
     ToolArguments arguments = new ToolArguments(args);
-    simVersion = arguments.takeOption("--sim-version", TestOptions.LATEST_SIM_VERSION);
+    simVersion = arguments.takeOption("--sim-version", SimVersion.LATEST);
     seeds = arguments.takeNumber().orElse(BASELINE_SEEDS);
     if (TestSwitch.REWRITE.isOn() && seeds < BASELINE_SEEDS) {
         System.err.println("The baseline is written with " + BASELINE_SEEDS + " seeds");
@@ -65,7 +66,7 @@ void main(String... args) throws Exception {
 
 /** The latest version has no suffix, so that a new one is compared with the one before it. */
 String subject(String name, NodeAtLevel node) {
-    return name + ", " + node.level() + (simVersion == TestOptions.LATEST_SIM_VERSION ? "" : ", version " + simVersion);
+    return name + ", " + node.level() + (simVersion == SimVersion.LATEST ? "" : ", version " + simVersion);
 }
 
 void measureMutants(Catalogue.Challenge level) throws IOException, InterruptedException {

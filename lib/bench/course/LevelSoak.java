@@ -33,7 +33,8 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
         Arguments words = new Arguments(command);
         return command.stream().skip(1).findFirst().flatMap(Catalogue::named).map(level ->
                 new LevelSoak(level, words.value("--bin"), words.value("--nemesis"), words.value("--search-seed"),
-                        CommandReader.optionsIn(words.without("--nemesis", "--bin").all()).simVersion()));
+                        CommandReader.optionsIn(words.without("--nemesis", "--bin").all())
+                                .get(TestOption.SIM_VERSION)));
     }
 
     /** Such as {@code soak echo --nemesis kill --bin my_echo.java --search-seed 1 --sim-version 2}. */

@@ -10,7 +10,6 @@ import bench.program.NotSimulatableException;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
-import bench.run.stress.Stress;
 
 /**
  * Estimates the processor time of a run for each kind of node: beforehand from its options, and afterwards from its
@@ -148,6 +147,6 @@ public enum CostModel {
 
     private static double seconds(TestOptions test) {
         return test.hasPlan() || test.has(TestOption.WRITES) ? SCENARIO_SECONDS
-                : test.timeLimitSeconds() * (1.0 + Stress.of(test).extraRounds(test.newWorkload()));
+                : test.timeLimitSeconds() * (1.0 + test.rules().stress().extraRounds(test.newWorkload()));
     }
 }

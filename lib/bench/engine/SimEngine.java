@@ -25,6 +25,7 @@ import bench.node.threads.StallPlaces;
 import bench.program.BuildException;
 import bench.program.NotSimulatableException;
 import bench.program.java.Build;
+import bench.rules.Rule;
 import bench.run.InvariantChecker;
 import bench.run.result.RunResult;
 
@@ -153,7 +154,7 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
         if (request.difference().isPresent()) {
             return List.of(request.difference().get().describe());
         }
-        boolean goesByCalls = request.usesHelper() && request.options().simVersion() < JvmProbe.SIM_VERSION;
+        boolean goesByCalls = request.usesHelper() && !request.options().follows(Rule.THREADS_IN_JVM);
         JvmProbe.Result probed = jvms.probe(request);
         List<String> reasons = new ArrayList<>(goesByCalls ? obstacles(request) : List.of());
         if (!goesByCalls || probed instanceof JvmProbe.EarlierVersion) {

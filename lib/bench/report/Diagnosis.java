@@ -15,6 +15,7 @@ import bench.net.Message;
 import bench.node.NodeFailure;
 import bench.report.explain.RunExplainer;
 import bench.report.explain.ViolationDetail;
+import bench.rules.Rule;
 import bench.run.log.Occurrence;
 import bench.run.result.FaultCoverage;
 import bench.run.result.RunResult;
@@ -41,7 +42,7 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         if (run.upstream().isEmpty()) {
             run.test().newWorkload().upstreamCaveat(run.history()).ifPresent(all::add);
             // Upstream has no such runs, and its own may fail the node, too.
-            if (!run.test().isQuietRun() && !run.test().allowsSlow()) {
+            if (!run.test().isQuietRun() && !run.test().follows(Rule.TOLERATE_LAG)) {
                 all.addAll(StricterCheck.notes(List.of(run.reason())));
             }
         } else if (run.ending().isJudged() && Status.of(run.upstream().get().results()) == Status.VALID) {

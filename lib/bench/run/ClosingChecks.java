@@ -9,9 +9,9 @@ import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Journal;
 import bench.net.EventLoop;
+import bench.rules.Rule;
 import bench.run.client.RpcClient;
 import bench.run.result.Judge;
-import bench.run.stress.Stress;
 import bench.workload.Backlog;
 import bench.workload.ReplicaAudit;
 import bench.workload.Workload;
@@ -23,6 +23,7 @@ final class ClosingChecks {
     private static final int MAX_AUDITS = 360;
 
     private final TestOptions options;
+    private final boolean mayLag;
     private final Workload workload;
     private final EventLoop loop;
     private final Supplier<RpcClient> clients;
@@ -38,6 +39,7 @@ final class ClosingChecks {
     ClosingChecks(TestOptions options, Workload workload, EventLoop loop, Supplier<RpcClient> clients,
                   Consumer<String> beginPhase) {
         this.options = options;
+        this.mayLag = options.follows(Rule.TOLERATE_LAG);
         this.workload = workload;
         this.loop = loop;
         this.clients = clients;
@@ -46,7 +48,7 @@ final class ClosingChecks {
 
     /** What must get the events of the run. */
     Journal journal() {
-        return options.allowsSlow() ? failedRequests : Journal.NOBODY;
+        return options.follows(Rule.TOLERATE_FAILED_REQUESTS) ? failedRequests : Journal.NOBODY;
     }
 
     /** The probes come last, because they may write. */
@@ -76,7 +78,7 @@ final class ClosingChecks {
     }
 
     private ProgressTimeout newTimeout(History history) {
-        return new ProgressTimeout(loop, options.allowsSlow(), history.invocations().count());
+        return new ProgressTimeout(loop, mayLag, history.invocations().count());
     }
 
     /** Runs the workload's audit, if it has one. */
@@ -93,13 +95,13 @@ final class ClosingChecks {
     /** Nodes that may be slow are audited again, for as long as their answers change. */
     private void audit(ReplicaAudit audit, ProgressTimeout timeout, int round, Runnable next) {
         notes.clear();
-        loop.after(Stress.of(options).recoveryNanos(), () ->
+        loop.after(options.rules().stress().recoveryNanos(), () ->
                 new ClosingAudit(loop, clients, workload, audit, notes::add).ask(nodes(), result -> {
                     audited = result;
                     if (auditedAnswers.addAll(result.answers())) {
                         timeout.noteProgress();
                     }
-                    if (options.allowsSlow() && result.mayLag() && !timeout.isOver() && round < MAX_AUDITS) {
+                    if (mayLag && result.mayLag() && !timeout.isOver() && round < MAX_AUDITS) {
                         audit(audit, timeout, round + 1, next);
                     } else {
                         next.run();
@@ -146,13 +148,13 @@ final class ClosingChecks {
 
     /** The verdict that replaces the checks of liveness and of final reads, if nodes may be slow. */
     Map<String, Verdict> progressVerdict() {
-        return !options.allowsSlow() ? Map.of() : Map.of("progress",
+        return !mayLag ? Map.of() : Map.of("progress",
                 Verdict.of(Map.of(), Stream.concat(stuck.stream(), stillMissing.stream()).toList()));
     }
 
     /** The violations that count only in a test that requires safety. */
     List<Violation> safetyViolations() {
-        return options.allowsSlow() ? audited.lostWrites()
+        return mayLag ? audited.lostWrites()
                 : Stream.concat(stillMissing.stream(), audited.lostWrites().stream()).toList();
     }
 }

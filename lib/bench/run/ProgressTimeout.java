@@ -11,15 +11,15 @@ final class ProgressTimeout {
     private static final long NANOS_PER_OPERATION = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final EventLoop loop;
-    private final boolean allowsSlow;
+    private final boolean mayLag;
     private final long beginNanos;
     private final long minNanos;
     private long endNanos;
 
-    /** Begins now, and lasts as long as the quiet run would wait. If nodes may be slow, it grows with the run. */
-    ProgressTimeout(EventLoop loop, boolean allowsSlow, long operations) {
+    /** Begins now, and lasts as long as the quiet run would wait. If nodes may lag, it grows with the run. */
+    ProgressTimeout(EventLoop loop, boolean mayLag, long operations) {
         this.loop = loop;
-        this.allowsSlow = allowsSlow;
+        this.mayLag = mayLag;
         this.beginNanos = loop.now();
         this.minNanos = Math.max(QuietClient.MAX_WAIT_NANOS, operations * NANOS_PER_OPERATION);
         this.endNanos = beginNanos + QuietClient.MAX_WAIT_NANOS;
@@ -28,7 +28,7 @@ final class ProgressTimeout {
 
     /** Gives slow nodes at least as long again as the run has taken, which a node with exponential backoff needs. */
     void noteProgress() {
-        if (allowsSlow) {
+        if (mayLag) {
             endNanos = loop.now() + Math.max(minNanos, loop.now());
         }
     }
@@ -44,6 +44,6 @@ final class ProgressTimeout {
 
     /** The timeout of the next request. A slow node gets longer and longer, because its inbox may be full. */
     long requestMillis(long usualMillis) {
-        return allowsSlow ? Math.max(usualMillis, TimeUnit.NANOSECONDS.toMillis(loop.now() - beginNanos)) : usualMillis;
+        return mayLag ? Math.max(usualMillis, TimeUnit.NANOSECONDS.toMillis(loop.now() - beginNanos)) : usualMillis;
     }
 }

@@ -11,9 +11,9 @@ import bench.net.nemesis.WallClocks;
 import bench.node.NodeContext;
 import bench.node.NodeFactory;
 import bench.node.SimulatedNode;
+import bench.rules.Rule;
 import bench.run.budget.RunBudget;
 import bench.run.result.RunResult;
-import bench.run.stress.Stress;
 
 /** Starts the nodes of one simulation, and gives each its virtual time, its random numbers and its disk. */
 public final class SimulatedLauncher implements Node.Launcher {
@@ -55,7 +55,8 @@ public final class SimulatedLauncher implements Node.Launcher {
         this.options = options;
         this.factory = factory;
         this.disks = disks;
-        this.handlers = options.allowsSlow() ? Optional.of(new HandlerChecker(options)) : Optional.empty();
+        this.handlers = options.follows(Rule.CHECK_HANDLERS) ? Optional.of(new HandlerChecker(options))
+                : Optional.empty();
         this.logs = Journal.all(List.of(logs, handlerJournal()));
         this.patience = patience;
         this.budget = new RunBudget(loop, options.settings().nodes().size());
@@ -82,7 +83,8 @@ public final class SimulatedLauncher implements Node.Launcher {
 
     private SimulatedNode create(String id, Node.Output output) {
         return factory.create(new NodeContext(loop, id, output, line -> log(id, line), nextDice(id),
-                () -> disks.apply(id), () -> wallClocks.lagNanos(id), Stress.of(options).stallsThreads(), patience));
+                () -> disks.apply(id), () -> wallClocks.lagNanos(id), options.rules().stress().stallsThreads(),
+                patience));
     }
 
     private void log(String id, String line) {
@@ -102,7 +104,7 @@ public final class SimulatedLauncher implements Node.Launcher {
     /** Checks the handlers. Unless nodes may be slow, the liveness checker counts most of their failures. */
     Journal handlerJournal() {
         Journal ofSlowNodes = handlers.isPresent() ? handlers.get() : Journal.NOBODY;
-        return options.simVersion() < 2 || options.required().isEmpty() ? ofSlowNodes
+        return !options.follows(Rule.CHECK_CONCURRENT_MODIFICATION) ? ofSlowNodes
                 : Journal.all(List.of(ofSlowNodes, modifications));
     }
 

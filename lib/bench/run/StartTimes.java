@@ -2,7 +2,7 @@ package bench.run;
 
 import module java.base;
 import bench.net.nemesis.Fates;
-import bench.run.stress.Stress;
+import bench.rules.Rule;
 
 /**
  * When each simulated node starts and gets {@code init}. Real nodes start at different times, so their timers do not
@@ -18,18 +18,14 @@ public final class StartTimes {
     private StartTimes() {
     }
 
-    static boolean areStaggered(TestOptions test) {
-        return test.simVersion() >= 2;
-    }
-
     /** When the last node starts. Clients begin once all have answered. */
     public static long lastNanos(TestOptions test) {
-        return areStaggered(test) ? SPREAD_NANOS : 0;
+        return test.follows(Rule.STAGGER_STARTS) ? SPREAD_NANOS : 0;
     }
 
     /** The time of each node of a test with staggered starts. The distance of two nodes depends on no other one. */
     static Map<String, Long> draw(TestOptions test) {
-        long spreadNanos = Stress.of(test).startsNodesTogether() ? NARROW_SPREAD_NANOS : SPREAD_NANOS;
+        long spreadNanos = test.rules().stress().startsNodesTogether() ? NARROW_SPREAD_NANOS : SPREAD_NANOS;
         Map<String, Long> times = new LinkedHashMap<>();
         for (String node : test.settings().nodes()) {
             times.put(node, Fates.Dice.of(test.seed(), "start of " + node).nextLong(spreadNanos));

@@ -13,6 +13,7 @@ import module java.base;
 import bench.check.Requirement;
 import bench.net.nemesis.Fates.Latency.Distribution;
 import bench.net.nemesis.Faults;
+import bench.rules.SimVersion;
 import bench.workload.Broadcast.Topology;
 
 /**
@@ -145,10 +146,9 @@ public final class TestOption<T> {
                     + "as --without cas for a register (sim, live).");
 
     public static final TestOption<Integer> SIM_VERSION = new TestOption<>("--sim-version", "N",
-            range(INT, 1, TestOptions.LATEST_SIM_VERSION), 1,
-            "Extension: how simulated nodes start and run (sim). With 1, all nodes start in the same instant; with 2, "
-                    + "at different times. Default: 2, but 1 with --seed, --seeds or a scenario, so that these keep "
-                    + "their runs.");
+            range(INT, 1, SimVersion.LATEST), 1,
+            "Extension: the version of the simulator, which decides what run a seed gives (sim). Default: "
+                    + SimVersion.LATEST + ", but 1 with --seed, --seeds or a scenario, so that these keep their runs.");
 
     public static final TestOption<Long> SEED = new TestOption<>("--seed", "N", LONG, null,
             "Extension: replays the run with this seed (sim). With --test-count, each further run uses the next seed.");

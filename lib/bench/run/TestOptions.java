@@ -6,6 +6,8 @@ import module java.base;
 import bench.base.UsageException;
 import bench.check.Requirement;
 import bench.net.nemesis.Fates.Latency;
+import bench.rules.Rule;
+import bench.rules.SimVersion;
 import bench.workload.CustomRequests;
 import bench.workload.Generator;
 import bench.workload.Settings;
@@ -23,14 +25,12 @@ import com.fasterxml.jackson.annotation.JsonValue;
  *
  * @param values only those that differ from their defaults, so that equal tests have equal maps
  * @param plan   the steps of the run, or null if clients and the nemesis draw them
+ * @param waived the rules that an internal probe does without. No command can name such a run
  */
-public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
-
-    /** The value of {@link TestOption#SIM_VERSION} for a run that no seed or scenario names. */
-    public static final int LATEST_SIM_VERSION = 2;
+public record TestOptions(Map<TestOption<?>, Object> values, Plan plan, Set<Rule> waived) {
 
     /** Maelstrom's defaults, which have no workload and no seed. */
-    public static final TestOptions DEFAULTS = new TestOptions(Map.of(), null);
+    public static final TestOptions DEFAULTS = new TestOptions(Map.of(), null, Set.of());
 
     @JsonCreator(mode = JsonCreator.Mode.DISABLED) // see parse
     public TestOptions {
@@ -97,7 +97,7 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
         } else {
             changed.put(option, value);
         }
-        return new TestOptions(changed, plan);
+        return new TestOptions(changed, plan, waived);
     }
 
     public <T> TestOptions withValueFrom(TestOptions other, TestOption<T> option) {
@@ -108,7 +108,7 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
     public TestOptions reset(TestOption<?>... options) {
         Map<TestOption<?>, Object> rest = new HashMap<>(values);
         rest.keySet().removeAll(List.of(options));
-        return new TestOptions(rest, plan);
+        return new TestOptions(rest, plan, waived);
     }
 
     /** Parses the options of one source, which has these texts for each flag. Does not validate them. */
@@ -159,6 +159,20 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
         return has(TestOption.NEMESIS) ? shared : shared.reset(TestOption.NEMESIS_INTERVAL);
     }
 
+    /** Whether equal seeds give both tests the same run. */
+    public boolean sharesSeedsWith(TestOptions other) {
+        return identity().equals(other.identity())
+                && get(TestOption.SIM_VERSION).equals(other.get(TestOption.SIM_VERSION));
+    }
+
+    public RunRules rules() {
+        return RunRules.of(this);
+    }
+
+    public boolean follows(Rule rule) {
+        return rules().named().contains(rule);
+    }
+
     public String workload() {
         return get(TestOption.WORKLOAD);
     }
@@ -169,8 +183,7 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
         int added = get(TestOption.ADDED_CLIENTS) * nodes.size();
         return new Settings(nodes, get(TestOption.CONCURRENCY).total(nodes.size()) + added, latency(),
                 get(TestOption.TOPOLOGY), get(TestOption.KEY_COUNT), get(TestOption.MAX_TXN_LENGTH),
-                get(TestOption.MAX_WRITES_PER_KEY), get(TestOption.CONSISTENCY_MODELS), added, allowsSlow(),
-                simVersion());
+                get(TestOption.MAX_WRITES_PER_KEY), get(TestOption.CONSISTENCY_MODELS), added, rules().named());
     }
 
     public long timeLimitSeconds() {
@@ -205,16 +218,8 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
         return get(TestOption.SEED);
     }
 
-    public int simVersion() {
-        return get(TestOption.SIM_VERSION);
-    }
-
     public boolean stress() {
         return get(TestOption.STRESS);
-    }
-
-    public boolean allowsSlow() {
-        return get(TestOption.ALLOW_SLOW);
     }
 
     public Optional<String> hotNode() {
@@ -281,11 +286,19 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan) {
     }
 
     public TestOptions withLatestSimVersion() {
-        return with(TestOption.SIM_VERSION, LATEST_SIM_VERSION);
+        return with(TestOption.SIM_VERSION, SimVersion.LATEST);
+    }
+
+    public TestOptions allowingSlow() {
+        return with(TestOption.ALLOW_SLOW, true);
     }
 
     public TestOptions withPlan(Plan plan) {
-        return new TestOptions(values, plan);
+        return new TestOptions(values, plan, waived);
+    }
+
+    public TestOptions waiving(Rule... rules) {
+        return new TestOptions(values, plan, Set.of(rules));
     }
 
     /** The same with other nodes. Each has as many clients as before, if all had the same number. */

@@ -23,6 +23,7 @@ import bench.net.nemesis.WallClocks;
 import bench.node.LaunchSpec;
 import bench.node.NodeFailure;
 import bench.node.live.ProcessNode;
+import bench.rules.Rule;
 import bench.run.client.Conduct;
 import bench.run.client.Interpreter;
 import bench.run.client.RpcClient;
@@ -138,7 +139,7 @@ public final class TestRun {
         this.fates = new Fates(options.latency(), seeds.nextLong());
         fates.delayServices(options.get(TestOption.SERVICE_LATENCY));
         this.deliveryCost = new DeliveryCost(isSimulated ? SIMULATED_DELIVERY_NANOS : 0, workload::beginsFinalPhase);
-        if (options.allowsSlow()) {
+        if (options.follows(Rule.DRAIN_LONG_INBOXES)) {
             deliveryCost.drainLongInboxes();
         }
         this.safety = workload.safetyChecker();
@@ -320,7 +321,7 @@ public final class TestRun {
     /** Launches the nodes, and sends them {@code init} and the workload's setup. */
     void startNodes(Runnable next) {
         Executor beforeSetup = workload.setup() == null ? Runnable::run : setup -> stress.scheduleSetup(loop, setup);
-        if (!isSimulated || !StartTimes.areStaggered(options)) {
+        if (!isSimulated || !options.follows(Rule.STAGGER_STARTS)) {
             nodes().forEach(this::launch);
             introduction.ofAll((_, init) -> init.run(), beforeSetup, next);
             return;
@@ -401,7 +402,7 @@ public final class TestRun {
         player.accept(plan.calls(), () -> {
             if (lastHealNanos > loop.now() && workload.audit(recorder.history()) != null) {
                 loop.at(lastHealNanos, next); // replicas cannot converge before that
-            } else if (options.allowsSlow() && !plan.endsWithFinalRead()) {
+            } else if (options.follows(Rule.OPTIONAL_FINAL_READS) && !plan.endsWithFinalRead()) {
                 loop.at(lastHealNanos, () -> recover(next)); // such a scenario need not have a final phase
             } else {
                 next.run();
@@ -430,7 +431,7 @@ public final class TestRun {
     private void close(Runnable next) {
         if (broken == null) {
             closing.run(recorder.history(), () -> {
-                stats = options.allowsSlow() ? network.stats() : stats; // catching up is part of a slow node's work
+                stats = options.follows(Rule.TOLERATE_LAG) ? network.stats() : stats;
                 next.run();
             });
         } else {

@@ -8,6 +8,7 @@ import bench.node.NodeFactory;
 import bench.node.jvm.NodeConsole;
 import bench.report.explain.FindingText;
 import bench.report.explain.source.SourceLocator;
+import bench.rules.SimVersion;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.verify.TestPlan;
@@ -45,9 +46,9 @@ public final class ClusterBuilder {
      * Default: 1, so that a test keeps its run.
      */
     public ClusterBuilder simVersion(int version) {
-        if (version < 1 || version > TestOptions.LATEST_SIM_VERSION) {
+        if (version < 1 || version > SimVersion.LATEST) {
             throw new IllegalArgumentException(
-                    "simVersion(%d): the versions are 1 to %d".formatted(version, TestOptions.LATEST_SIM_VERSION));
+                    "simVersion(%d): the versions are 1 to %d".formatted(version, SimVersion.LATEST));
         }
         options = options.with(TestOption.SIM_VERSION, version);
         return this;

@@ -49,8 +49,7 @@ public record FailureMemory(Context context, Path folder, List<String> names, Li
 
         /** Whether some seed of this test gives the run. */
         boolean isOfAnySeed(TestOptions test) {
-            return run.filter(own -> own.simVersion() == test.simVersion() && own.identity().equals(test.identity()))
-                    .isPresent();
+            return run.filter(test::sharesSeedsWith).isPresent();
         }
     }
 

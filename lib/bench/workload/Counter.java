@@ -11,6 +11,7 @@ import bench.check.liveness.Coordination;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Keyword;
+import bench.rules.Rule;
 import bench.workload.model.Model;
 import bench.workload.model.SumModel;
 import bench.workload.range.Keys;
@@ -52,7 +53,7 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
     /** Maelstrom's checker looks at every node, so only a node that may be slow has a backlog. */
     @Override
     public List<Backlog> backlogs(History history) {
-        return settings.allowsSlow() ? SumBacklog.in(history, settings) : List.of();
+        return settings.rules().contains(Rule.TOLERATE_LAG) ? SumBacklog.in(history, settings) : List.of();
     }
 
     @Override

@@ -16,6 +16,7 @@ import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
+import bench.rules.Rule;
 import bench.workload.ClientStep.Ask;
 import bench.workload.ClientStep.Done;
 import bench.workload.model.LogModel;
@@ -128,10 +129,10 @@ public final class Kafka implements Workload {
         }
     }
 
-    /** A quiet run ends at its first mismatch, and those of version 1 keep their histories. */
     @Override
     public Model model() {
-        return new LogModel(settings.simVersion() >= 2 ? KafkaChecker.HIGHEST_OFFSET : Long.MAX_VALUE);
+        boolean isBounded = settings.rules().contains(Rule.CHECK_HIGHEST_OFFSET);
+        return new LogModel(isBounded ? KafkaChecker.HIGHEST_OFFSET : Long.MAX_VALUE);
     }
 
     @Override

@@ -7,6 +7,7 @@ import bench.check.liveness.LivenessChecker;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
+import bench.rules.Rule;
 
 /**
  * The values of a set that a node's final read lacks. As for Maelstrom's checker, which looks only at the last read of
@@ -23,14 +24,14 @@ final class SetBacklog implements Backlog {
     /** All values that were known before the final read. */
     private final Map<Object, Op> expected = new LinkedHashMap<>();
     /** If so, no other check of the final read counts, and one read must have all values together. */
-    private final boolean allowsSlow;
+    private final boolean mayLag;
     private boolean hasReplied;
 
-    private SetBacklog(String node, String field, Op read, boolean allowsSlow) {
+    private SetBacklog(String node, String field, Op read, boolean mayLag) {
         this.node = node;
         this.field = field;
         this.read = read;
-        this.allowsSlow = allowsSlow;
+        this.mayLag = mayLag;
     }
 
     /**
@@ -41,12 +42,12 @@ final class SetBacklog implements Backlog {
     static List<Backlog> in(History history, Settings settings, String field) {
         Map<Object, Op> known = knownValues(history);
         Map<String, Backlog> byNode = new TreeMap<>();
+        boolean mayLag = settings.rules().contains(Rule.TOLERATE_LAG);
         for (Op end : finalReads(history)) {
-            if (!end.isOk() && !settings.allowsSlow()) {
+            if (!end.isOk() && !mayLag) {
                 continue;
             }
-            SetBacklog backlog = new SetBacklog(settings.nodeOf(end.process()), field, history.invocationOf(end),
-                    settings.allowsSlow());
+            SetBacklog backlog = new SetBacklog(settings.nodeOf(end.process()), field, history.invocationOf(end), mayLag);
             backlog.hasReplied = end.isOk();
             known.forEach((value, proof) -> {
                 if (proof.index() < backlog.read.index()) {
@@ -109,7 +110,7 @@ final class SetBacklog implements Backlog {
     public ClientStep.Ask request() {
         return new ClientStep.Ask(ClientStep.request("read"), field, reply -> {
             List<?> values = reply.list();
-            if (allowsSlow) {
+            if (mayLag) {
                 missing.putAll(expected);
             }
             values.forEach(missing::remove);
@@ -126,7 +127,7 @@ final class SetBacklog implements Backlog {
         Object value = missing.firstEntry().getKey();
         Op known = missing.get(value);
         Violation.Others others = Violation.Others.after(List.copyOf(missing.keySet()), "value");
-        if (allowsSlow) {
+        if (mayLag) {
             return Optional.of(new Violation("lost", List.of(value), List.of(known, read), _ -> List.of(
                     "The value %s is lost on %s: %s after its final read, it still lacks it, and makes no progress."
                             .formatted(Json.write(value), node, Times.seconds(waitedNanos))), others));

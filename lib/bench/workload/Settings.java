@@ -2,6 +2,7 @@ package bench.workload;
 
 import module java.base;
 import bench.net.nemesis.Fates.Latency;
+import bench.rules.Rule;
 
 /**
  * The options of a workload. Names and defaults are those of Maelstrom's command line.
@@ -16,18 +17,17 @@ import bench.net.nemesis.Fates.Latency;
  * @param maxWritesPerKey   the number of writes to a key before another key replaces it
  * @param consistencyModels the models that a transactional history must satisfy, by Elle's names
  * @param addedClients      how many of the processes come on top of the test's own, on the last threads
- * @param allowsSlow        whether nodes get time for as long as they make progress
- * @param simVersion        the value of {@code --sim-version}
+ * @param rules             those of the run
  */
 public record Settings(List<String> nodes, int concurrency, Latency latency, String topology, Integer keyCount,
                        int maxTxnLength, int maxWritesPerKey, List<String> consistencyModels, int addedClients,
-                       boolean allowsSlow, int simVersion) {
+                       Set<Rule> rules) {
 
     /** Those of a test that upstream Maelstrom can run. */
     public Settings(List<String> nodes, int concurrency, Latency latency, String topology, Integer keyCount,
                     int maxTxnLength, int maxWritesPerKey, List<String> consistencyModels) {
         this(nodes, concurrency, latency, topology, keyCount, maxTxnLength, maxWritesPerKey, consistencyModels, 0,
-                false, 1);
+                Set.of());
     }
 
     /** How many clients {@code --concurrency} asks for. */

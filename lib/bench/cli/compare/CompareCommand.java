@@ -24,8 +24,8 @@ import bench.history.Journal;
 import bench.program.BuildException;
 import bench.program.Program;
 import bench.program.ShellWords;
+import bench.rules.Rule;
 import bench.run.Plan;
-import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.Judge;
 import bench.scenario.Steps;
@@ -165,7 +165,7 @@ public final class CompareCommand extends Subcommand {
             Player player = cli.engines.sim().player(request);
             own = play(player, options, runs == null ? SIM_RUNS : runs);
             if (store.isPresent()) { // Maelstrom's first operations leave no time for staggered starts
-                replays = play(player, options.reset(TestOption.SIM_VERSION).withPlan(plan(options, store.get())),
+                replays = play(player, options.waiving(Rule.STAGGER_STARTS).withPlan(plan(options, store.get())),
                         REPLAYS);
             }
         } else {

@@ -13,6 +13,7 @@ import bench.program.ShellWords;
 import bench.report.RunReport;
 import bench.report.explain.Explanation;
 import bench.report.explain.FindingText;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.scenario.CommandWriter;
@@ -177,7 +178,7 @@ final class FailurePrinter implements TestListener {
     /** It needs no stored file, so it also repeats a failure from the log of a pipeline. */
     private List<String> command(TestResult result) throws IOException {
         if (hasFound(Code.MAP_RACE)) { // only a search runs the race detector
-            return command(spec.options(), List.of("--sim-version", Integer.toString(spec.options().simVersion()),
+            return command(spec.options(), List.of("--sim-version", "" + spec.options().get(TestOption.SIM_VERSION),
                     "--search-seed", Long.toString(finder.orElseThrow().seed())));
         }
         TestOptions test = original(result).test();

@@ -14,12 +14,13 @@ final class SeedText {
     static List<String> arguments(TestOptions run) {
         String seed = Long.toString(run.seed());
         return run.has(TestOption.SIM_VERSION)
-                ? List.of("--sim-version", Integer.toString(run.simVersion()), "--seed", seed)
+                ? List.of("--sim-version", Integer.toString(run.get(TestOption.SIM_VERSION)), "--seed", seed)
                 : List.of("--seed", seed);
     }
 
     /** What follows the word "seed" in a sentence. */
     static String describe(TestOptions run) {
-        return run.seed() + (run.has(TestOption.SIM_VERSION) ? " with --sim-version " + run.simVersion() : "");
+        return run.seed() + (run.has(TestOption.SIM_VERSION)
+                ? " with --sim-version " + run.get(TestOption.SIM_VERSION) : "");
     }
 }

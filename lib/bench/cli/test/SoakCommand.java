@@ -20,7 +20,7 @@ import bench.course.Catalogue;
 import bench.course.LevelSoak;
 import bench.finding.Finding;
 import bench.net.nemesis.Faults;
-import bench.run.TestOptions;
+import bench.rules.SimVersion;
 import bench.run.result.Reason;
 import bench.search.pool.SeedPool;
 import bench.search.seeds.Seeds;
@@ -85,7 +85,7 @@ public final class SoakCommand extends Subcommand {
     private long searchSeed;
 
     @Option(names = "--sim-version", paramLabel = "N", description = "The version of the runs and of the search, as "
-            + "for challenge. Default: " + TestOptions.LATEST_SIM_VERSION + ", or the one that began the --out file.")
+            + "for challenge. Default: the latest, or the one that began the --out file.")
     private Integer simVersion;
 
     @Option(names = "--shard", paramLabel = "PART", description = "Runs one shard, such as 3/16, and prints JSON "
@@ -155,8 +155,8 @@ public final class SoakCommand extends Subcommand {
         faults.stream().flatMap(list -> Stream.of(list.split(","))).map(String::strip).filter(fault -> !fault.isEmpty())
                 .forEach(fault -> requireOneOf("--nemesis", fault,
                         Stream.concat(Faults.NAMES.stream(), Stream.of(ALL)).toList()));
-        int version = Objects.requireNonNullElse(simVersion, TestOptions.LATEST_SIM_VERSION);
-        requireRange("--sim-version", version, 1, TestOptions.LATEST_SIM_VERSION);
+        int version = Objects.requireNonNullElse(simVersion, SimVersion.LATEST);
+        requireRange("--sim-version", version, 1, SimVersion.LATEST);
         Validation test = new Validation(spec.root().subcommands().get("test").getCommandSpec(), context());
         Optional.ofNullable(bin).flatMap(program -> test.quotedOptions(program, new Arguments(List.of())))
                 .ifPresent(note -> context().err().println("Note: " + note));

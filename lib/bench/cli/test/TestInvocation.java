@@ -22,6 +22,7 @@ import bench.cli.watch.WatchRunner;
 import bench.engine.EngineKind;
 import bench.program.Program;
 import bench.program.ShellWords;
+import bench.rules.SimVersion;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.scenario.Scenario;
@@ -166,7 +167,7 @@ final class TestInvocation {
         boolean limitsLatency = test.has(TestOption.MAX_MEDIAN) || test.has(TestOption.MAX_LATENCY);
         if (limitsLatency && input.has(TestOption.SEED) && !input.namesSimVersion() && !test.hasPlan()) {
             context.err().println("Note: with --seed alone, all nodes start in the same instant, which can distort "
-                    + "latencies. Add --sim-version " + TestOptions.LATEST_SIM_VERSION + " to stagger their starts.");
+                    + "latencies. Add --sim-version " + SimVersion.LATEST + " to stagger their starts.");
         }
     }
 

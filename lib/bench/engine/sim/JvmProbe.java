@@ -14,6 +14,7 @@ import bench.node.jvm.JavaOptions;
 import bench.node.threads.ThreadedProgram;
 import bench.program.Program;
 import bench.program.java.JavaCommand;
+import bench.rules.Rule;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.TestRun;
@@ -25,9 +26,6 @@ import bench.workload.Workloads;
  * trial is the same for all tests of a workload, so the command that repeats a run comes to the same decision.
  */
 public final class JvmProbe {
-
-    /** The first {@code --sim-version} in which such a program runs here. */
-    public static final int SIM_VERSION = 2;
 
     /** The smallest cluster in which a majority is not all nodes. */
     private static final int TRIAL_NODES = 3;
@@ -68,7 +66,7 @@ public final class JvmProbe {
     }
 
     public synchronized Result probe(Request request) {
-        boolean isEarlier = request.options().simVersion() < SIM_VERSION;
+        boolean isEarlier = !request.options().follows(Rule.THREADS_IN_JVM);
         String workload = request.options().workload();
         if (!isEarlier && last.orElse(null) instanceof Tried tried && tried.program == request.program()
                 && tried.subject.workload.equals(workload)) {

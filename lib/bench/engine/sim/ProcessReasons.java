@@ -5,6 +5,7 @@ import bench.engine.Engine.Request;
 import bench.node.LaunchSpec;
 import bench.program.ShellWords;
 import bench.program.java.JavaCommand;
+import bench.rules.SimVersion;
 
 /** Tells why the nodes of a Java program are processes, and what to type for one JVM. */
 public final class ProcessReasons {
@@ -29,7 +30,7 @@ public final class ProcessReasons {
         return switch (probed) {
             case JvmProbe.NeedsProcesses(String reason) -> Optional.of(reason);
             case JvmProbe.EarlierVersion _ -> Optional.of("This run keeps its history of --sim-version 1. "
-                    + "For one JVM, use --sim-version " + JvmProbe.SIM_VERSION);
+                    + "For one JVM, use --sim-version " + SimVersion.LATEST);
             case JvmProbe.NoJavaCommand _, JvmProbe.Fits _ -> Optional.empty();
         };
     }

@@ -27,9 +27,9 @@ import bench.program.ElfFile;
 import bench.program.NotSimulatableException;
 import bench.program.Program;
 import bench.program.go.GoBuildInfo;
+import bench.rules.Rule;
 import bench.run.Plan;
 import bench.run.Simulator;
-import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.result.RunResult;
@@ -324,7 +324,7 @@ public final class SimulationProbe {
 
         private RunResult run(int nodes, Journal journal) {
             TestOptions idle = options.withNodes(options.settings().nodes().subList(0, nodes)).withPlan(NOTHING)
-                    .reset(TestOption.SIM_VERSION); // staggered starts would let timers fire, and their bugs count here
+                    .waiving(Rule.STAGGER_STARTS); // staggered starts would let timers fire, and their bugs count here
             try (NodeDisks disks = NodeDisks.temporary();
                     var _ = builder.context().activities().begin(activity)) {
                 return Simulator.run(idle, factory.madeBy(this::overheard), disks::of, journal,

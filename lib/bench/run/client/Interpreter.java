@@ -8,6 +8,7 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.net.EventLoop;
+import bench.rules.Rule;
 import bench.run.Plan;
 import bench.workload.ClientStep;
 import bench.workload.Generator;
@@ -221,7 +222,7 @@ public final class Interpreter {
 
         /** As in Jepsen, the old client leaves only now. If nodes may be slow, it stays to take a late reply. */
         private void reconnect() {
-            if (rpc != null && !settings.allowsSlow()) {
+            if (rpc != null && !settings.rules().contains(Rule.TOLERATE_FAILED_REQUESTS)) {
                 rpc.close();
             }
             rpc = connections.get();

@@ -14,6 +14,7 @@ import bench.history.Op;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
 import bench.net.Network;
+import bench.rules.Rule;
 import bench.run.TestOptions;
 import bench.workload.Backlog;
 import bench.workload.Workload;
@@ -81,7 +82,7 @@ public final class Judge {
     }
 
     private static Set<String> mayAlwaysFail(TestOptions options, History history) {
-        if (options.allowsSlow()) { // failed requests are repeated after the test
+        if (options.follows(Rule.TOLERATE_FAILED_REQUESTS)) { // failed requests are repeated after the test
             return history.clientOps().map(Op::f).collect(Collectors.toSet());
         }
         Workload workload = options.newWorkload();
@@ -91,9 +92,11 @@ public final class Judge {
     /** If nodes may be slow, what their final reads lack does not count yet: they get time to catch up. */
     public static Verdict checkWorkload(TestOptions options, History history) {
         Verdict verdict = check(options.newWorkload().checker(), history);
-        if (options.allowsSlow() && SetFull.hasNoStableElement(verdict)) {
+        if (!options.follows(Rule.TOLERATE_LAG)) {
+            return verdict;
+        } else if (SetFull.hasNoStableElement(verdict)) {
             return Verdict.of(verdict.details(), List.of());
-        } else if (!options.allowsSlow() || verdict.valid() != Status.INVALID) {
+        } else if (verdict.valid() != Status.INVALID) {
             return verdict;
         }
         return Verdict.of(verdict.details(), verdict.violations().stream()

@@ -12,6 +12,7 @@ import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.OpError;
+import bench.rules.Rule;
 import bench.run.TestOptions;
 import bench.workload.model.QuietRun;
 
@@ -93,7 +94,8 @@ public final class RequirementChecker {
     /** Whether requests failed, and the history has all faults. It lacks the single messages that a scenario loses. */
     private boolean hasFailuresToCheck() {
         return history.clientOps().anyMatch(op -> op.error() != null) && !options.hasOwnRequests()
-                && !options.allowsSlow() && (!options.hasPlan() || !options.plan().losesMessages());
+                && !options.follows(Rule.TOLERATE_FAILED_REQUESTS)
+                && (!options.hasPlan() || !options.plan().losesMessages());
     }
 
     private Optional<LivenessChecker> liveness() {

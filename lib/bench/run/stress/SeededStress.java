@@ -6,6 +6,7 @@ import bench.net.EventLoop;
 import bench.net.nemesis.Fates.Delays;
 import bench.net.nemesis.Fates.Dice;
 import bench.net.nemesis.Fates.Latency;
+import bench.rules.Rule;
 import bench.run.StartTimes;
 import bench.run.TestOption;
 import bench.run.TestOptions;
@@ -116,7 +117,7 @@ final class SeededStress implements Stress {
     /** After a very long partition, a node with exponential backoff needs as long again. A replay keeps its times. */
     @Override
     public long recoveryNanos() {
-        return !test.hasPlan() && !test.allowsSlow() && test.timeLimitSeconds() > LONG_SECONDS
+        return !test.hasPlan() && !test.follows(Rule.TOLERATE_LAG) && test.timeLimitSeconds() > LONG_SECONDS
                 ? TimeUnit.SECONDS.toNanos(test.timeLimitSeconds()) : TestRun.RECOVERY_NANOS;
     }
 

@@ -11,8 +11,8 @@ import bench.node.NodeFactory;
 import bench.node.NodeFailure;
 import bench.node.external.ExternalSimNode;
 import bench.node.go.RaceBuild;
+import bench.rules.Rule;
 import bench.run.Simulator;
-import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.search.pool.SimulationPool;
@@ -71,7 +71,7 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
         int nodes = official.settings().nodes().size();
         int count = Math.clamp(NODE_STARTS / nodes, 1, MAX_RUNS);
         TestOptions test = official.stressed(SECONDS, OPERATIONS_PER_SECOND, FAULT_INTERVAL_SECONDS)
-                .reset(TestOption.SIM_VERSION); // nodes that start early would use up the messages of a run
+                .waiving(Rule.STAGGER_STARTS); // nodes that start early would use up the messages of a run
         TestOptions crowded = test.withClients(Math.max(2 * nodes, test.settings().ownClients()));
         RandomGenerator random = new SplittableRandom(official.seed());
         return IntStream.range(0, count).mapToObj(i -> (i > 0 && i == count - 1 ? crowded : test)

@@ -8,6 +8,7 @@ import bench.check.liveness.Coordination;
 import bench.check.liveness.LivenessChecker;
 import bench.check.liveness.MajorityChecker;
 import bench.net.nemesis.CausalMishap;
+import bench.rules.Rule;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
@@ -59,7 +60,8 @@ final class CalmRequests {
         boolean hasNoExcuse = Objects.equals(whole.availability(), 1.0)
                 && whole.plan().faults().stream().noneMatch(change -> OUTAGES.contains(change.fault()));
         boolean isLiveness = cause.anomalies().stream().limit(1).anyMatch(ANOMALIES::contains);
-        return !isLiveness || hasNoExcuse || whole.allowsSlow() || whole.hasOwnRequests() ? Optional.empty()
+        boolean getsRepeated = whole.follows(Rule.TOLERATE_FAILED_REQUESTS) || whole.hasOwnRequests();
+        return !isLiveness || hasNoExcuse || getsRepeated ? Optional.empty()
                 : Optional.of(new CalmRequests(whole, getsFinalPhase));
     }
 

@@ -4,6 +4,7 @@ import module java.base;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.history.Journal;
+import bench.rules.Rule;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.result.RunResult;
@@ -64,7 +65,7 @@ public final class CounterexampleSearch {
 
     /** A search that ends after an estimated processor time, and so finds the same on every machine. */
     public static CounterexampleSearch withWork(RecordedRun large, Player player, Listener listener, CostModel costs) {
-        double budgetMillis = !large.test().allowsSlow() ? costs.shrinkMillis()
+        double budgetMillis = !large.test().follows(Rule.SHRINK_SIZES) ? costs.shrinkMillis()
                 : Math.clamp(THRESHOLD_RUNS * costs.millis(large.result()), costs.shrinkMillis(),
                         MAX_BUDGETS * costs.shrinkMillis());
         return new CounterexampleSearch(large, player, listener,

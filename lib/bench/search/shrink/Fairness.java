@@ -4,6 +4,7 @@ import module java.base;
 import bench.history.FaultTarget;
 import bench.history.Partition;
 import bench.net.nemesis.CausalMishap;
+import bench.rules.Rule;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.TestRun;
@@ -12,7 +13,6 @@ import bench.workload.Invocation;
 /**
  * Keeps a part of a run a fair test, which a correct node passes. Nodes and checkers rely on what every whole run has:
  * nodes are numbered without gaps, faults end, and after a time to recover, clients look at what the nodes have kept.
- * With {@code --allow-slow}, only the final reads that a scenario has are judged, so any part of them is fair.
  */
 public final class Fairness {
 
@@ -58,7 +58,7 @@ public final class Fairness {
      * final operations depend on each other and on the work before them, so {@link #complete} makes them again.
      */
     static TestOptions shrinkablePart(TestOptions scenario) {
-        if (scenario.allowsSlow()) {
+        if (scenario.follows(Rule.OPTIONAL_FINAL_READS)) {
             return scenario;
         }
         List<Plan.Call> calls = scenario.plan().calls();
@@ -128,6 +128,7 @@ public final class Fairness {
 
     static List<Invocation> finalOperations(TestOptions scenario) {
         List<Invocation> work = scenario.plan().calls().stream().map(Plan.Call::invocation).toList();
-        return work.isEmpty() || scenario.allowsSlow() ? List.of() : scenario.newWorkload().finalOperations(work);
+        return work.isEmpty() || scenario.follows(Rule.OPTIONAL_FINAL_READS) ? List.of()
+                : scenario.newWorkload().finalOperations(work);
     }
 }

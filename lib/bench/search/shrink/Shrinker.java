@@ -1,6 +1,7 @@
 package bench.search.shrink;
 
 import module java.base;
+import bench.rules.Rule;
 import bench.run.Plan;
 import bench.run.TestOption;
 import bench.run.TestOptions;
@@ -49,7 +50,7 @@ public final class Shrinker {
             fewerFaults();
             return smallest;
         }
-        if (failing.allowsSlow()) {
+        if (failing.follows(Rule.SHRINK_SIZES)) {
             findThreshold();
         }
         guess();
@@ -130,7 +131,7 @@ public final class Shrinker {
             TestOptions quick = smallest.reset(TestOption.SERVICE_LATENCY);
             attemptFirst(Stream.of(quick, Reductions.retimed(quick, _ -> 0))); // requests must be closer to overlap
         }
-        if (smallest.allowsSlow()) {
+        if (smallest.follows(Rule.SHRINK_SIZES)) {
             int clients = Math.ceilDiv(smallest.settings().concurrency(), smallest.settings().nodes().size());
             attemptFirst(IntStream.rangeClosed(1, clients).mapToObj(count -> Reductions.withClients(smallest, count))
                     .takeWhile(fewer -> !fewer.equals(smallest)));
@@ -209,7 +210,7 @@ public final class Shrinker {
     /** Goes on from another scenario, which need not be smaller, if it fails. */
     private boolean switchTo(TestOptions candidate) {
         boolean lacksFinalRead = smallest.plan().endsWithFinalRead() && !candidate.plan().endsWithFinalRead()
-                && !candidate.allowsSlow();
+                && !candidate.follows(Rule.OPTIONAL_FINAL_READS);
         if (candidate.equals(smallest) || lacksFinalRead || isOver.getAsBoolean()) {
             return false;
         }

@@ -1,6 +1,7 @@
 package bench.search.shrink;
 
 import module java.base;
+import bench.rules.Rule;
 import bench.run.Plan;
 import bench.run.TestOptions;
 
@@ -27,7 +28,8 @@ public final class WitnessSlices {
         List<Integer> proof = evidence.proof().stream().filter(call -> call < calls.size()).toList();
         List<Integer> provingReads = proof.stream().filter(this::isFinal).toList();
         this.suspects = proof.stream().filter(call -> !isFinal(call)).toList();
-        this.finals = !provingReads.isEmpty() || scenario.allowsSlow() ? withPreparations(provingReads)
+        this.finals = !provingReads.isEmpty() || scenario.follows(Rule.OPTIONAL_FINAL_READS)
+                ? withPreparations(provingReads)
                 : IntStream.range(suspects.isEmpty() ? 0 : suspects.getLast(), calls.size())
                         .dropWhile(call -> !isFinal(call)).takeWhile(this::isFinal).boxed().toList();
     }

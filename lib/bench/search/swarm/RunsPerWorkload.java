@@ -2,6 +2,7 @@ package bench.search.swarm;
 
 import module java.base;
 import bench.engine.sim.Player;
+import bench.rules.Rule;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -45,7 +46,7 @@ public record RunsPerWorkload(List<TestOptions> tests, Map<TestOptions, Integer>
         OfficialTest official = new OfficialTest(test.rate(), test.nemesis(), !test.limits().none(),
                 test.settings().nodes().size() > 1);
         List<StressConfiguration> kinds = workload.stressConfigurations(official);
-        return new RunsPerWorkload(apply(kinds, test), test.simVersion() >= 2 ? caps(kinds, test) : Map.of(),
+        return new RunsPerWorkload(apply(kinds, test), test.follows(Rule.CAP_RUNS) ? caps(kinds, test) : Map.of(),
                 ChaosRuns.of(test, player), hasIds ? 2 : 1, Optional.empty());
     }
 

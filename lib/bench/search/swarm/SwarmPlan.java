@@ -2,8 +2,8 @@ package bench.search.swarm;
 
 import module java.base;
 import bench.engine.CostModel;
+import bench.rules.Rule;
 import bench.run.TestOptions;
-import bench.run.stress.Stress;
 import bench.workload.StressConfiguration;
 
 /**
@@ -67,7 +67,7 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, List<Inte
         if (official.rate() * official.timeLimitSeconds() > MAX_REPEATED_OPERATIONS) {
             return 0;
         }
-        double effort = official.simVersion() >= 2 && official.limits().none() ? REPEAT_EFFORT : 1;
+        double effort = official.follows(Rule.FEW_OFFICIAL_REPEATS) && official.limits().none() ? REPEAT_EFFORT : 1;
         return Math.min(MORE_OFFICIAL_RUNS, (int) (effort * costs.searchMillis() / costs.millis(official)));
     }
 
@@ -147,7 +147,7 @@ public record SwarmPlan(TestOptions official, List<TestOptions> tests, List<Inte
         int stream = index < size() ? streams.get(index) : index;
         RandomGenerator random = new SplittableRandom(new SplittableRandom(official.seed()).nextLong() + stream);
         TestOptions run = vary(test(index), random).withSeed(random.nextInt(SEEDS));
-        while (stalling.contains(test(index)) && !Stress.of(run).stallsThreads()) {
+        while (stalling.contains(test(index)) && !run.rules().stress().stallsThreads()) {
             run = run.withSeed(random.nextInt(SEEDS));
         }
         return run;

@@ -6,6 +6,7 @@ import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.node.NodeFailure;
+import bench.rules.Rule;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -198,7 +199,7 @@ public final class SwarmSearch {
 
     /** Whether nodes that may be slow were stopped for their traffic. A large backlog can look like a storm. */
     private static boolean isOverwhelmed(RunResult run) {
-        return run.test().allowsSlow() && run.failure().filter(NodeFailure::isAboutTraffic).isPresent();
+        return run.test().follows(Rule.TOLERATE_LAG) && run.failure().filter(NodeFailure::isAboutTraffic).isPresent();
     }
 
     /**

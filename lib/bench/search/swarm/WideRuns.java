@@ -2,6 +2,7 @@ package bench.search.swarm;
 
 import module java.base;
 import bench.check.liveness.Coordination;
+import bench.rules.Rule;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.workload.Settings;
@@ -38,8 +39,8 @@ public record WideRuns(TestOptions official) {
     public List<String> turnedOffBy() {
         List<String> options = new ArrayList<>();
         TestOption.WIDENING.stream().filter(official::has).forEach(option -> options.add(option.flag));
-        if (official.simVersion() < 2) {
-            options.add(TestOption.SIM_VERSION.flag + " " + official.simVersion());
+        if (!official.follows(Rule.LARGER_RUNS)) {
+            options.add(TestOption.SIM_VERSION.flag + " " + official.get(TestOption.SIM_VERSION));
         }
         if (official.rate() == 0) {
             options.add(TestOption.RATE.flag + " 0");
@@ -49,7 +50,7 @@ public record WideRuns(TestOptions official) {
 
     /** Whether a run of the search is one of these. */
     public boolean include(TestOptions run) {
-        return run.allowsSlow() && !official.allowsSlow();
+        return run.follows(Rule.SHRINK_SIZES) && !official.follows(Rule.SHRINK_SIZES);
     }
 
     /** Whether their failures fail the test. A test without requirements keeps upstream Maelstrom's verdict. */
@@ -141,7 +142,7 @@ public record WideRuns(TestOptions official) {
 
     /** A run on one key, without faults. */
     private TestOptions sized(int writes) {
-        return withWrites(official.withoutFaults().stressed(1, RATE, 1), writes).with(TestOption.ALLOW_SLOW, true)
+        return withWrites(official.withoutFaults().stressed(1, RATE, 1), writes).allowingSlow()
                 .reset(TestOption.AVAILABILITY, TestOption.KEY_COUNT, TestOption.MAX_WRITES_PER_KEY);
     }
 

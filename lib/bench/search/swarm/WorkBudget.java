@@ -2,6 +2,7 @@ package bench.search.swarm;
 
 import module java.base;
 import bench.engine.CostModel;
+import bench.rules.Rule;
 import bench.run.TestOptions;
 
 /**
@@ -37,7 +38,7 @@ final class WorkBudget {
 
     /** Once this is false for a test, it stays false. */
     boolean allows(TestOptions test) {
-        return runs.getOrDefault(test, 0) < (test.allowsSlow() ? FEWEST_WIDE_RUNS : FEWEST_RUNS)
+        return runs.getOrDefault(test, 0) < (test.follows(Rule.SHRINK_SIZES) ? FEWEST_WIDE_RUNS : FEWEST_RUNS)
                 || millisLeft.get(test) > 0;
     }
 

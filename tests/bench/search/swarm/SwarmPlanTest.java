@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.course.Catalogue;
 import bench.engine.CostModel;
+import bench.rules.Rule;
 import bench.run.TestOptions;
-import bench.run.stress.Stress;
 import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmPlan;
 import org.junit.jupiter.api.Test;
@@ -37,10 +37,10 @@ class SwarmPlanTest {
         for (CostModel costs : CostModel.values()) {
             SwarmPlan plan = SwarmPlan.of(official, mix, costs);
             List<TestOptions> crowded = IntStream.range(0, plan.size()).mapToObj(plan::run)
-                    .filter(run -> !run.allowsSlow() && run.settings().ownClients() > 1).toList();
+                    .filter(run -> !run.follows(Rule.SHRINK_SIZES) && run.settings().ownClients() > 1).toList();
             assertEquals(Map.of(CostModel.THREADED_JVM, 30, CostModel.THREADED_JVM_WITH_LIBRARIES, 28)
                     .getOrDefault(costs, 0), crowded.size());
-            assertTrue(crowded.stream().allMatch(run -> Stress.of(run).stallsThreads()));
+            assertTrue(crowded.stream().allMatch(run -> run.rules().stress().stallsThreads()));
         }
     }
 

@@ -1,0 +1,43 @@
+package bench.rules;
+
+/** A behaviour that only some runs have. Code asks for a rule, and never for the version or option that has set it. */
+public enum Rule {
+
+    // ---- how nodes start and run ----
+
+    /** Simulated nodes start up to a second apart, and not in the same instant. */
+    STAGGER_STARTS,
+    /** Java programs with threads of their own run in the bench's JVM, and not as processes. */
+    THREADS_IN_JVM,
+    /** A receiver with a long inbox takes its messages faster, so that the simulator does not overload it. */
+    DRAIN_LONG_INBOXES,
+
+    // ---- what is tolerated ----
+
+    /** Requests may time out or be refused. In place of the liveness checks, they are repeated after the test. */
+    TOLERATE_FAILED_REQUESTS,
+    /** Final reads may lack values. Nodes then get time to catch up, for as long as they make progress. */
+    TOLERATE_LAG,
+    /** A scenario needs no final phase, because only the final reads that it has are checked. */
+    OPTIONAL_FINAL_READS,
+
+    // ---- what is checked ----
+
+    /** A malformed reply fails the run, and so does an exception that costs a reply. */
+    CHECK_HANDLERS,
+    /** A {@code ConcurrentModificationException} that costs a reply fails a run with requirements. */
+    CHECK_CONCURRENT_MODIFICATION,
+    /** The quiet run refuses an offset that is too high for upstream Maelstrom's checker of logs. */
+    CHECK_HIGHEST_OFFSET,
+
+    // ---- searching and shrinking ----
+
+    /** A search keeps to the cap of each kind of run. */
+    CAP_RUNS,
+    /** A search spends little work on repeating an official test that has no limits. */
+    FEW_OFFICIAL_REPEATS,
+    /** A search has runs beyond the sizes of its test. */
+    LARGER_RUNS,
+    /** A failure may need a certain size, so shrinking looks for the fewest writes and clients that show it. */
+    SHRINK_SIZES
+}

@@ -1,0 +1,33 @@
+package bench.rules;
+
+import module java.base;
+
+/**
+ * The values of {@code --sim-version}, each with the rules that it adds to the version before it. A seed must keep its
+ * run, so a released row never changes. Whatever changes a history or a search, or adds a check, needs a new rule.
+ */
+public enum SimVersion {
+    V1,
+    V2(Rule.STAGGER_STARTS, Rule.THREADS_IN_JVM, Rule.CHECK_CONCURRENT_MODIFICATION, Rule.CHECK_HIGHEST_OFFSET,
+            Rule.CAP_RUNS, Rule.FEW_OFFICIAL_REPEATS, Rule.LARGER_RUNS);
+
+    /** The version of a run that no seed or scenario names. */
+    public static final int LATEST = values().length;
+
+    private final List<Rule> added;
+
+    SimVersion(Rule... added) {
+        this.added = List.of(added);
+    }
+
+    /** Returns a new set with all rules of the version with this number. */
+    public static Set<Rule> rulesOf(int number) {
+        Set<Rule> rules = EnumSet.noneOf(Rule.class);
+        for (SimVersion version : values()) {
+            if (version.ordinal() < number) {
+                rules.addAll(version.added);
+            }
+        }
+        return rules;
+    }
+}

@@ -1,0 +1,46 @@
+package bench.run;
+
+import module java.base;
+import bench.rules.Rule;
+import bench.rules.SimVersion;
+import bench.run.stress.Stress;
+
+/** What a run is. {@link #of} resolves the modes among its options, so that the code of a run need not know them. */
+public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
+
+    private static final Set<Rule> OF_ALLOW_SLOW = EnumSet.of(Rule.DRAIN_LONG_INBOXES, Rule.TOLERATE_FAILED_REQUESTS,
+            Rule.TOLERATE_LAG, Rule.OPTIONAL_FINAL_READS, Rule.CHECK_HANDLERS, Rule.SHRINK_SIZES);
+
+    /** What chooses the requests of the clients. */
+    public enum Driver {
+        /** The workload's generator, until the time limit. */
+        GENERATOR,
+        /** The generator of a larger run, until enough writes are acknowledged. */
+        WRITES,
+        /** The model of a quiet run, which waits for each reply. */
+        MODEL,
+        /** The plan of a scenario, which also has the faults. */
+        PLAN
+    }
+
+    static RunRules of(TestOptions options) {
+        Set<Rule> rules = SimVersion.rulesOf(options.get(TestOption.SIM_VERSION));
+        if (options.get(TestOption.ALLOW_SLOW)) {
+            rules.addAll(OF_ALLOW_SLOW);
+        }
+        if (options.required().isEmpty()) { // such a test keeps upstream Maelstrom's verdict
+            rules.remove(Rule.CHECK_CONCURRENT_MODIFICATION);
+        }
+        rules.removeAll(options.waived());
+        return new RunRules(driverOf(options), Stress.of(options), rules);
+    }
+
+    private static Driver driverOf(TestOptions options) {
+        if (options.hasPlan()) {
+            return Driver.PLAN;
+        } else if (options.isQuietRun()) {
+            return Driver.MODEL;
+        }
+        return options.has(TestOption.WRITES) ? Driver.WRITES : Driver.GENERATOR;
+    }
+}
