@@ -57,8 +57,8 @@ class LayersTest {
                        search, report
             course   | base, rules, finding, history, net, check, workload, program, node, run, scenario, engine, \
                        search, report, verify
-            testkit  | base, rules, finding, history, net, check, workload, program, node, run, engine, report, verify, \
-                       course
+            testkit  | base, rules, finding, history, net, check, workload, program, node, run, engine, report, \
+                       verify, course
             """)
     void aPackageUsesOnlyThese(String layer, String below) {
         assertTrue(CLASSES.stream().anyMatch(resideInAPackage("bench." + layer + "..")), "there is no such package");

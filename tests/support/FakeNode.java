@@ -5,8 +5,10 @@ import bench.net.EventLoop.Clock;
 import bench.net.Exit;
 import bench.net.Message;
 import bench.net.Node;
+import bench.net.nemesis.WallClocks;
 import bench.run.TestOptions;
 import bench.run.TestRun;
+import bench.run.Testbed;
 import bench.run.result.RunResult;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -53,7 +55,8 @@ final class FakeNode implements Node {
         TestOptions parsed = Scripts.parse(List.of(options.split(" ")), seed);
         EventLoop loop = new EventLoop(new Clock.Virtual());
         Node.Launcher launcher = (id, output) -> new FakeNode(id, output, behaviours.get());
-        RunResult outcome = new TestRun(parsed, loop, launcher, true, journal, TestRun.Observer.NOBODY).run();
+        Testbed bed = new Testbed(parsed, loop, launcher, new WallClocks(), true, journal);
+        RunResult outcome = new TestRun(bed, TestRun.Observer.NOBODY).run();
         return new Scripts.Run(outcome, outcome.checkers().get());
     }
 

@@ -17,6 +17,7 @@ import bench.run.Simulator;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.TestRun.Observer;
+import bench.run.Testbed;
 import bench.run.result.Judge;
 import bench.run.result.RunResult;
 import bench.scenario.CommandReader;
@@ -199,7 +200,7 @@ final class Scripts {
         LaunchSpec launch = new LaunchSpec(command, Path.of(System.getProperty("java.io.tmpdir")), System.getenv());
         try (NodeDisks disks = NodeDisks.temporary()) {
             RunResult outcome = startingAlone(observer ->
-                    TestRun.live(parsed, launch, disks::of, Journal.NOBODY, observer).run());
+                    new TestRun(Testbed.live(parsed, launch, disks::of, Journal.NOBODY, false), observer).run());
             return new Run(outcome, outcome.checkers().get());
         }
     }

@@ -16,9 +16,9 @@ import bench.node.LaunchSpec;
 import bench.program.BuildMemo;
 import bench.program.Builder;
 import bench.program.Cache;
-import bench.run.DebuggedRun;
 import bench.run.InvariantChecker;
 import bench.run.TestRun;
+import bench.run.Testbed;
 import bench.run.result.RunResult;
 
 /**
@@ -126,9 +126,9 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
         public RunResult run(Request request, Path folder, Observer observer) throws IOException {
             LaunchSpec launch = request.launch(builder);
             return new EmbeddedRun(builder.context(), this, request).run(folder, observer, (disks, journal) -> {
-                TestRun run = isDebugged ? DebuggedRun.of(request.options(), launch, disks, journal, observer)
-                        : TestRun.live(request.options(), launch, disks, journal, observer);
-                return run.run(request.has(RunFlag.LET_NODES_END) ? EXIT_TIMEOUT : Duration.ZERO);
+                Testbed bed = Testbed.live(request.options(), launch, disks, journal, isDebugged);
+                return new TestRun(bed, observer)
+                        .run(request.has(RunFlag.LET_NODES_END) ? EXIT_TIMEOUT : Duration.ZERO);
             });
         }
     }

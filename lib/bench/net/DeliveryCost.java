@@ -17,6 +17,9 @@ import bench.history.Op;
  */
 public final class DeliveryCost implements Journal {
 
+    /** The normal cost, calibrated on upstream Maelstrom. */
+    public static final long NORMAL_NANOS = 300_000;
+
     /** At the normal cost, these take 2.25 s. The helper gives up on a request after 3.3 s, and a client after 5 s. */
     private static final int MAX_REQUESTS = 7_500;
     private static final int CATCH_UP_FACTOR = 20;

@@ -3,6 +3,7 @@ package bench.run;
 import module java.base;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.net.DeliveryCost;
 import bench.net.nemesis.CausalMishap;
 import bench.net.nemesis.CausalMishap.Kind;
 import bench.net.nemesis.Fates;
@@ -41,9 +42,11 @@ final class CausalNemesis implements Journal {
     CausalNemesis(TestOptions test, Fates fates) {
         this.fates = fates;
         this.fingerprinter = new Fingerprinter(test);
-        this.hasFixedLatency = TestRun.hasFixedLatency(test);
+        this.hasFixedLatency = test.hasFixedLatency();
         this.startNanos = StartTimes.lastNanos(test);
-        this.minTransitNanos = TestRun.minTransitNanos(test);
+        boolean isConstant = test.latency().distribution() == Fates.Latency.Distribution.CONSTANT;
+        this.minTransitNanos = DeliveryCost.NORMAL_NANOS
+                + (isConstant ? TimeUnit.MILLISECONDS.toNanos(test.latency().meanMillis()) : 0);
         List<CausalMishap> all = test.plan().causalMishaps();
         this.maxTransitNanos = all.stream().mapToLong(CausalMishap::transitNanos)
                 .reduce(minTransitNanos + MAX_LATENESS_NANOS, Math::max);

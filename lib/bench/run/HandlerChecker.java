@@ -10,6 +10,7 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
+import bench.net.DeliveryCost;
 import bench.net.Header;
 import bench.run.log.HelperLine;
 import bench.run.log.LoggedExceptions;
@@ -28,7 +29,7 @@ final class HandlerChecker implements Journal {
     static final int CRASH = 13;
     private static final String ANOMALY = "failed-handler";
     /** Reading the clock takes a process a little virtual time, but less than any message takes. */
-    private static final long TURN_NANOS = TestRun.SIMULATED_DELIVERY_NANOS;
+    private static final long TURN_NANOS = DeliveryCost.NORMAL_NANOS;
     /** A request that has waited this long may have run into a timeout of its node. */
     private static final long SHORT_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 

@@ -86,11 +86,10 @@ public final class Simulator {
 
     private static RunResult run(TestOptions options, SimulatedLauncher launcher, Journal journal,
                                  TestRun.Observer observer, Function<TestRun, RunResult> runner) {
-        TestRun test = new TestRun(options, launcher.loop, launcher, launcher.wallClocks, true,
-                Journal.all(List.of(journal, launcher.budget, launcher.invariants, launcher.handlerJournal())),
-                observer);
-        return launcher.complete(watch(launcher, observer, () -> runner.apply(test),
-                failure -> test.abandon(launcher.budget.diagnose(failure))));
+        Testbed bed = new Testbed(options, launcher.loop, launcher, launcher.wallClocks, true,
+                Journal.all(List.of(journal, launcher.budget, launcher.invariants, launcher.handlerJournal())));
+        return launcher.complete(watch(launcher, observer, () -> runner.apply(new TestRun(bed, observer)),
+                failure -> bed.abandon(launcher.budget.diagnose(failure))));
     }
 
     /**

@@ -1,6 +1,7 @@
 package bench.run;
 
 import module java.base;
+import bench.net.DeliveryCost;
 import bench.net.nemesis.Fates;
 import bench.rules.Rule;
 
@@ -13,7 +14,7 @@ public final class StartTimes {
     /** Upstream Maelstrom's nodes answer init up to about a second apart. */
     private static final long SPREAD_NANOS = 1_000_000_000;
     /** Less than a message takes, so that what nodes do at their start, or on equal timers, races. */
-    private static final long NARROW_SPREAD_NANOS = TestRun.SIMULATED_DELIVERY_NANOS / 3;
+    private static final long NARROW_SPREAD_NANOS = DeliveryCost.NORMAL_NANOS / 3;
 
     private StartTimes() {
     }

@@ -23,7 +23,7 @@ public final class SteppedRun implements AutoCloseable {
     private final SimulatedLauncher launcher;
     private final EventLoop loop;
     private final Journal journal;
-    private final TestRun test;
+    private final Testbed bed;
     private final Deque<Client> idleClients = new ArrayDeque<>();
     private final Set<String> killed = new HashSet<>();
     private int processes;
@@ -45,15 +45,15 @@ public final class SteppedRun implements AutoCloseable {
         launcher = new SimulatedLauncher(options, nodes, disks::of, events, patience, invariants);
         loop = launcher.loop;
         journal = Journal.all(List.of(events, launcher.budget, launcher.invariants));
-        test = new TestRun(options, loop, launcher, launcher.wallClocks, true, journal, TestRun.Observer.NOBODY);
+        bed = new Testbed(options, loop, launcher, launcher.wallClocks, true, journal);
         idleClients.push(newClient());
     }
 
     /** Launches the nodes, and waits until they have answered {@code init}. */
     public void start() {
         runUntilStopped(() -> {
-            test.watch();
-            test.startNodes(loop::stop);
+            bed.watch(() -> { });
+            bed.startNodes(loop::stop);
         });
     }
 
@@ -90,32 +90,32 @@ public final class SteppedRun implements AutoCloseable {
     }
 
     private Client newClient() {
-        return new Client(test.newClient(), processes++);
+        return new Client(bed.newClient(), processes++);
     }
 
     private void record(Client client, String node, Op.Type type, String f, ObjectNode body, OpError error) {
         String fields = body.deepCopy().remove(List.of("type", "msg_id", "in_reply_to")).toString();
-        Op op = test.recorder.add(loop.now(), type, client.process, f, fields, error, List.of());
+        Op op = bed.recorder.add(loop.now(), type, client.process, f, fields, error, List.of());
         journal.record(loop.now(), new Event.Operation(op, node, client.rpc.id()));
     }
 
     /** Holds back the messages of a link until {@link #release}. */
     public void hold(String src, String dest) {
         runNow(() -> {
-            if (!test.network.isHeld(src, dest)) {
-                test.network.hold(src, dest);
-                test.noteFault(new Event.Fault(holdFault(src, dest), true, FaultTarget.ALL));
+            if (!bed.network.isHeld(src, dest)) {
+                bed.network.hold(src, dest);
+                bed.noteFault(new Event.Fault(holdFault(src, dest), true, FaultTarget.ALL));
             }
         });
     }
 
     public void release(String src, String dest) {
-        if (!test.network.isHeld(src, dest)) {
+        if (!bed.network.isHeld(src, dest)) {
             throw new IllegalStateException("the messages from " + src + " to " + dest + " are not held");
         }
         runNow(() -> {
-            test.noteFault(new Event.Fault(holdFault(src, dest), false, FaultTarget.ALL));
-            test.network.release(src, dest);
+            bed.noteFault(new Event.Fault(holdFault(src, dest), false, FaultTarget.ALL));
+            bed.network.release(src, dest);
         });
     }
 
@@ -127,18 +127,18 @@ public final class SteppedRun implements AutoCloseable {
     /** Drops the messages of this type between servers, until {@link #stopDropping}. */
     public void drop(String type) {
         runNow(() -> {
-            if (!test.network.isDropping()) {
-                test.noteFault(new Event.Fault("drop", true, FaultTarget.ALL));
+            if (!bed.network.isDropping()) {
+                bed.noteFault(new Event.Fault("drop", true, FaultTarget.ALL));
             }
-            test.network.drop(type);
+            bed.network.drop(type);
         });
     }
 
     public void stopDropping() {
-        if (test.network.isDropping()) {
+        if (bed.network.isDropping()) {
             runNow(() -> {
-                test.network.stopDropping();
-                test.noteFault(new Event.Fault("drop", false, FaultTarget.ALL));
+                bed.network.stopDropping();
+                bed.noteFault(new Event.Fault("drop", false, FaultTarget.ALL));
             });
         }
     }
@@ -146,9 +146,9 @@ public final class SteppedRun implements AutoCloseable {
     /** Replaces the current partition. An empty one heals the network. */
     public void partition(Partition partition) {
         runNow(() -> {
-            test.faults.end("partition");
+            bed.faults.end("partition");
             if (!partition.isEmpty()) {
-                test.faults.begin("partition", partition);
+                bed.faults.begin("partition", partition);
             }
         });
     }
@@ -156,8 +156,8 @@ public final class SteppedRun implements AutoCloseable {
     public void kill(String node) {
         runNow(() -> {
             if (killed.add(node)) {
-                test.cluster.kill(node);
-                test.noteFault(new Event.Fault("kill", true, FaultTarget.of(node)));
+                bed.cluster.kill(node);
+                bed.noteFault(new Event.Fault("kill", true, FaultTarget.of(node)));
             }
         });
     }
@@ -167,16 +167,16 @@ public final class SteppedRun implements AutoCloseable {
         kill(node);
         runNow(() -> {
             killed.remove(node);
-            test.restart(node);
+            bed.restart(node);
             if (killed.isEmpty()) {
-                test.noteFault(new Event.Fault("kill", false, FaultTarget.ALL));
+                bed.noteFault(new Event.Fault("kill", false, FaultTarget.ALL));
             }
         });
     }
 
     /** What has happened so far. */
     public RunResult result() {
-        return test.result();
+        return bed.result();
     }
 
     private void runNow(Runnable action) {
@@ -187,17 +187,16 @@ public final class SteppedRun implements AutoCloseable {
     }
 
     private void runUntilStopped(Runnable firstEvent) {
-        if (test.failure().isEmpty()) {
+        if (bed.failure().isEmpty()) {
             Simulator.watch(launcher, TestRun.Observer.NOBODY, Executors.callable(() -> {
                 loop.soon(firstEvent);
-                loop.run();
-                test.cluster.crashes().forEach(test::crashed);
-            }), failure -> test.abandon(launcher.budget.diagnose(failure)));
+                bed.runLoop();
+            }), failure -> bed.abandon(launcher.budget.diagnose(failure)));
         }
         launcher.invariants.violation().ifPresent(broken -> {
             throw new AssertionError(String.join("\n", broken.proof().lines(Violation.Clients.BY_PROCESS)));
         });
-        test.failure().ifPresent(failure -> {
+        bed.failure().ifPresent(failure -> {
             throw new BrokenException(failure);
         });
     }
@@ -205,7 +204,7 @@ public final class SteppedRun implements AutoCloseable {
     @Override
     public void close() {
         try (disks) {
-            test.killAll();
+            bed.killAll();
         }
     }
 }

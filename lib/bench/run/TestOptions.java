@@ -254,6 +254,12 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan, Set<Rule
         return plan != null;
     }
 
+    /** Whether all messages of this scenario take the same time, unless it delays them one by one. */
+    public boolean hasFixedLatency() {
+        return latency().distribution() == Latency.Distribution.CONSTANT && plan.faults().stream()
+                .noneMatch(change -> change.fault().equals("reorder") || change.fault().equals("slow"));
+    }
+
     /** What clients do in this test, and how it is judged. */
     public Workload newWorkload() {
         if (hasPlan() && !Workloads.names().contains(workload())) {

@@ -10,7 +10,7 @@ import bench.report.RunReport;
 import bench.report.explain.Explanations;
 import bench.run.TestOption;
 import bench.run.TestOptions;
-import bench.run.TestRun;
+import bench.run.Testbed;
 import bench.run.result.RunResult;
 import bench.verify.TestState.After;
 
@@ -21,7 +21,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered) {
     static TestOptions withRealPartition(TestOptions official) {
         boolean needsOne = !official.required().isEmpty() && official.get(TestOption.NODE_COUNT) > 1;
         TestOptions test = official;
-        while (needsOne && TestRun.beginsWithEmptyPartition(test)) {
+        while (needsOne && Testbed.beginsWithEmptyPartition(test)) {
             test = test.withSeed(test.seed() + 1);
         }
         return test;

@@ -47,7 +47,7 @@ final class SetBacklog implements Backlog {
             if (!end.isOk() && !mayLag) {
                 continue;
             }
-            SetBacklog backlog = new SetBacklog(settings.nodeOf(end.process()), field, history.invocationOf(end), mayLag);
+            var backlog = new SetBacklog(settings.nodeOf(end.process()), field, history.invocationOf(end), mayLag);
             backlog.hasReplied = end.isOk();
             known.forEach((value, proof) -> {
                 if (proof.index() < backlog.read.index()) {

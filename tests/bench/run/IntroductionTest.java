@@ -6,7 +6,9 @@ import bench.net.EventLoop;
 import bench.net.Exit;
 import bench.net.Message;
 import bench.net.Node;
+import bench.net.nemesis.WallClocks;
 import bench.run.TestRun;
+import bench.run.Testbed;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -49,9 +51,10 @@ class IntroductionTest {
     @CsvSource({"9, false, true", "11, false, false", "59, true, true", "61, true, false"})
     void theTestBeginsIfTheAnswerComesInTime(int seconds, boolean isStarved, boolean begins) {
         EventLoop loop = new EventLoop(new EventLoop.Clock.Virtual());
-        TestRun run = new TestRun(Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--rate", "0"), 1), loop,
-                (_, output) -> new SlowStarter(loop, output, seconds, isStarved), true, Journal.NOBODY,
-                TestRun.Observer.NOBODY);
+        Testbed bed = new Testbed(Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--rate", "0"), 1), loop,
+                (_, output) -> new SlowStarter(loop, output, seconds, isStarved), new WallClocks(), true,
+                Journal.NOBODY);
+        TestRun run = new TestRun(bed, TestRun.Observer.NOBODY);
         assertEquals(begins ? Optional.empty() : Optional.of("did not answer init within 10 s"),
                 run.run().failure().map(failure -> failure.firstClause()));
     }

@@ -4,12 +4,14 @@ import module java.base;
 import bench.history.Event;
 import bench.net.EventLoop;
 import bench.net.Node;
+import bench.net.nemesis.WallClocks;
 import bench.node.LaunchSpec;
 import bench.node.NodeDisks;
 import bench.node.live.ProcessNode;
 import bench.program.BuildException;
 import bench.run.TestOptions;
 import bench.run.TestRun;
+import bench.run.Testbed;
 
 /**
  * Makes a {@link Trial} on processes, in real time and on a thread of its own. Its timeouts count only the time in
@@ -56,7 +58,8 @@ final class ProcessTrial implements AutoCloseable {
             };
             watch(loop);
             Duration forTimers = Variation.FOR_TIMERS.multipliedBy(2);
-            trial.ended(new TestRun(options, loop, launcher, false, trial, TestRun.Observer.NOBODY).withoutTimeouts()
+            Testbed bed = new Testbed(options, loop, launcher, new WallClocks(), false, trial).withoutTimeouts();
+            trial.ended(new TestRun(bed, TestRun.Observer.NOBODY)
                     .drivenBy(to -> new TrialClient(trial, to, Duration.ZERO).run(options, forTimers)).run());
         } catch (CancellationException | BuildException _) {
             // The trial has all that happened until now.

@@ -20,6 +20,9 @@ public final class Faults {
     public static final List<String> NAMES =
             Stream.concat(Stream.of(("partition, " + OURS).split(", ")), OF_CLOCKS.stream()).toList();
 
+    /** The quiet period between the last fault and the final operations. */
+    public static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private static final double LOSS = 0.3;
     private static final double DUPLICATES = 0.3;
     private static final int REORDER_MILLIS = 200;

@@ -6,11 +6,11 @@ import bench.net.EventLoop;
 import bench.net.nemesis.Fates.Delays;
 import bench.net.nemesis.Fates.Dice;
 import bench.net.nemesis.Fates.Latency;
+import bench.net.nemesis.Faults;
 import bench.rules.Rule;
 import bench.run.StartTimes;
 import bench.run.TestOption;
 import bench.run.TestOptions;
-import bench.run.TestRun;
 import bench.run.client.Stagger;
 import bench.workload.Generator;
 import bench.workload.Workload;
@@ -118,7 +118,7 @@ final class SeededStress implements Stress {
     @Override
     public long recoveryNanos() {
         return !test.hasPlan() && !test.follows(Rule.TOLERATE_LAG) && test.timeLimitSeconds() > LONG_SECONDS
-                ? TimeUnit.SECONDS.toNanos(test.timeLimitSeconds()) : TestRun.RECOVERY_NANOS;
+                ? TimeUnit.SECONDS.toNanos(test.timeLimitSeconds()) : Faults.RECOVERY_NANOS;
     }
 
     /** The node that lacks the most values of a set is read last, because only the last read counts. */

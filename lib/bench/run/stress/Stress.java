@@ -4,8 +4,8 @@ import module java.base;
 import bench.history.Journal;
 import bench.net.EventLoop;
 import bench.net.nemesis.Fates.Delays;
+import bench.net.nemesis.Faults;
 import bench.run.TestOptions;
-import bench.run.TestRun;
 import bench.run.client.Stagger;
 import bench.workload.Generator;
 import bench.workload.Workload;
@@ -86,7 +86,7 @@ public interface Stress {
 
     /** The quiet period between the last fault and the final operations. */
     default long recoveryNanos() {
-        return TestRun.RECOVERY_NANOS;
+        return Faults.RECOVERY_NANOS;
     }
 
     /** The final operations; null if the workload has none. */

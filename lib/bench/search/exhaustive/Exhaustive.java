@@ -8,10 +8,10 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.net.Message;
 import bench.net.nemesis.Fates.Mishap;
+import bench.net.nemesis.Faults;
 import bench.run.Plan;
 import bench.run.StartTimes;
 import bench.run.TestOptions;
-import bench.run.TestRun;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
 import bench.search.exhaustive.ExhaustiveResult.Level;
@@ -47,7 +47,7 @@ public record Exhaustive(SimulationPool pool, TestOptions options, BooleanSuppli
         if (!result.isEmpty()) {
             return result;
         }
-        Plan later = options.plan().withLaterEnd(TestRun.RECOVERY_NANOS);
+        Plan later = options.plan().withLaterEnd(Faults.RECOVERY_NANOS);
         return new Exhaustive(pool, options.withPlan(later), isTimeOver, progress).explore(mostMessages, true);
     }
 
@@ -146,7 +146,7 @@ public record Exhaustive(SimulationPool pool, TestOptions options, BooleanSuppli
             Plan plan = plan(branch);
             Choices choices = new Choices();
             RunResult run = player.play(options.withPlan(plan), choices);
-            long endNanos = Math.min(options.plan().finalNanos() - TestRun.RECOVERY_NANOS, choices.endNanos);
+            long endNanos = Math.min(options.plan().finalNanos() - Faults.RECOVERY_NANOS, choices.endNanos);
             long beginNanos = Math.max(branch.nanos(), StartTimes.lastNanos(options));
             List<Choices.Arrival> sent = choices.arrivals(branch.id(), beginNanos, endNanos);
             if (left == 0) {

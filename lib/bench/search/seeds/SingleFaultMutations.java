@@ -6,10 +6,10 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.net.Message;
 import bench.net.nemesis.Fates.Mishap;
+import bench.net.nemesis.Faults;
 import bench.run.Plan;
 import bench.run.StartTimes;
 import bench.run.TestOptions;
-import bench.run.TestRun;
 import bench.search.exhaustive.Exhaustive;
 
 /**
@@ -43,13 +43,13 @@ public final class SingleFaultMutations implements Journal {
         Plan plan = scenario.plan();
         Variants variants = new Variants(all(scenario, player));
         return variants.all().size() > 1 || plan.finalNanos() == Long.MAX_VALUE ? variants
-                : new Variants(all(scenario.withPlan(plan.withLaterEnd(TestRun.RECOVERY_NANOS)), player));
+                : new Variants(all(scenario.withPlan(plan.withLaterEnd(Faults.RECOVERY_NANOS)), player));
     }
 
     private static List<TestOptions> all(TestOptions scenario, Player player) {
         SingleFaultMutations calm = overhear(scenario.withSeed(1), player);
         Plan plan = scenario.plan();
-        long limitNanos = Math.min(plan.finalNanos() - TestRun.RECOVERY_NANOS, calm.endNanos);
+        long limitNanos = Math.min(plan.finalNanos() - Faults.RECOVERY_NANOS, calm.endNanos);
         return Stream.concat(Stream.of(scenario), calm.mishaps(StartTimes.lastNanos(scenario), limitNanos)
                 .map(mishap -> scenario.withPlan(plan.withMishaps(
                         Stream.concat(plan.mishaps().stream(), Stream.of(mishap)).toList())))).toList();

@@ -6,7 +6,6 @@ import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.rules.Rule;
 import bench.run.TestOptions;
-import bench.run.TestRun;
 import bench.run.result.RunResult;
 import bench.search.Deadline;
 import bench.search.RecordedRun;
@@ -93,7 +92,7 @@ public final class CounterexampleSearch {
     public Optional<ShrinkResult> shrink() {
         MishapRecorder recorder = new MishapRecorder(whole);
         boolean isBroken = large.result().failure().isPresent();
-        boolean needsFingerprints = !whole.plan().mishaps().isEmpty() || !TestRun.hasFixedLatency(whole);
+        boolean needsFingerprints = !whole.plan().mishaps().isEmpty() || !whole.hasFixedLatency();
         if ((isBroken || needsFingerprints) && play(whole, recorder).isEmpty() && isBroken) {
             return Optional.empty();
         }

@@ -4,10 +4,10 @@ import module java.base;
 import bench.history.FaultTarget;
 import bench.history.Partition;
 import bench.net.nemesis.CausalMishap;
+import bench.net.nemesis.Faults;
 import bench.rules.Rule;
 import bench.run.Plan;
 import bench.run.TestOptions;
-import bench.run.TestRun;
 import bench.workload.Invocation;
 
 /**
@@ -17,7 +17,7 @@ import bench.workload.Invocation;
 public final class Fairness {
 
     /** Shrinking also shortens the wait for the last late messages, so a little of the recovery time may be missing. */
-    private static final long MIN_QUIET_NANOS = TestRun.RECOVERY_NANOS * 9 / 10;
+    private static final long MIN_QUIET_NANOS = Faults.RECOVERY_NANOS * 9 / 10;
     /** Between the final operations of one client, as between the final polls of a whole run. */
     private static final long FINAL_PAUSE_NANOS = 200_000_000;
 
@@ -91,7 +91,7 @@ public final class Fairness {
         NavigableSet<Long> ends = plan.calls().stream().filter(Plan.Call::isFinal).map(Plan.Call::nanos)
                 .collect(Collectors.toCollection(TreeSet::new));
         if (ends.isEmpty()) {
-            ends.add(plan.workAndFaultNanos().max().orElse(0) + TestRun.RECOVERY_NANOS);
+            ends.add(plan.workAndFaultNanos().max().orElse(0) + Faults.RECOVERY_NANOS);
         }
         return plan.causalMishaps().stream().filter(mishap ->
                 ends.ceiling(mishap.nanos()) instanceof Long end && end - mishap.nanos() >= MIN_QUIET_NANOS).toList();
@@ -106,7 +106,7 @@ public final class Fairness {
 
     private static Plan withFinalPhase(TestOptions part) {
         Plan plan = healed(part.plan());
-        long nanos = plan.workAndFaultNanos().max().orElse(0) + TestRun.RECOVERY_NANOS;
+        long nanos = plan.workAndFaultNanos().max().orElse(0) + Faults.RECOVERY_NANOS;
         List<String> withClients = part.settings().nodes().stream().limit(part.settings().concurrency()).toList();
         List<Plan.Call> calls = new ArrayList<>(plan.calls());
         for (Invocation operation : finalOperations(part)) {
@@ -120,7 +120,7 @@ public final class Fairness {
 
     /** A run that a node broke may have ended during a fault. The node gets the time to break it again. */
     static Plan healed(Plan plan) {
-        long nanos = plan.workAndFaultNanos().max().orElse(0) + TestRun.RECOVERY_NANOS;
+        long nanos = plan.workAndFaultNanos().max().orElse(0) + Faults.RECOVERY_NANOS;
         Stream<Plan.FaultChange> ends = plan.faultsAt(nanos).stream()
                 .map(fault -> new Plan.FaultChange(nanos, fault, false, FaultTarget.ALL));
         return plan.withFaults(Stream.concat(plan.faults().stream(), ends).toList());

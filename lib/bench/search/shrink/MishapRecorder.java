@@ -3,6 +3,7 @@ package bench.search.shrink;
 import module java.base;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.net.DeliveryCost;
 import bench.net.Message;
 import bench.net.nemesis.CausalMishap;
 import bench.net.nemesis.CausalMishap.Kind;
@@ -10,7 +11,6 @@ import bench.net.nemesis.Fingerprint;
 import bench.run.Fingerprinter;
 import bench.run.StartTimes;
 import bench.run.TestOptions;
-import bench.run.TestRun;
 
 /** Records what happens to the messages of a replay, and knows each by its fingerprint. */
 final class MishapRecorder implements Journal {
@@ -53,7 +53,7 @@ final class MishapRecorder implements Journal {
             case Event.Send send when Message.isClient(send.src()) ->
                     fingerprinter.callOf(send.src()).ifPresent(call -> requests.put(send.id(), call));
             case Event.Recv recv when requests.remove(recv.id()) instanceof Integer call ->
-                    callNanos.putIfAbsent(call, nanos - TestRun.SIMULATED_DELIVERY_NANOS);
+                    callNanos.putIfAbsent(call, nanos - DeliveryCost.NORMAL_NANOS);
             case Event.Lost lost when lost.why() == Event.Loss.LOSS -> messages.get(lost.id()).isLost = true;
             case Event.Late late -> {
                 messages.get(late.id()).isLate = true;

@@ -8,12 +8,12 @@ import bench.history.Op;
 import bench.history.Partition;
 import bench.history.format.Edn;
 import bench.net.nemesis.CausalMishap;
+import bench.net.nemesis.Faults;
 import bench.net.nemesis.Fingerprint;
 import bench.run.Plan;
 import bench.run.StartTimes;
 import bench.run.TestOption;
 import bench.run.TestOptions;
-import bench.run.TestRun;
 import bench.scenario.ScenarioValidator;
 import bench.workload.Invocation;
 
@@ -231,7 +231,7 @@ final class Reductions {
         long lastMoved = last;
         for (long time : times.tailSet(last)) {
             boolean bordersOnReads = reads.contains(last) != reads.contains(time);
-            lastMoved += bordersOnReads ? TestRun.RECOVERY_NANOS
+            lastMoved += bordersOnReads ? Faults.RECOVERY_NANOS
                     : Math.ceilDiv(newPause.applyAsLong(time - last), MILLI) * MILLI;
             last = time;
             moved.put(time, lastMoved);

@@ -3,9 +3,9 @@ package bench.search.shrink;
 import module java.base;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.net.DeliveryCost;
 import bench.net.Header;
 import bench.net.Message;
-import bench.run.TestRun;
 
 /** Records what each node does in a run, so that it can be compared with a run on fewer nodes. */
 final class RoleRecorder implements Journal {
@@ -38,7 +38,7 @@ final class RoleRecorder implements Journal {
         Header header = Header.of(send.body());
         if (Message.isClient(send.dest())) {
             // Reading the clock takes a process a little virtual time, but less than any message takes.
-            if (nanos - arrivalNanos.getOrDefault(send.dest(), nanos) >= TestRun.SIMULATED_DELIVERY_NANOS) {
+            if (nanos - arrivalNanos.getOrDefault(send.dest(), nanos) >= DeliveryCost.NORMAL_NANOS) {
                 roleOf(send.src()).waitsFor.add(header.type());
             }
         } else if (!header.isReply() && !send.dest().equals(send.src())) {

@@ -5,7 +5,6 @@ import bench.rules.Rule;
 import bench.run.Plan;
 import bench.run.TestOption;
 import bench.run.TestOptions;
-import bench.run.TestRun;
 
 /**
  * Makes a failing scenario smaller while it still fails: fewer operations, faults and mishaps, and less time. It begins
@@ -54,7 +53,7 @@ public final class Shrinker {
             findThreshold();
         }
         guess();
-        if (!TestRun.hasFixedLatency(smallest) && operations(smallest) > FEW_OPERATIONS
+        if (!smallest.hasFixedLatency() && operations(smallest) > FEW_OPERATIONS
                 && switchTo(Reductions.keepingTo(evidence.timetable().get(), smallest))) {
             attemptFirst(WitnessSlices.of(smallest, evidence));
         }

@@ -8,9 +8,9 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Partition;
 import bench.net.Message;
+import bench.net.nemesis.Faults;
 import bench.run.Plan;
 import bench.run.TestOptions;
-import bench.run.TestRun;
 import bench.workload.Generator;
 
 /**
@@ -19,7 +19,7 @@ import bench.workload.Generator;
  */
 final class TimeoutEstimator implements Journal {
 
-    private static final long SPLIT_NANOS = TestRun.RECOVERY_NANOS;
+    private static final long SPLIT_NANOS = Faults.RECOVERY_NANOS;
     /** For nodes whose timers send nothing. It is the usual election timeout of Raft. */
     private static final long DEFAULT_MILLIS = 200;
     /** A shorter timer is a heartbeat or a batch, and with a longer one, runs would cost too much. */

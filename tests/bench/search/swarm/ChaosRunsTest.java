@@ -8,7 +8,7 @@ import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.run.TestOptions;
-import bench.run.TestRun;
+import bench.run.Testbed;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 import bench.search.swarm.RunsPerWorkload;
@@ -67,7 +67,7 @@ class ChaosRunsTest {
         for (int seed = 1; seed <= 12; seed++) {
             var run = FakeNode.run("-w %s --node-count %d --nemesis partition --nemesis-interval 9999 --time-limit 1"
                     .formatted(workload, nodes), seed, Journal.NOBODY, () -> (_, _) -> { }).outcome();
-            assertEquals(FaultPeriod.in(run.history()).isEmpty(), TestRun.beginsWithEmptyPartition(run.test()));
+            assertEquals(FaultPeriod.in(run.history()).isEmpty(), Testbed.beginsWithEmptyPartition(run.test()));
         }
     }
 }
