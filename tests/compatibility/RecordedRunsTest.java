@@ -12,7 +12,6 @@ import bench.scenario.CommandReader;
 import bench.scenario.CommandWriter;
 import bench.search.RecordedRun;
 import bench.search.pool.SimulationPool;
-import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmPlan;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
@@ -44,7 +43,7 @@ class RecordedRunsTest {
         compare("plans.txt", (player, official) -> {
             StringJoiner summary = new StringJoiner(" ");
             for (CostModel costs : CostModel.values()) {
-                SwarmPlan plan = SwarmPlan.of(official, RunsPerWorkload.of(official, player), costs);
+                SwarmPlan plan = SwarmSearch.of(official, player, costs).plan();
                 Digest commands = new Digest();
                 for (int i = 0; i < 2 * plan.size(); i++) {
                     commands.add(CommandWriter.write(plan.run(i), true, List.of(), List.of()));
@@ -58,7 +57,7 @@ class RecordedRunsTest {
     @Test
     void costlyNodesGetTheSamePartOfTheirPlan() throws Exception {
         compare("budgets.txt", (player, official) -> {
-            SwarmSearch search = new SwarmSearch(official, RunsPerWorkload.of(official, player), CostModel.IN_JVM);
+            SwarmSearch search = SwarmSearch.of(official, player, CostModel.IN_JVM);
             try (SimulationPool pool = new SimulationPool(1, () -> player)) {
                 SwarmResult result = search.play(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> { });
                 return "%d of %d runs, %d valid, %d cut short".formatted(result.played(), search.plan().size(),

@@ -6,7 +6,6 @@ import bench.history.Journal;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
-import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmPlan;
 import bench.search.swarm.SwarmSearch;
 
@@ -23,7 +22,7 @@ record LevelTrial(TestOptions level, String script, PrintStream out) {
     private String verdict(long seed, Path classes) {
         Player player = Scripts.in(classes).player(script);
         TestOptions official = level.withSeed(seed).withLatestSimVersion();
-        SwarmPlan search = SwarmPlan.of(official, RunsPerWorkload.of(official, player), CostModel.IN_JVM);
+        SwarmPlan search = SwarmSearch.of(official, player, CostModel.IN_JVM).plan();
         Map<String, TestOptions> runs = new LinkedHashMap<>();
         runs.put("the quiet run", official.with(TestOption.QUIET_RUN, true));
         runs.put("the official run", official);

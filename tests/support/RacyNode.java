@@ -7,7 +7,6 @@ import bench.node.jvm.NodeConsole;
 import bench.node.threads.ThreadedProgram;
 import bench.run.TestOptions;
 import bench.search.pool.SimulationPool;
-import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
 import com.fasterxml.jackson.annotation.JsonFormat;
@@ -65,7 +64,7 @@ record RacyNode(String name, String source) {
     SwarmResult search(Player player, long seed, OptionalInt runs) throws InterruptedException {
         TestOptions official = level().test().withSeed(seed).withLatestSimVersion();
         try (SimulationPool pool = new SimulationPool(1, () -> player)) {
-            return new SwarmSearch(official, RunsPerWorkload.of(official, player), CostModel.THREADED_JVM)
+            return SwarmSearch.of(official, player, CostModel.THREADED_JVM)
                     .play(runs, SwarmSearch.Until.FAILURE, pool, (_, _) -> { });
         }
     }

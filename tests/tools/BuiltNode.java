@@ -5,7 +5,6 @@ import bench.history.Journal;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.pool.SimulationPool;
-import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmSearch;
 
 /** A node or a mutant that is ready to be simulated. All its runs share one player, so its classes load only once. */
@@ -22,7 +21,7 @@ record BuiltNode(Player player, CostModel costs) {
     }
 
     SwarmSearch search(TestOptions official) {
-        return new SwarmSearch(official, RunsPerWorkload.of(official, player), costs);
+        return SwarmSearch.of(official, player, costs);
     }
 
     /** Has one thread, which wastes the least work on runs after a failure. */

@@ -33,7 +33,7 @@ record Detection(int run, String kind) {
 }
 
 /** By level and cost model, which together decide a plan. */
-final Map<String, RunKinds> tables = new TreeMap<>();
+final Map<String, KindTally> tables = new TreeMap<>();
 final Baseline baseline = Baseline.named("detections");
 int simVersion;
 int seeds;
@@ -100,8 +100,8 @@ void measureMutants(Catalogue.Challenge level) throws IOException, InterruptedEx
 /** Prints the row of a node, and returns its misses for the baseline. */
 List<String> measure(String name, NodeAtLevel node, BuiltNode built, boolean failsQuietRun)
         throws InterruptedException {
-    RunKinds kinds = node.challenge().isEmpty() ? new RunKinds() // a node's own test gets no table
-            : tables.computeIfAbsent("Level " + node.level() + ", " + built.costs(), _ -> new RunKinds());
+    KindTally kinds = node.challenge().isEmpty() ? new KindTally() // a node's own test gets no table
+            : tables.computeIfAbsent("Level " + node.level() + ", " + built.costs(), _ -> new KindTally());
     List<Detection> detections = new ArrayList<>();
     List<String> misses = new ArrayList<>();
     int officialFailures = 0;
@@ -130,7 +130,7 @@ List<String> measure(String name, NodeAtLevel node, BuiltNode built, boolean fai
     return misses;
 }
 
-Optional<Detection> search(String name, BuiltNode node, TestOptions official, RunKinds kinds)
+Optional<Detection> search(String name, BuiltNode node, TestOptions official, KindTally kinds)
         throws InterruptedException {
     SwarmSearch search = node.search(official);
     SwarmPlan plan = search.plan();
@@ -142,7 +142,7 @@ Optional<Detection> search(String name, BuiltNode node, TestOptions official, Ru
         }
         SwarmResult.Failure failure = result.failure().get();
         kinds.addDetection(name, plan, failure.index());
-        return Optional.of(new Detection(failure.number(), RunKinds.name(plan.tests().get(failure.index()), official)));
+        return Optional.of(new Detection(failure.number(), plan.kind(failure.index()).name()));
     }
 }
 

@@ -7,7 +7,7 @@ import bench.base.text.LineWrapper;
 import bench.check.Requirement;
 import bench.run.TestOption;
 import bench.run.TestOptions;
-import bench.workload.range.Ranges;
+import bench.workload.larger.Ranges;
 
 /** What a learner is told about a level, from {@code levels.txt} and {@code statements.txt}. No hint is a solution. */
 public record Lesson(String level, String title, String asks, List<String> hints) {

@@ -44,6 +44,7 @@ public enum Code {
     VALID_REPLAY(Kind.SEARCH, Severity.ERROR),
     SHORT_IDS(Kind.SEARCH, Severity.WARNING),
     SUSPECT_RUN(Kind.SEARCH, Severity.WARNING),
+    /** A larger run has failed. Programs read this name. */
     WIDE_RUN_FAILS(Kind.SEARCH, Severity.WARNING),
     FAILS_IN_SIMULATION(Kind.SEARCH, Severity.WARNING),
     DATA_RACE(Kind.DATA_RACE, Severity.WARNING),

@@ -16,7 +16,7 @@ import bench.run.log.HelperLine;
 import bench.run.log.LoggedExceptions;
 import bench.run.log.LoggedMistakes;
 import bench.workload.Workload;
-import bench.workload.range.Dimension;
+import bench.workload.larger.Dimension;
 
 /**
  * Finds a request that failed for a bug in its handler, and not because the node was slow: its reply was malformed, or

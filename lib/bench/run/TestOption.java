@@ -154,7 +154,8 @@ public final class TestOption<T> {
             "Extension: replays the run with this seed (sim). With --test-count, each further run uses the next seed.");
 
     /** The options with which a search goes beyond the sizes of a test. Upstream Maelstrom has none of them. */
-    public static final List<TestOption<?>> WIDENING = List.of(ADDED_CLIENTS, WRITES, SERVICE_LATENCY, ALLOW_SLOW);
+    public static final List<TestOption<?>> OF_LARGER_RUNS =
+            List.of(ADDED_CLIENTS, WRITES, SERVICE_LATENCY, ALLOW_SLOW);
 
     public final String flag;
     /** What the help calls the value. */

@@ -13,9 +13,9 @@ import bench.workload.Generator;
 import bench.workload.Settings;
 import bench.workload.Workload;
 import bench.workload.Workloads;
+import bench.workload.larger.Dimension;
+import bench.workload.larger.Ranges;
 import bench.workload.model.QuietRun;
-import bench.workload.range.Dimension;
-import bench.workload.range.Ranges;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 
@@ -226,9 +226,9 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan, Set<Rule
         return Optional.ofNullable(get(TestOption.HOT_NODE));
     }
 
-    /** The first of the {@link TestOption#WIDENING} options that it has. */
-    public Optional<TestOption<?>> wideningOption() {
-        return TestOption.WIDENING.stream().filter(this::has).findFirst();
+    /** The first of the {@link TestOption#OF_LARGER_RUNS} options that it has. */
+    public Optional<TestOption<?>> largerRunOption() {
+        return TestOption.OF_LARGER_RUNS.stream().filter(this::has).findFirst();
     }
 
     /** The ranges of the workload, as far as this test's faults allow them. */

@@ -5,9 +5,9 @@ import bench.net.nemesis.Fates;
 import bench.rules.Rule;
 import bench.run.result.RunResult;
 import bench.workload.Generator;
+import bench.workload.larger.LargerRunGenerator;
 import bench.workload.model.Exchange;
 import bench.workload.model.QuietRun;
-import bench.workload.range.SizedGenerator;
 
 /**
  * Runs one test from the first launch to the last check. {@link #phases} lists its steps. Everything happens on one
@@ -111,7 +111,7 @@ public final class TestRun {
     }
 
     private List<Phase> writes() {
-        SizedGenerator generator = new SizedGenerator(bed.workload, options.settings(),
+        LargerRunGenerator generator = new LargerRunGenerator(bed.workload, options.settings(),
                 options.get(TestOption.WRITES), options.hotNode(), bed.random);
         options.hotNode().ifPresent(node -> bed.faults.aimPartitionsAt(node, bed.nodes()));
         return List.of(next -> work(generator, true, next),

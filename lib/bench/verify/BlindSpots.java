@@ -8,10 +8,10 @@ import bench.finding.Finding;
 import bench.report.RunReport;
 import bench.run.TestOptions;
 import bench.search.swarm.ChaosRuns;
-import bench.search.swarm.WideRuns;
-import bench.workload.range.Dimension;
-import bench.workload.range.Ranges;
-import bench.workload.range.Sizes;
+import bench.search.swarm.LargerRuns;
+import bench.workload.larger.Dimension;
+import bench.workload.larger.Ranges;
+import bench.workload.larger.Sizes;
 
 /** Tells which kinds of bugs a test that has passed could not have found. */
 final class BlindSpots {
@@ -53,7 +53,7 @@ final class BlindSpots {
     /** Slow services come with the overlapping requests, and count as reached only if the nodes use any. */
     private static Optional<Finding> sizesNotReached(TestOptions test, Sizes reached) {
         Ranges ranges = test.ranges();
-        List<String> options = new WideRuns(test).turnedOffBy();
+        List<String> options = new LargerRuns(test).turnedOffBy();
         if (!options.isEmpty() && ranges.ends().has(Dimension.OVERLAP)) {
             return Optional.of(Finding.of(Code.NO_LARGER_RUNS).with("options", Nouns.list(options)));
         }

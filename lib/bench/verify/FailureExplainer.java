@@ -5,11 +5,11 @@ import bench.engine.CostModel;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.report.RunReport;
+import bench.rules.Rule;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.StallRemover;
-import bench.search.swarm.WideRuns;
 import bench.verify.TestState.After;
 
 /** The steps that follow a failing run: they shrink it and explain it. */
@@ -61,9 +61,9 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
                 : shown.and(List.of(Finding.of(Code.VALID_REPLAY).with("cause", small.original().cause())));
     }
 
-    /** Says what a failure needed, if a run beyond the sizes of the test has found it. */
+    /** Says what sizes a failure needed, if shrinking has looked for them. */
     private Optional<Finding> neededSizes(Counterexample small, RunResult replay) {
-        if (!new WideRuns(runs.test.spec().options()).include(replay.test())) {
+        if (!replay.test().follows(Rule.SHRINK_SIZES)) {
             return Optional.empty();
         }
         String certainty = small.shrunk().isPresent() && !small.mayBeSmaller() ? "needed" : "so-far";

@@ -9,7 +9,6 @@ import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 import bench.search.SearchProgress;
 import bench.search.pool.SimulationPool;
-import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
 import bench.verify.TestSpec.Policy;
@@ -41,8 +40,8 @@ final class FailureSearch {
         this.engine = runs.engines.sim();
         this.request = runs.test.request();
         this.cores = cores;
-        this.swarm = new Lazy<>(() -> new SwarmSearch(request.options(),
-                RunsPerWorkload.of(request.options(), engine.player(request)), CostModel.of(engine, request)));
+        this.swarm = new Lazy<>(() -> SwarmSearch.of(request.options(), engine.player(request),
+                CostModel.of(engine, request)));
         this.races = new Lazy<>(() -> new RaceCheck(runs, request, runs.test.spec().policy() != Policy.QUICK));
     }
 

@@ -21,7 +21,6 @@ import bench.search.pool.SimulationPool;
 import bench.search.races.DataRace;
 import bench.search.races.RaceResult;
 import bench.search.races.RaceSearch;
-import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
 
@@ -86,8 +85,8 @@ final class RaceCheck {
         Request stalling = request.withOptions(request.options().with(TestOption.STALL_AT, lines));
         try (var _ = context.activities().begin("stalling goroutines at the lines of a data race");
                 SimulationPool pool = new SimulationPool(cores, () -> engine.player(stalling))) {
-            SwarmSearch search = new SwarmSearch(stalling.options(),
-                    RunsPerWorkload.of(stalling.options(), engine.player(stalling)), CostModel.of(engine, stalling));
+            SwarmSearch search = SwarmSearch.of(stalling.options(), engine.player(stalling),
+                    CostModel.of(engine, stalling));
             return search.playStressedRuns(runs.test.spec().randomizedRuns().orElse(search.plan().size()), pool)
                     .failure().map(SwarmResult.Failure::run);
         } catch (BuildException e) {

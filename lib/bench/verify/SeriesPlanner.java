@@ -19,8 +19,8 @@ import bench.search.seeds.SingleFaultMutations;
 import bench.search.seeds.Tally;
 import bench.search.seeds.Variants;
 import bench.search.swarm.IdEntropyEstimator;
-import bench.search.swarm.RunsPerWorkload;
-import bench.search.swarm.SwarmPlan;
+import bench.search.swarm.SwarmSearch;
+import bench.workload.UniqueIds;
 
 /** Continues a {@link TestPlan} in a {@link Series}. What the plan's quiet or official run fails, the series fails. */
 public final class SeriesPlanner {
@@ -56,14 +56,14 @@ public final class SeriesPlanner {
     public Series search(List<TestOptions> further) throws IOException {
         requireManyRuns();
         TestOptions official = plan.spec().options();
-        RunsPerWorkload mix = RunsPerWorkload.of(official, player());
-        SwarmPlan swarm = SwarmPlan.of(official, mix, CostModel.of(sim, plan.request()));
-        Origin origin = mix.fewestFailures() > 1 ? Origin.SEARCH_OF_LONG_IDS : Origin.SEARCH;
-        LongFunction<Run> own = number -> new Run(swarm.run((int) number - 1), origin);
+        SwarmSearch swarm = SwarmSearch.of(official, player(), CostModel.of(sim, plan.request()));
+        boolean hasLongIds = official.newWorkload() instanceof UniqueIds && swarm.shortIds().isEmpty();
+        Origin origin = hasLongIds ? Origin.SEARCH_OF_LONG_IDS : Origin.SEARCH;
+        LongFunction<Run> own = number -> new Run(swarm.plan().run((int) number - 1), origin);
         LongFunction<Run> mixed = number -> number % 2 == 1 ? own.apply((number + 1) / 2)
                 : new Variants(further).run(number / 2);
         return new Series(further.isEmpty() ? own : mixed, 1, checks(),
-                differenceAsProcess(1).or(() -> mix.shortIds().filter(IdEntropyEstimator::areProven)
+                differenceAsProcess(1).or(() -> swarm.shortIds().filter(IdEntropyEstimator::areProven)
                         .map(ids -> objection(1, TOO_SHORT, ids.describe()))));
     }
 

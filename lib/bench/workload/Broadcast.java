@@ -8,12 +8,12 @@ import bench.check.SafetyChecker;
 import bench.check.SetFull;
 import bench.check.Violation;
 import bench.history.History;
+import bench.workload.larger.Keys;
+import bench.workload.larger.NumberOperations;
+import bench.workload.larger.Operations;
+import bench.workload.larger.Ranges;
 import bench.workload.model.Model;
 import bench.workload.model.SetModel;
-import bench.workload.range.Keys;
-import bench.workload.range.NumberOperations;
-import bench.workload.range.Operations;
-import bench.workload.range.Ranges;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -66,22 +66,12 @@ public record Broadcast(Settings settings) implements Workload {
     }
 
     @Override
-    public List<StressConfiguration> stressConfigurations(OfficialTest official) {
-        StressConfiguration brief = StressConfiguration.of(2, 100, 1).atMost(10);
-        int tinyRuns = official.hasLimits() ? 0 : official.faults().isEmpty() ? 10 : 80; // they pay off with partitions
-        return official.extend(brief, official.hasLimits() ? new StressConfiguration.Shortened(2, false) : brief,
-                StressConfiguration.of(1, 10, 10).atMost(tinyRuns),
-                // It fills queues of a hundred values, as an official run at such a rate does by itself.
-                StressConfiguration.of(10, 100, 20).atMost(official.rate() < 100 ? 1 : 0));
-    }
-
-    @Override
     public Ranges ranges() {
         return Ranges.of("set", "value").withBacklog();
     }
 
     @Override
-    public Operations sizedOperations(Keys keys, RandomGenerator random) {
+    public Operations largerRunOperations(Keys keys, RandomGenerator random) {
         return NumberOperations.ofSet(settings, "broadcast");
     }
 

@@ -12,12 +12,12 @@ import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Keyword;
 import bench.rules.Rule;
+import bench.workload.larger.Keys;
+import bench.workload.larger.NumberOperations;
+import bench.workload.larger.Operations;
+import bench.workload.larger.Ranges;
 import bench.workload.model.Model;
 import bench.workload.model.SumModel;
-import bench.workload.range.Keys;
-import bench.workload.range.NumberOperations;
-import bench.workload.range.Operations;
-import bench.workload.range.Ranges;
 
 /**
  * A counter. Clients add up to five, read all the time, and once more at the end.
@@ -73,12 +73,6 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
     }
 
     @Override
-    public List<StressConfiguration> stressConfigurations(OfficialTest official) {
-        StressConfiguration brief = StressConfiguration.of(1, 20, 1).atMost(48); // with its rounds, eight runs in one
-        return official.extend(brief, brief, brief, brief);
-    }
-
-    @Override
     public Coordination coordination() {
         return Coordination.CONFLICTS;
     }
@@ -89,7 +83,7 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
     }
 
     @Override
-    public Operations sizedOperations(Keys keys, RandomGenerator random) {
+    public Operations largerRunOperations(Keys keys, RandomGenerator random) {
         return new NumberOperations(settings, "add", () -> random.nextLong(onlyGrows ? 1 : -5, 5));
     }
 

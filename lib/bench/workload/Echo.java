@@ -41,12 +41,6 @@ public record Echo(Settings settings) implements Workload {
         return map;
     }
 
-    /** A node keeps no state, so the order of requests matters little. */
-    @Override
-    public double searchEffort() {
-        return 0.5;
-    }
-
     @Override
     public Model model() {
         return new EchoModel();

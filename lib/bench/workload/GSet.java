@@ -8,12 +8,12 @@ import bench.check.SafetyChecker;
 import bench.check.SetFull;
 import bench.check.Violation;
 import bench.history.History;
+import bench.workload.larger.Keys;
+import bench.workload.larger.NumberOperations;
+import bench.workload.larger.Operations;
+import bench.workload.larger.Ranges;
 import bench.workload.model.Model;
 import bench.workload.model.SetModel;
-import bench.workload.range.Keys;
-import bench.workload.range.NumberOperations;
-import bench.workload.range.Operations;
-import bench.workload.range.Ranges;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A set that only grows. Clients add 0, 1, 2, …, read all the time, and read once more at the end. */
@@ -55,7 +55,7 @@ public record GSet(Settings settings) implements Workload {
     }
 
     @Override
-    public Operations sizedOperations(Keys keys, RandomGenerator random) {
+    public Operations largerRunOperations(Keys keys, RandomGenerator random) {
         return NumberOperations.ofSet(settings, "add");
     }
 

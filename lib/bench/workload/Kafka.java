@@ -19,12 +19,12 @@ import bench.history.format.Json;
 import bench.rules.Rule;
 import bench.workload.ClientStep.Ask;
 import bench.workload.ClientStep.Done;
+import bench.workload.larger.Keys;
+import bench.workload.larger.LogOperations;
+import bench.workload.larger.Operations;
+import bench.workload.larger.Ranges;
 import bench.workload.model.LogModel;
 import bench.workload.model.Model;
-import bench.workload.range.Keys;
-import bench.workload.range.LogOperations;
-import bench.workload.range.Operations;
-import bench.workload.range.Ranges;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -101,13 +101,6 @@ public final class Kafka implements Workload {
     }
 
     @Override
-    public List<StressConfiguration> stressConfigurations(OfficialTest official) {
-        StressConfiguration brief = StressConfiguration.of(1, 100, 1);
-        return official.extend(StressConfiguration.of(1, 20, 10).withOneKey().atMost(40),
-                brief.withOneKey().atMost(30), brief.atMost(10));
-    }
-
-    @Override
     public Coordination coordination() {
         return Coordination.CONFLICTS;
     }
@@ -118,7 +111,7 @@ public final class Kafka implements Workload {
     }
 
     @Override
-    public Operations sizedOperations(Keys keys, RandomGenerator random) {
+    public Operations largerRunOperations(Keys keys, RandomGenerator random) {
         return new LogOperations(settings, keys, random);
     }
 

@@ -12,12 +12,12 @@ import bench.check.linear.RegisterCall;
 import bench.check.liveness.Coordination;
 import bench.history.History;
 import bench.history.Op;
+import bench.workload.larger.Keys;
+import bench.workload.larger.Operations;
+import bench.workload.larger.Ranges;
+import bench.workload.larger.RegisterOperations;
 import bench.workload.model.Model;
 import bench.workload.model.RegisterModel;
-import bench.workload.range.Keys;
-import bench.workload.range.Operations;
-import bench.workload.range.Ranges;
-import bench.workload.range.RegisterOperations;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -33,8 +33,6 @@ public record LinKv(Settings settings) implements Workload {
 
     private static final int PROCESSES_PER_KEY = 20;
     private static final int VALUES = 5;
-    /** Of each kind. Bugs of consensus are rare enough to need all runs, but they need faults, too. */
-    private static final int MAX_RUNS_WITHOUT_FAULTS = 10;
 
     /** @throws IllegalArgumentException if the threads cannot form such groups */
     public LinKv {
@@ -144,17 +142,6 @@ public record LinKv(Settings settings) implements Workload {
     }
 
     @Override
-    public List<StressConfiguration> stressConfigurations(OfficialTest official) {
-        int maxRuns = official.faults().isEmpty() ? MAX_RUNS_WITHOUT_FAULTS : Integer.MAX_VALUE;
-        // What a time-out leaves open shows later: clients wait for a second, and then read.
-        return official.faults().contains("kill")
-                ? List.of(StressConfiguration.of(5, 100, 0.3), StressConfiguration.of(5, 50, 0.5))
-                : Stream.concat(Stream.of(StressConfiguration.of(2, 100, 1), StressConfiguration.of(5, 50, 1),
-                        StressConfiguration.of(10, 50, 2)).map(kind -> kind.atMost(maxRuns)),
-                        official.reordered().stream()).toList();
-    }
-
-    @Override
     public Coordination coordination() {
         return Coordination.CONSENSUS;
     }
@@ -165,7 +152,7 @@ public record LinKv(Settings settings) implements Workload {
     }
 
     @Override
-    public Operations sizedOperations(Keys keys, RandomGenerator random) {
+    public Operations largerRunOperations(Keys keys, RandomGenerator random) {
         return new RegisterOperations(settings, keys, random);
     }
 

@@ -20,7 +20,7 @@ final class LogBacklog implements Backlog {
     private final SortedMap<String, NavigableMap<Long, Op>> missing = new TreeMap<>();
     /** Whether the latest reply had none of them. Polls may be short, so only such a reply proves anything. */
     private boolean isStalled;
-    /** Its last poll that is flagged as final, as in a run with {@code --writes}. */
+    /** Its last poll that is flagged as final, as in a larger run. */
     private Optional<Op> finalPoll = Optional.empty();
     /** Whether its final polls began with a seek, as on upstream Maelstrom. */
     private final boolean hasSought;

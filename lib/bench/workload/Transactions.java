@@ -14,12 +14,12 @@ import bench.check.liveness.LivenessChecker;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Keyword;
+import bench.workload.larger.Keys;
+import bench.workload.larger.Operations;
+import bench.workload.larger.Ranges;
+import bench.workload.larger.TxnOperations;
 import bench.workload.model.Model;
 import bench.workload.model.TxnModel;
-import bench.workload.range.Keys;
-import bench.workload.range.Operations;
-import bench.workload.range.Ranges;
-import bench.workload.range.TxnOperations;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -97,16 +97,6 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
         return new Mop(Keyword.of(f), key, value).toList();
     }
 
-    /** Some anomalies need thousands of transactions. Brief runs must add up to those unless the test has them. */
-    @Override
-    public List<StressConfiguration> stressConfigurations(OfficialTest official) {
-        if (!official.isBusy()) {
-            return Workload.super.stressConfigurations(official);
-        }
-        return official.extend(StressConfiguration.of(2, 100, 1).atMost(8),
-                StressConfiguration.of(1, 20, 10).atMost(20));
-    }
-
     @Override
     public Coordination coordination() {
         return Coordination.CONSENSUS;
@@ -119,7 +109,7 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
     }
 
     @Override
-    public Operations sizedOperations(Keys keys, RandomGenerator random) {
+    public Operations largerRunOperations(Keys keys, RandomGenerator random) {
         return new TxnOperations(settings, keys, random, ofLists);
     }
 

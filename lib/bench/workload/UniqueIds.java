@@ -8,9 +8,9 @@ import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
+import bench.workload.larger.Ranges;
 import bench.workload.model.IdModel;
 import bench.workload.model.Model;
-import bench.workload.range.Ranges;
 
 /** Asks nodes for ids. No two may be equal, and any two must have an order, because Maelstrom reports their range. */
 public record UniqueIds(Settings settings) implements Workload {
@@ -37,23 +37,6 @@ public record UniqueIds(Settings settings) implements Workload {
     @Override
     public boolean reusesClients() {
         return true;
-    }
-
-    @Override
-    public List<StressConfiguration> stressConfigurations(OfficialTest official) {
-        return withDenseRuns(6, 1);
-    }
-
-    /** The configurations for a node whose random ids look too short: a duplicate then needs many ids. */
-    public static List<StressConfiguration> forShortIds() {
-        return withDenseRuns(2, 10);
-    }
-
-    /** Ids that depend on the clock need many requests at once. */
-    private static List<StressConfiguration> withDenseRuns(int count, int seconds) {
-        StressConfiguration dense = StressConfiguration.of(seconds, 100_000, 1);
-        return Stream.concat(Stream.of(StressConfiguration.of(2, 100, 1).atMost(6)),
-                Collections.nCopies(count, dense).stream()).toList();
     }
 
     @Override

@@ -8,10 +8,10 @@ import bench.check.liveness.Coordination;
 import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Op;
+import bench.workload.larger.Keys;
+import bench.workload.larger.Operations;
+import bench.workload.larger.Ranges;
 import bench.workload.model.Model;
-import bench.workload.range.Keys;
-import bench.workload.range.Operations;
-import bench.workload.range.Ranges;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -36,8 +36,8 @@ public interface Workload {
         return briefGenerator(random);
     }
 
-    /** The operations of a run with {@code --writes}. */
-    default Operations sizedOperations(Keys keys, RandomGenerator random) {
+    /** The operations of a larger run. */
+    default Operations largerRunOperations(Keys keys, RandomGenerator random) {
         return Operations.of(generator(random));
     }
 
@@ -143,24 +143,9 @@ public interface Workload {
         return mayAlwaysFail();
     }
 
-    /**
-     * The kinds of randomized runs that show a buggy node soonest. Each gets the same share of a search, and a slow
-     * node gets only the first few, so these should differ most. Most are short, because a run costs what it takes to
-     * start the nodes and to answer the clients. What helps most: clients that ask at the same moment, messages that
-     * others overtake, and quiet, which costs nothing in virtual time.
-     */
-    default List<StressConfiguration> stressConfigurations(OfficialTest official) {
-        return official.extend(StressConfiguration.of(2, 100, 1), StressConfiguration.of(1, 20, 10));
-    }
-
     /** The sizes up to which a search tests its nodes. */
     default Ranges ranges() {
         return Ranges.NONE;
-    }
-
-    /** How much work its randomized runs get, as a share of the usual amount. */
-    default double searchEffort() {
-        return 1;
     }
 
     /** An audit after the test that goes beyond Maelstrom; null for none. */

@@ -66,8 +66,8 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
                     "Upstream Maelstrom always tries all operations; --without needs sim or live"));
         } else if (request.options().isQuietRun()) {
             return Optional.of(Arguments.invalid("--engine", name(), "--quiet-run needs sim or live"));
-        } else if (request.options().wideningOption().isPresent()) {
-            return request.options().wideningOption()
+        } else if (request.options().largerRunOption().isPresent()) {
+            return request.options().largerRunOption()
                     .map(option -> Arguments.invalid("--engine", name(), option + " needs sim or live"));
         }
         return request.options().nemesis().stream()

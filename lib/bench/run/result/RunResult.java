@@ -15,9 +15,9 @@ import bench.node.NodeFailure;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.storage.Store;
-import bench.workload.range.Dimension;
-import bench.workload.range.SizeMeter;
-import bench.workload.range.Sizes;
+import bench.workload.larger.Dimension;
+import bench.workload.larger.SizeMeter;
+import bench.workload.larger.Sizes;
 
 /**
  * The result of one run on any engine: what happened, and what the checkers say about it. They run on demand, because

@@ -15,7 +15,7 @@ import bench.run.TestOptions;
 public final class ChaosRuns {
 
     /** Mean latencies, as shares of a timeout. They are exponential, so some messages take several times as long. */
-    private static final List<Double> LATENCIES = List.of(0.0, 0.05, 0.2);
+    private static final List<Double> LATENCIES = List.of(0.05, 0.2);
     /** Between two changes of a fault, in timeouts: often enough for an election and a few commits, but not always. */
     private static final int FAULT_INTERVAL = 3;
     private static final int FAULT_CHANGES = 30;
@@ -30,7 +30,7 @@ public final class ChaosRuns {
                 && official.availability() == null && official.newWorkload().coordination() == Coordination.CONSENSUS;
     }
 
-    static List<TestOptions> of(TestOptions official, Player player) {
+    static List<RunKind> of(TestOptions official, Player player) {
         boolean mustBeDurable = official.required().contains(Requirement.SAFETY) && official.nemesis().contains("kill");
         if (!needsConsensus(official) && !mustBeDurable) {
             return List.of();
@@ -42,11 +42,13 @@ public final class ChaosRuns {
         required.removeAll(Set.of(Requirement.LIVENESS, Requirement.MAJORITY));
         TestOptions test = official.stressed(seconds, Math.min(official.rate(), Math.ceil(OPERATIONS / seconds)),
                 interval).with(TestOption.CHAOS, true).with(TestOption.REQUIRE, required);
-        if (!needsConsensus(official)) {
-            return List.of(test); // final reads need progress, which a slow network may prevent
+        List<RunKind> kinds = new ArrayList<>(List.of(RunKind.near("chaos", test, official)));
+        if (needsConsensus(official)) { // otherwise final reads need progress, which a slow network may prevent
+            for (double share : LATENCIES) {
+                Latency latency = new Latency(Latency.Distribution.EXPONENTIAL, Math.round(share * timeoutMillis));
+                kinds.add(RunKind.near("chaos, " + latency.meanMillis() + " ms", test.withLatency(latency), official));
+            }
         }
-        return LATENCIES.stream().map(share -> share == 0 ? test
-                : test.withLatency(new Latency(Latency.Distribution.EXPONENTIAL, Math.round(share * timeoutMillis))))
-                .toList();
+        return kinds;
     }
 }

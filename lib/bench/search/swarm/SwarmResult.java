@@ -4,7 +4,7 @@ import module java.base;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.search.RecordedRun;
-import bench.workload.range.Sizes;
+import bench.workload.larger.Sizes;
 
 /**
  * What randomized runs have shown so far.
@@ -15,7 +15,7 @@ import bench.workload.range.Sizes;
  * @param cutShort how many of those were stopped for their cost
  * @param reached  the largest sizes of the valid runs
  * @param failures the runs that failed, in the order of the plan
- * @param warnings the {@link WideRuns} that failed, if they do not decide the test
+ * @param warnings the {@link LargerRuns} that failed, if they do not decide the test
  * @param isChance whether a correct node can fail that often, too
  * @param shortIds evidence against the node that needs no failing run
  */

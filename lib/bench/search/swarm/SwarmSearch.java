@@ -15,8 +15,9 @@ import bench.search.RecordedRun;
 import bench.search.SearchProgress;
 import bench.search.pool.SimulationPool;
 import bench.search.swarm.SwarmResult.Failure;
-import bench.workload.range.Dimension;
-import bench.workload.range.Sizes;
+import bench.workload.UniqueIds;
+import bench.workload.larger.Dimension;
+import bench.workload.larger.Sizes;
 
 /**
  * Looks for a failure that the official run of a test misses, in the runs of a {@link SwarmPlan}. Several run at a
@@ -30,13 +31,8 @@ public final class SwarmSearch {
     /** How many runs may end before an earlier one does. */
     private static final int WINDOW = 64;
 
-    /** What one of the {@link WideRuns} may cost, as a share of the budget: to the end of a range, and drawn. */
-    private static final double END_LIMIT = 0.75;
-    private static final double DRAW_LIMIT = 0.15;
-
-    private final RunsPerWorkload mix;
+    private final Optional<IdEntropyEstimator> shortIds;
     private final SwarmPlan plan;
-    private final CostModel costs;
     private final WorkBudget budget;
     private final List<Failure> failures = new ArrayList<>();
     private final List<Failure> warnings = new ArrayList<>();
@@ -66,11 +62,29 @@ public final class SwarmSearch {
     }
 
     /** @param official its seed decides the search */
-    public SwarmSearch(TestOptions official, RunsPerWorkload mix, CostModel costs) {
-        this.mix = mix;
-        this.plan = SwarmPlan.of(official, mix, costs);
-        this.costs = costs;
-        this.budget = new WorkBudget(plan, mix, costs);
+    public SwarmSearch(TestOptions official, List<Share> table, CostModel costs,
+                       Optional<IdEntropyEstimator> shortIds) {
+        this.shortIds = shortIds;
+        this.budget = new WorkBudget(costs);
+        this.plan = SwarmPlan.of(official, table, budget);
+    }
+
+    /** The search of the {@link RunTable}. The node may be run to measure its ids or its timeouts. */
+    public static SwarmSearch of(TestOptions official, Player player, CostModel costs) {
+        Optional<IdEntropyEstimator> shortIds = official.newWorkload() instanceof UniqueIds
+                ? IdEntropyEstimator.of(official, player) : Optional.empty();
+        RunTable table = new RunTable(official, player, costs, shortIds.isPresent());
+        return new SwarmSearch(official, table.shares(), costs, shortIds);
+    }
+
+    /** What speaks against the node even if no run fails. */
+    public Optional<IdEntropyEstimator> shortIds() {
+        return shortIds;
+    }
+
+    /** Whether one such failure can be chance, unless ids are short: a UUID with the time has only 14 random bits. */
+    public static boolean canBeChance(RunResult run) {
+        return run.failure().isEmpty() && run.cause().anomalies().equals(List.of("duplicate-id"));
     }
 
     public SwarmPlan plan() {
@@ -91,7 +105,7 @@ public final class SwarmSearch {
 
     /** Of this many runs of the plan, plays only those of the usual sizes in which goroutines can stall. */
     public SwarmResult playStressedRuns(int count, SimulationPool pool) throws InterruptedException {
-        return play(count, test -> test.stress() && !plan.wide().include(test) && budget.allows(test), () -> false,
+        return play(count, kind -> kind.test().stress() && !kind.isLarger() && budget.allows(kind), () -> false,
                 pool, (_, _) -> { });
     }
 
@@ -109,14 +123,14 @@ public final class SwarmSearch {
         return play(Math.min(count, plan.earlyRuns()), _ -> true, () -> givenUp > 0, pool, progress);
     }
 
-    /** @param allows whether the runs of a test still count. A thread may have begun one that no longer does */
-    private SwarmResult play(int count, Predicate<TestOptions> allows, BooleanSupplier stops, SimulationPool pool,
+    /** @param allows whether the runs of a kind still count. A thread may have begun one that no longer does */
+    private SwarmResult play(int count, Predicate<RunKind> allows, BooleanSupplier stops, SimulationPool pool,
                              SearchProgress progress) throws InterruptedException {
-        boolean hasShortIds = mix.shortIds().filter(IdEntropyEstimator::areProven).isPresent();
+        boolean hasShortIds = shortIds.filter(IdEntropyEstimator::areProven).isPresent();
         int end = hasShortIds ? Math.min(count, 1) : count; // one run may still show a duplicate
         Map<Integer, Future<Ended>> pending = new HashMap<>();
         Function<Integer, Future<Ended>> start = index ->
-                pool.submit(player -> allows.test(plan.test(index)) ? playOne(index, player) : null);
+                pool.submit(player -> allows.test(plan.kind(index)) ? playOne(index, player) : null);
         while (next < end && soFar().failure().filter(run -> !run.isOnlyLimits()).isEmpty()
                 && !stops.getAsBoolean()) {
             int windowEnd = Math.min(end, next + WINDOW);
@@ -125,9 +139,9 @@ public final class SwarmSearch {
             }
             IntStream.range(next, windowEnd).forEach(index -> pending.computeIfAbsent(index, start));
             Future<Ended> run = pending.remove(next);
-            TestOptions test = plan.test(next);
-            if (allows.test(test)) {
-                count(test, SimulationPool.await(run));
+            RunKind kind = plan.kind(next);
+            if (allows.test(kind)) {
+                count(kind, SimulationPool.await(run));
             }
             next++;
             progress.update(played, failures.size());
@@ -135,14 +149,14 @@ public final class SwarmSearch {
         return soFar();
     }
 
-    private void count(TestOptions test, Ended ended) {
+    private void count(RunKind kind, Ended ended) {
         played++;
         unjudged += ended.status() == Status.UNKNOWN ? 1 : 0;
         givenUp += ended.gaveUp() ? 1 : 0;
         cutShort += ended.isCutShort() ? 1 : 0;
-        budget.charge(test, ended.millis());
+        budget.charge(kind, ended.millis());
         reached = ended.status() == Status.VALID ? reached.max(ended.sizes()) : reached;
-        if (plan.wide().include(test) && !plan.wide().decide()) {
+        if (kind.isLarger() && plan.official().required().isEmpty()) { // such a test keeps upstream's verdict
             ended.run().ifPresent(run -> warnings.add(new Failure(played, next, run)));
             return;
         }
@@ -151,43 +165,45 @@ public final class SwarmSearch {
     }
 
     private SwarmResult soFar() {
-        boolean isChance = failures.size() < mix.fewestFailures()
-                && failures.stream().allMatch(failure -> RunsPerWorkload.canBeChance(failure.run().result()));
+        boolean isChance = failures.size() == 1 && shortIds.isEmpty()
+                && canBeChance(failures.getFirst().run().result());
         return new SwarmResult(played, unjudged, givenUp, cutShort, reached, List.copyOf(failures),
-                List.copyOf(warnings), isChance, mix.shortIds());
+                List.copyOf(warnings), isChance, shortIds);
     }
 
     private Ended playOne(int index, Player player) {
-        TestOptions test = plan.run(index);
-        if (!plan.wide().include(test)) {
-            RecordedRun run = RecordedRun.of(test, player);
-            return ended(run, costs.millis(run.result()), run.result().sizes());
-        }
-        return plan.wide().drawsSizes(plan.test(index)) ? playWithin(DRAW_LIMIT, test, player, costs)
-                : playAsFarAsPossible(test, player);
+        RunKind kind = plan.kind(index);
+        return switch (kind.size()) {
+            case USUAL -> {
+                RecordedRun run = RecordedRun.of(plan.run(index), player);
+                yield ended(run, budget.costs.millis(run.result()), run.result().sizes());
+            }
+            case END_OF_RANGE -> runAsFarAsPossible(kind, plan.run(index), player);
+            case DRAWN -> runMetered(kind, plan.run(index), player, budget.costs);
+        };
     }
 
-    private Ended playAsFarAsPossible(TestOptions test, Player player) {
-        Ended ended = playWithin(END_LIMIT, test, player, costs);
-        Optional<TestOptions> smaller = plan.wide().smaller(test);
-        return ended.isCutShort() && smaller.isPresent() ? playAsFarAsPossible(smaller.get(), player) : ended;
+    private Ended runAsFarAsPossible(RunKind kind, TestOptions test, Player player) {
+        Ended ended = runMetered(kind, test, player, budget.costs);
+        Optional<TestOptions> smaller = LargerRuns.smaller(test);
+        return ended.isCutShort() && smaller.isPresent() ? runAsFarAsPossible(kind, smaller.get(), player) : ended;
     }
 
-    /** The limit must see events as they happen, so a second attempt on processes gets one of its own. */
-    private Ended playWithin(double share, TestOptions test, Player player, CostModel ofNodes) {
-        CostLimit limit = new CostLimit(ofNodes, share * costs.searchMillis() + ofNodes.millis(test));
+    /** The meter must see events as they happen, so a second attempt on processes gets one of its own. */
+    private Ended runMetered(RunKind kind, TestOptions test, Player player, CostModel ofNodes) {
+        WorkBudget.Meter meter = budget.new Meter(kind, test, ofNodes);
         ServiceUseChecker services = new ServiceUseChecker();
         try {
-            RecordedRun run = RecordedRun.of(test, player.withoutFallback(), Journal.all(List.of(limit, services)));
+            RecordedRun run = RecordedRun.of(test, player.withoutFallback(), Journal.all(List.of(meter, services)));
             if (player.replacementAfter(run.result()).orElse(null) instanceof Player processes) {
-                return playWithin(share, test, processes, CostModel.MANAGED);
+                return runMetered(kind, test, processes, CostModel.MANAGED);
             } else if (isOverwhelmed(run.result())) {
-                return Ended.cutShort(limit.millis());
+                return Ended.cutShort(meter.millis);
             }
-            return ended(run, limit.millis(), run.result().sizes()
+            return ended(run, meter.millis, run.result().sizes()
                     .only(dimension -> dimension != Dimension.SERVICE_LATENCY || services.areUsed()));
-        } catch (CostLimit.ExceededException _) {
-            return Ended.cutShort(limit.millis());
+        } catch (WorkBudget.ExceededException _) {
+            return Ended.cutShort(meter.millis);
         }
     }
 

@@ -2,49 +2,129 @@ package bench.search.swarm;
 
 import module java.base;
 import bench.engine.CostModel;
-import bench.rules.Rule;
+import bench.history.Event;
+import bench.history.Journal;
 import bench.run.TestOptions;
 
 /**
- * How much work is left for each test of a {@link SwarmPlan}. A plan assumes nodes that send few messages, and one that
- * sends its whole state to every peer can cost fifty times as much. It then gets fewer runs of each test. The work
- * is counted in messages, so a seed gives the same runs on every machine.
+ * The account of a search's work. It turns each {@link Share} into runs by their estimated cost, and then charges what
+ * they really cost. A node that sends its whole state to every peer can cost fifty times the estimate, and so gets
+ * fewer runs of each kind. Work is counted in messages, so a seed gives the same runs on every machine.
  */
 final class WorkBudget {
 
     /** Runs vary around their estimate. With this much room, a node that sends few messages gets all of its runs. */
     private static final double TOLERANCE = 1.25;
+    /** Kinds that cost more than their part run once, until their share has cost this many budgets. */
+    private static final int MAX_BUDGETS = 2;
+    private static final int MIN_RUNS_OF_SHARE = 2;
+    /** A run that gets to its final reads goes on only if values are missing. That is worth more work. */
+    private static final int CATCH_UP_FACTOR = 4;
+
+    final CostModel costs;
+
+    // The threads that make runs read both maps.
+    private final Map<RunKind, Integer> runs = new ConcurrentHashMap<>();
+    private final Map<RunKind, Double> millisLeft = new ConcurrentHashMap<>();
+
+    /** @param position from 0 to 1: where among the runs of its share it belongs */
+    private record Slot(RunKind kind, double position) {
+    }
+
+    /** Thrown out of a run that has cost too much. */
+    static final class ExceededException extends RuntimeException {
+    }
+
+    WorkBudget(CostModel costs) {
+        this.costs = costs;
+    }
 
     /**
-     * A test gets this many of its runs whatever they cost. A long partition has few runs, each of which may miss the
-     * bug, and they are expensive just for the nodes that retry.
+     * Returns the kind of each run that a share pays for, and credits their work.
+     *
+     * @param others runs that count against what its costly kinds may take beyond their parts
      */
-    private static final int FEWEST_RUNS = 6;
-
-    /** Drawn sizes differ a hundredfold, so the first run may cost as much as all were meant to. */
-    private static final int FEWEST_WIDE_RUNS = 3;
-
-    // The threads that play runs read both maps.
-    private final Map<TestOptions, Integer> runs = new ConcurrentHashMap<>();
-    private final Map<TestOptions, Double> millisLeft = new ConcurrentHashMap<>();
-
-    /** A test with a cap keeps its whole share of the work, so a costly node loses no runs to the cap. */
-    WorkBudget(SwarmPlan plan, RunsPerWorkload mix, CostModel costs) {
-        plan.tests().forEach(test -> millisLeft.merge(test, TOLERANCE * costs.millis(test), Double::sum));
-        double share = costs.searchMillis() * plan.official().newWorkload().searchEffort() / mix.tests().size();
-        mix.maxRuns().keySet().forEach(test ->
-                millisLeft.merge(test, TOLERANCE * share * Collections.frequency(mix.tests(), test), Math::max));
+    List<RunKind> grant(Share share, List<RunKind> others) {
+        double millis = share.effort() * costs.searchMillis();
+        double part = millis / share.kinds().size();
+        List<RunKind> granted = switch (share.split()) {
+            case IN_ORDER -> share.kinds().subList(0, countWithin(millis, share.kinds()));
+            case EVENLY -> spread(share.kinds(), part, others.stream().mapToDouble(this::estimate).sum());
+        };
+        granted.forEach(kind -> millisLeft.merge(kind, TOLERANCE * estimate(kind), Double::sum));
+        for (RunKind kind : share.kinds()) {
+            if (share.split() == Share.Split.EVENLY && kind.maxRuns().isPresent()) { // a cap takes no work away
+                millisLeft.merge(kind, TOLERANCE * part * Collections.frequency(share.kinds(), kind), Math::max);
+            }
+        }
+        return granted;
     }
 
-    /** Once this is false for a test, it stays false. */
-    boolean allows(TestOptions test) {
-        return runs.getOrDefault(test, 0) < (test.follows(Rule.SHRINK_SIZES) ? FEWEST_WIDE_RUNS : FEWEST_RUNS)
-                || millisLeft.get(test) > 0;
+    private List<RunKind> spread(List<RunKind> kinds, double partMillis, double spentMillis) {
+        List<Slot> slots = new ArrayList<>();
+        for (int i = 0; i < kinds.size(); i++) {
+            RunKind kind = kinds.get(i);
+            int count = (int) (partMillis / estimate(kind));
+            if (kind.maxRuns().isEmpty()) { // one that exceeds its part waits until others have had a chance
+                slots.addAll(count == 0 ? List.of(new Slot(kind, 0.5)) : slots(kind, count));
+            } else if (kinds.indexOf(kind) == i) {
+                int uncapped = Math.max(1, count) * Collections.frequency(kinds, kind);
+                slots.addAll(slots(kind, Math.min(uncapped, kind.maxRuns().getAsInt())));
+            }
+        }
+        List<RunKind> all = slots.stream().sorted(Comparator.comparingDouble(Slot::position)).map(Slot::kind).toList();
+        int affordable = countWithin(MAX_BUDGETS * costs.searchMillis() - spentMillis, all);
+        return all.stream().limit(Math.max(MIN_RUNS_OF_SHARE, affordable)).toList();
     }
 
-    /** @param millis the cost of a run that was drawn from this test */
-    void charge(TestOptions test, double millis) {
-        runs.merge(test, 1, Integer::sum);
-        millisLeft.merge(test, -millis, Double::sum);
+    private static List<Slot> slots(RunKind kind, int count) {
+        return IntStream.range(0, count).mapToObj(i -> new Slot(kind, (double) i / count)).toList();
+    }
+
+    /** How many of the first runs cost no more than this together. */
+    int countWithin(double millis, List<RunKind> planned) {
+        return (int) planned.stream().gather(Gatherers.scan(() -> 0.0, (sum, kind) -> sum + estimate(kind)))
+                .takeWhile(sum -> sum <= millis).count();
+    }
+
+    private double estimate(RunKind kind) {
+        return costs.millis(kind.test());
+    }
+
+    /** Once this is false for a kind, it stays false. */
+    boolean allows(RunKind kind) {
+        return runs.getOrDefault(kind, 0) < kind.size().minRuns || millisLeft.get(kind) > 0;
+    }
+
+    void charge(RunKind kind, double millis) {
+        runs.merge(kind, 1, Integer::sum);
+        millisLeft.merge(kind, -millis, Double::sum);
+    }
+
+    /** Counts the cost of a run as its events happen, and stops it at the limit of its kind. */
+    final class Meter implements Journal {
+        double millis;
+        private final CostModel ofNodes;
+        private final double limitMillis;
+        private boolean hasFinalRead;
+
+        Meter(RunKind kind, TestOptions run, CostModel ofNodes) {
+            this.ofNodes = ofNodes;
+            this.limitMillis = kind.size().maxExcess * costs.searchMillis() + ofNodes.millis(run);
+        }
+
+        @Override
+        public void record(long nanos, Event event) {
+            switch (event) {
+                case Event.Send send -> millis += ofNodes.messageMillis(send.body().length());
+                case Event.Lost _ -> millis -= ofNodes.messageMillis(0) / 2; // nobody handles it
+                case Event.NodeChange it when it.state() == Event.State.STARTED -> millis += ofNodes.startMillis();
+                case Event.Operation end -> hasFinalRead |= end.op().isFinal() && end.op().isOk();
+                // Only an arrival is recorded on the simulator's own thread, where no script can catch the exception.
+                case Event.Recv _ when millis > limitMillis * (hasFinalRead ? CATCH_UP_FACTOR : 1) ->
+                        throw new ExceededException();
+                default -> { }
+            }
+        }
     }
 }

@@ -16,7 +16,6 @@ import bench.scenario.Scenario;
 import bench.search.RecordedRun;
 import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.Fairness;
-import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmPlan;
 import bench.search.swarm.SwarmSearch;
 import org.junit.jupiter.api.BeforeAll;
@@ -70,7 +69,7 @@ class CounterexampleSearchTest {
     }
 
     /**
-     * Short ids are detected by an estimate of their entropy, so there is no failing run to shrink. WideRunsTest has
+     * Short ids are detected by an estimate of their entropy, so there is no failing run to shrink. LargerRunsTest has
      * the bugs that need a size.
      */
     static List<Specimen> rarelyFailing() {
@@ -142,7 +141,7 @@ class CounterexampleSearchTest {
     void onlyTheBuggyNodeFailsWhatASearchFound(Specimen buggy) {
         Player player = rare.player(buggy.name());
         TestOptions official = Scripts.parse(buggy.options(), 1).withLatestSimVersion();
-        SwarmPlan plan = new SwarmSearch(official, RunsPerWorkload.of(official, player), CostModel.IN_JVM).plan();
+        SwarmPlan plan = SwarmSearch.of(official, player, CostModel.IN_JVM).plan();
         RecordedRun large = IntStream.range(0, MAX_RANDOMIZED_RUNS).mapToObj(plan::run)
                 .map(test -> RecordedRun.of(test, player))
                 .filter(run -> SwarmSearch.status(run.result(), official).isFailure()).findFirst().orElseThrow();

@@ -4,14 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.check.liveness.FaultPeriod;
 import bench.course.Catalogue;
+import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.history.Op;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.Testbed;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
-import bench.search.swarm.RunsPerWorkload;
+import bench.search.swarm.SwarmSearch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +38,8 @@ class ChaosRunsTest {
     }
 
     private static List<TestOptions> chaos(String level, Player player) {
-        return RunsPerWorkload.of(Catalogue.require(level).test().withSeed(1), player).chaos();
+        return SwarmSearch.of(Catalogue.require(level).test().withSeed(1), player, CostModel.IN_JVM).plan().runs()
+                .stream().map(run -> run.kind().test()).filter(test -> test.get(TestOption.CHAOS)).distinct().toList();
     }
 
     @Tag("slow")

@@ -2,9 +2,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
 import bench.course.Catalogue;
+import bench.engine.CostModel;
+import bench.engine.sim.Player;
 import bench.run.TestOptions;
 import bench.search.swarm.IdEntropyEstimator;
-import bench.search.swarm.RunsPerWorkload;
+import bench.search.swarm.SwarmSearch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,8 +54,9 @@ class IdEntropyEstimatorTest {
                                                            @TempDir Path classes) throws IOException {
         Path script = Shell.home().resolve("tests").resolve(folder).resolve(name + ".java");
         TestOptions official = Scripts.parse(Catalogue.named("2").orElseThrow().options(), 1);
-        assertEquals(Optional.ofNullable(areProven), RunsPerWorkload.of(official,
-                Scripts.compile(List.of(script), classes).player(name)).shortIds().map(IdEntropyEstimator::areProven));
+        Player player = Scripts.compile(List.of(script), classes).player(name);
+        assertEquals(Optional.ofNullable(areProven),
+                SwarmSearch.of(official, player, CostModel.IN_JVM).shortIds().map(IdEntropyEstimator::areProven));
     }
 
     @ParameterizedTest

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.course.Catalogue;
 import bench.engine.CostModel;
-import bench.rules.Rule;
 import bench.run.TestOptions;
-import bench.search.swarm.RunsPerWorkload;
+import bench.search.swarm.RunKind;
 import bench.search.swarm.SwarmPlan;
+import bench.search.swarm.SwarmSearch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +25,7 @@ class SwarmPlanTest {
         TestOptions official = official(level);
         TestOptions brief = official.stressed(1, 20, 1);
         CostModel costs = CostModel.IN_JVM;
-        SwarmPlan plan = SwarmPlan.of(official, new RunsPerWorkload(List.of(brief), 1), costs);
+        SwarmPlan plan = Searches.of(official, costs, brief).plan();
         assertEquals(isLong ? 0.05 : 0, plan.earlyRuns() * costs.millis(brief) / costs.millis(official), 0.01);
         assertTrue(plan.earlyRuns() < plan.size());
     }
@@ -33,11 +33,10 @@ class SwarmPlanTest {
     @Test
     void onlyJavaThreadsGetRunsWithStallsAndFurtherClients() {
         TestOptions official = Catalogue.require("3a").test().withSeed(1).withLatestSimVersion();
-        RunsPerWorkload mix = new RunsPerWorkload(List.of(official.stressed(1, 20, 1)), 1);
         for (CostModel costs : CostModel.values()) {
-            SwarmPlan plan = SwarmPlan.of(official, mix, costs);
-            List<TestOptions> crowded = IntStream.range(0, plan.size()).mapToObj(plan::run)
-                    .filter(run -> !run.follows(Rule.SHRINK_SIZES) && run.settings().ownClients() > 1).toList();
+            SwarmPlan plan = SwarmSearch.of(official, null, costs).plan();
+            List<TestOptions> crowded = IntStream.range(0, plan.size()).filter(i -> !plan.kind(i).isLarger())
+                    .mapToObj(plan::run).filter(run -> run.settings().ownClients() > 1).toList();
             assertEquals(Map.of(CostModel.THREADED_JVM, 30, CostModel.THREADED_JVM_WITH_LIBRARIES, 28)
                     .getOrDefault(costs, 0), crowded.size());
             assertTrue(crowded.stream().allMatch(run -> run.rules().stress().stallsThreads()));
@@ -47,7 +46,8 @@ class SwarmPlanTest {
     @Test
     void runsVaryAroundTheirTest() {
         TestOptions official = official("6c");
-        SwarmPlan plan = new SwarmPlan(official, List.of(official.stressed(1, 10, 1)), List.of(0), 0, Set.of());
+        SwarmPlan plan = new SwarmPlan(official, List.of(new SwarmPlan.PlannedRun(
+                RunKind.near("tiny", official.stressed(1, 10, 1), official), 0)), 0);
         List<TestOptions> runs = IntStream.range(0, 1_000).mapToObj(plan::run).toList();
         assertEquals(List.of(0.7, 1.3), rangeOf(runs, run -> run.rate() / 10));
         assertEquals(List.of(0.7, 1.5), rangeOf(runs, TestOptions::nemesisIntervalSeconds));

@@ -8,7 +8,6 @@ import bench.base.Context;
 import bench.engine.CostModel;
 import bench.run.TestOptions;
 import bench.search.pool.SimulationPool;
-import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
 import org.junit.jupiter.api.Tag;
@@ -126,10 +125,9 @@ class SwarmSearchTest {
                     Maelstrom.serve(node -> node.on(Echo.class, it -> new EchoOk(it.echo(), "x".repeat(1 << 19))));
                 }""", folder);
         TestOptions official = Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--time-limit", "2"), 1);
-        RunsPerWorkload mix = new RunsPerWorkload(List.of(official.stressed(1, 20, 1)), 1);
         Set<Integer> counts = new HashSet<>();
         for (int cores : List.of(1, 3)) {
-            SwarmSearch search = new SwarmSearch(official, mix, CostModel.IN_JVM);
+            SwarmSearch search = Searches.of(official, CostModel.IN_JVM, official.stressed(1, 20, 1));
             try (SimulationPool pool = new SimulationPool(cores, () -> scripts.player("bulky"))) {
                 SwarmResult result = search.play(OptionalInt.empty(), SwarmSearch.Until.WRONG_ANSWER, pool,
                         (_, _) -> { });
@@ -147,7 +145,7 @@ class SwarmSearchTest {
                 record EchoOk(Object echo) {}
                 void main() { Maelstrom.serve(node -> node.on(Echo.class, it -> new EchoOk(it.echo()))); }""", folder);
         TestOptions official = Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--time-limit", "2"), 1);
-        SwarmSearch search = new SwarmSearch(official, new RunsPerWorkload(List.of(official), 1), CostModel.IN_JVM);
+        SwarmSearch search = Searches.of(official, CostModel.IN_JVM, official);
         try (SimulationPool pool = new SimulationPool(1, () -> scripts.player("plain"))) {
             search.playUntil(2, pool, (_, _) -> { });
             pool.submit(_ -> assertThrows(InterruptedException.class, new CountDownLatch(1)::await)); // blocks the pool

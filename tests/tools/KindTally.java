@@ -1,11 +1,9 @@
 import module java.base;
 import bench.engine.CostModel;
-import bench.run.TestOptions;
-import bench.scenario.CommandWriter;
 import bench.search.swarm.SwarmPlan;
 
-/** Counts what each kind of run costs and detects in searches of one level. A kind is a test of a search's plan. */
-final class RunKinds {
+/** Counts what each kind of run costs and detects in searches of one level. */
+final class KindTally {
 
     private final Map<String, Counts> kinds = new LinkedHashMap<>();
 
@@ -19,26 +17,11 @@ final class RunKinds {
         private int latestOccurrence;
     }
 
-    /** The options in which a test differs from the official one. */
-    static String name(TestOptions test, TestOptions official) {
-        List<String> changes = new ArrayList<>(options(test));
-        changes.removeAll(options(official));
-        if (test.nemesis().isEmpty() && !official.nemesis().isEmpty()) {
-            changes.add("(no faults)");
-        }
-        return changes.isEmpty() ? "the official test" : String.join(" ", changes);
-    }
-
-    /** Each option with its value. */
-    private static List<String> options(TestOptions test) {
-        return List.of(String.join(" ", CommandWriter.write(test, false, List.of(), List.of())).split(" (?=--)"));
-    }
-
     void addSearch(SwarmPlan plan, CostModel costs) {
         List<Counts> ofRuns = countsOfRuns(plan);
         for (int i = 0; i < plan.size(); i++) {
             ofRuns.get(i).runs++;
-            ofRuns.get(i).millis += costs.millis(plan.tests().get(i));
+            ofRuns.get(i).millis += costs.millis(plan.kind(i).test());
         }
         Set.copyOf(ofRuns).forEach(counts -> counts.searches++);
     }
@@ -53,9 +36,7 @@ final class RunKinds {
     }
 
     private List<Counts> countsOfRuns(SwarmPlan plan) {
-        Map<TestOptions, String> names = new HashMap<>();
-        return plan.tests().stream().map(test -> names.computeIfAbsent(test, _ -> name(test, plan.official())))
-                .map(name -> kinds.computeIfAbsent(name, _ -> new Counts())).toList();
+        return plan.runs().stream().map(run -> kinds.computeIfAbsent(run.kind().name(), _ -> new Counts())).toList();
     }
 
     /** Runs and costs are means over the searches whose plan has the kind. */

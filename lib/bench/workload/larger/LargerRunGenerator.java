@@ -1,4 +1,4 @@
-package bench.workload.range;
+package bench.workload.larger;
 
 import module java.base;
 import bench.check.linear.RegisterCall;
@@ -8,8 +8,8 @@ import bench.workload.Invocation;
 import bench.workload.Settings;
 import bench.workload.Workload;
 
-/** Generates the operations of a run with {@code --writes}, until that many writes are acknowledged. */
-public final class SizedGenerator implements Generator {
+/** Generates the operations of a larger run, until that many writes are acknowledged. */
+public final class LargerRunGenerator implements Generator {
 
     /** A read of a set or a log costs as much as it returns, so no run has more than about this many. */
     private static final double MAX_READS = 60;
@@ -33,11 +33,11 @@ public final class SizedGenerator implements Generator {
     }
 
     /** @param hotNode the node that gets all writes, if there is one */
-    public SizedGenerator(Workload workload, Settings settings, int writes, Optional<String> hotNode,
-                          RandomGenerator random) {
+    public LargerRunGenerator(Workload workload, Settings settings, int writes, Optional<String> hotNode,
+                              RandomGenerator random) {
         this.random = random;
         this.keys = new Keys(random, Objects.requireNonNullElse(settings.keyCount(), 1), writes);
-        this.operations = workload.sizedOperations(keys, random);
+        this.operations = workload.largerRunOperations(keys, random);
         this.writes = writes;
         this.isWriter = thread -> hotNode.isEmpty() || hotNode.get().equals(settings.nodeOf(thread));
     }

@@ -1,11 +1,11 @@
-package bench.workload.range;
+package bench.workload.larger;
 
 import module java.base;
 import bench.history.Op;
 import bench.workload.Generator;
 import bench.workload.Invocation;
 
-/** A workload's operations in a run with {@code --writes}, whose {@link SizedGenerator} says who writes, and when. */
+/** A workload's operations in a larger run, whose {@link LargerRunGenerator} says who writes, and when. */
 public interface Operations {
 
     /** An operation that changes something. */

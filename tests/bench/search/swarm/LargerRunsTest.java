@@ -18,12 +18,11 @@ import bench.search.pool.SimulationPool;
 import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.Fairness;
 import bench.search.shrink.ShrinkResult;
-import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmPlan;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
-import bench.workload.range.Dimension;
-import bench.workload.range.Sizes;
+import bench.workload.larger.Dimension;
+import bench.workload.larger.Sizes;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A search reaches the ends of its workload's ranges, and detects the nodes that are wrong only there. */
-class WideRunsTest {
+class LargerRunsTest {
 
     private static final int SEEDS = 10;
     private static final int SHRUNK_SEEDS = 2;
@@ -62,7 +61,7 @@ class WideRunsTest {
 
     private static SwarmResult search(Player player, TestOptions official, OptionalInt runs)
             throws InterruptedException {
-        SwarmSearch search = new SwarmSearch(official, RunsPerWorkload.of(official, player), CostModel.IN_JVM);
+        SwarmSearch search = SwarmSearch.of(official, player, CostModel.IN_JVM);
         try (SimulationPool pool = new SimulationPool(1, () -> player)) {
             return search.play(runs, SwarmSearch.Until.FAILURE, pool, (_, _) -> { });
         }
@@ -113,7 +112,7 @@ class WideRunsTest {
     @ValueSource(strings = {"2", "3a", "3c", "3d", "4", "5b", "6c", "7c", "7d", "8", "9"})
     void drawnRunsStayWithinTheirLevel(String level) {
         TestOptions official = Catalogue.require(level).test().withSeed(1).withLatestSimVersion();
-        SwarmPlan plan = SwarmPlan.of(official, new RunsPerWorkload(List.of(official), 1), CostModel.IN_JVM);
+        SwarmPlan plan = SwarmSearch.of(official, scripts.player("one_store"), CostModel.IN_JVM).plan();
         Set<Integer> clients = new TreeSet<>();
         for (TestOptions run : IntStream.range(0, 1_000).mapToObj(plan::run).toList()) {
             List<String> command = CommandWriter.write(run, true, List.of(), List.of());

@@ -1,4 +1,4 @@
-package bench.workload.range;
+package bench.workload.larger;
 
 import module java.base;
 import bench.check.KeyAccess;

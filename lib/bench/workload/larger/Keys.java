@@ -1,9 +1,9 @@
-package bench.workload.range;
+package bench.workload.larger;
 
 import module java.base;
 import bench.check.KeyAccess;
 
-/** Chooses the keys of a run with {@code --writes}. They come into use at an even pace, and none is ever retired. */
+/** Chooses the keys of a larger run. They come into use at an even pace, and none is ever retired. */
 public final class Keys {
 
     private final RandomGenerator random;

@@ -8,7 +8,6 @@ import bench.engine.sim.Player;
 import bench.node.SimulationAbortedException;
 import bench.run.TestOptions;
 import bench.search.pool.SimulationPool;
-import bench.search.swarm.RunsPerWorkload;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Randomized runs detect buggy nodes. {@code Detections.java} tries those of fly.io's levels. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class RunsPerWorkloadTest {
+class RunTableTest {
 
     private static final List<String> WRONG = List.of("registers_without_comparison", "registers_read_from_copies",
             "registers_silence_means_no", "registers_in_memory", "broadcast_saved_for_clients_only",
@@ -48,7 +47,7 @@ class RunsPerWorkloadTest {
         TestOptions official = Scripts.parse(Catalogue.named("7a").orElseThrow().options(), 1);
         TestOptions harmless = Scripts.parse(List.of("-w", "lin-kv", "--node-count", "1", "--time-limit", "3000",
                 "--rate", "0.01", "--concurrency", "2n", "--without", "cas"), 1);
-        SwarmSearch search = new SwarmSearch(official, new RunsPerWorkload(List.of(harmless), 1), CostModel.IN_JVM);
+        SwarmSearch search = Searches.of(official, CostModel.IN_JVM, harmless);
         try (SimulationPool pool = pool(cores, wrong)) {
             SwarmResult result = search.playUntil(search.plan().size(), pool, (_, _) -> { });
             assertEquals(official, result.failure().orElseThrow().run().test().withSeed(official.seed()));
@@ -76,7 +75,7 @@ class RunsPerWorkloadTest {
                 }
                 """, folder);
         TestOptions official = Scripts.parse(List.of("-w", "echo", "--node-count", "2", "--rate", "100"), 1);
-        SwarmSearch search = new SwarmSearch(official, RunsPerWorkload.of(official, ordered.player("ordered")),
+        SwarmSearch search = SwarmSearch.of(official, ordered.player("ordered"),
                 CostModel.IN_JVM);
         try (SimulationPool pool = new SimulationPool(1, () -> ordered.player("ordered"))) {
             assertTrue(search.playUntil(search.plan().size(), pool, (_, _) -> { }).showsBug());
@@ -90,8 +89,7 @@ class RunsPerWorkloadTest {
         TestOptions official = Scripts.parse(Catalogue.named("7a").orElseThrow().options(), 1);
         TestOptions endless = Scripts.parse(List.of("-w", "lin-kv", "--node-count", "1", "--time-limit",
                 "1000000", "--rate", "100", "--concurrency", "2n"), 1);
-        SwarmSearch search = new SwarmSearch(official,
-                new RunsPerWorkload(List.of(official.stressed(100, 100, 1), endless), 1), CostModel.MANAGED);
+        SwarmSearch search = Searches.of(official, CostModel.MANAGED, official.stressed(100, 100, 1), endless);
         try (SimulationPool pool = pool(2, wrong)) {
             assertEquals(1, search.playUntil(2, pool, (_, _) -> { }).failure().orElseThrow().number());
         }
@@ -105,7 +103,7 @@ class RunsPerWorkloadTest {
         Player givingUp = new Player(working.nodes().madeBy(around -> {
             throw new SimulationAbortedException(around.id(), "cannot be simulated", null);
         }), working.patience());
-        SwarmSearch search = new SwarmSearch(official, RunsPerWorkload.of(official, givingUp), CostModel.IN_JVM);
+        SwarmSearch search = SwarmSearch.of(official, givingUp, CostModel.IN_JVM);
         try (SimulationPool pool = new SimulationPool(1, () -> givingUp)) {
             SwarmResult result = search.playEarlyRuns(ENOUGH_RUNS, pool, (_, _) -> { });
             assertEquals(List.of(1, 1), List.of(result.played(), result.unjudged()));
@@ -117,7 +115,7 @@ class RunsPerWorkloadTest {
     void aWrongNodeOfEachLevelBeyondIsConvicted(int index, String level) throws InterruptedException {
         String wrong = WRONG.get(index);
         TestOptions official = Scripts.parse(Catalogue.named(level).orElseThrow().options(), 1);
-        SwarmSearch search = new SwarmSearch(official, RunsPerWorkload.of(official, scripts.player(wrong)),
+        SwarmSearch search = SwarmSearch.of(official, scripts.player(wrong),
                 CostModel.IN_JVM);
         try (SimulationPool pool = pool(1, wrong)) {
             assertTrue(search.playUntil(ENOUGH_RUNS, pool, (_, _) -> { }).showsBug(), wrong);

@@ -6,16 +6,15 @@ import bench.rules.Rule;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.workload.Settings;
-import bench.workload.StressConfiguration;
-import bench.workload.range.Dimension;
-import bench.workload.range.LogScale;
-import bench.workload.range.Sizes;
+import bench.workload.larger.Dimension;
+import bench.workload.larger.LogScale;
+import bench.workload.larger.Sizes;
 
 /**
  * The runs that go beyond the sizes of a test, within its workload's {@link Ranges}. They keep its nodes and its kinds
  * of faults, and have {@code --allow-slow}. Some go to the end of a range, and the others draw every size.
  */
-public record WideRuns(TestOptions official) {
+public record LargerRuns(TestOptions official) {
 
     /** Operations per second: about what one client can do, so that a long run takes little virtual time. */
     private static final int RATE = 1_000;
@@ -31,31 +30,21 @@ public record WideRuns(TestOptions official) {
     private static final int SLOW_RATE = 20;
     private static final int ELECTION_SECONDS = 10;
 
-    boolean exist() {
+    private boolean exist() {
         return ends().has(Dimension.OVERLAP) && turnedOffBy().isEmpty();
     }
 
     /** The options for which a search has none of these runs. A test that sets a size of its own keeps it. */
     public List<String> turnedOffBy() {
         List<String> options = new ArrayList<>();
-        TestOption.WIDENING.stream().filter(official::has).forEach(option -> options.add(option.flag));
+        TestOption.OF_LARGER_RUNS.stream().filter(official::has).forEach(option -> options.add(option.flag));
         if (!official.follows(Rule.LARGER_RUNS)) {
-            options.add(TestOption.SIM_VERSION.flag + " " + official.get(TestOption.SIM_VERSION));
+            options.add("--sim-version 1");
         }
         if (official.rate() == 0) {
-            options.add(TestOption.RATE.flag + " 0");
+            options.add("--rate 0");
         }
         return options;
-    }
-
-    /** Whether a run of the search is one of these. */
-    public boolean include(TestOptions run) {
-        return run.follows(Rule.SHRINK_SIZES) && !official.follows(Rule.SHRINK_SIZES);
-    }
-
-    /** Whether their failures fail the test. A test without requirements keeps upstream Maelstrom's verdict. */
-    boolean decide() {
-        return !official.required().isEmpty();
     }
 
     private Sizes ends() {
@@ -63,33 +52,36 @@ public record WideRuns(TestOptions official) {
     }
 
     /** The runs that together reach the end of each range. A costly node gets only the first ones. */
-    List<TestOptions> toTheEnds() {
+    List<RunKind> toTheEnds() {
+        if (!exist()) {
+            return List.of();
+        }
         Sizes ends = ends();
-        List<TestOptions> runs = new ArrayList<>();
-        TestOptions overlapping = withOverlap(sized(FEW_WRITES), ends.get(Dimension.OVERLAP))
+        List<RunKind> runs = new ArrayList<>();
+        TestOptions overlapping = withOverlap(writing(FEW_WRITES), ends.get(Dimension.OVERLAP))
                 .with(TestOption.SERVICE_LATENCY, ends.get(Dimension.SERVICE_LATENCY));
-        runs.add(hasLeader() ? overlapping : withHotNode(overlapping));
+        runs.add(end("most overlap", hasLeader() ? overlapping : withHotNode(overlapping)));
         if (!ends.has(Dimension.KEY_WRITES)) {
             runs.add(runs.getFirst()); // a duplicate id in a single run may be chance
         } else {
-            TestOptions longest = withOverlap(withTxnLength(sized(ends.get(Dimension.KEY_WRITES)), 1), 2);
+            TestOptions longest = withOverlap(withTxnLength(writing(ends.get(Dimension.KEY_WRITES)), 1), 2);
             // Later writes to one key would cover up what a fault has lost.
             TestOptions manyKeys = withKeys(longest, ends.get(Dimension.KEYS));
             if (ends.has(Dimension.BACKLOG)) {
-                runs.add(withHotNode(withFaults(manyKeys, List.of("partition"))));
+                runs.add(end("largest backlog", withHotNode(withFaults(manyKeys, List.of("partition")))));
             }
             // Without partitions, this is the run in which one node takes them all.
             boolean lacksBacklog = !ends.equals(official.newWorkload().ranges().ends());
-            runs.add(lacksBacklog ? withHotNode(longest) : longest);
+            runs.add(end("most writes", lacksBacklog ? withHotNode(longest) : longest));
             List<String> otherFaults = official.nemesis().stream()
                     .filter(fault -> !fault.equals("partition") || !ends.has(Dimension.BACKLOG)).toList();
             if (!otherFaults.isEmpty() || ends.has(Dimension.KEYS) && !ends.has(Dimension.BACKLOG)) {
-                runs.add(withFaults(manyKeys, otherFaults));
+                runs.add(end("most keys", withFaults(manyKeys, otherFaults)));
             }
         }
         if (ends.has(Dimension.TXN_LENGTH)) {
-            runs.add(withTxnLength(withKeys(sized(FEW_WRITES), ends.get(Dimension.KEYS)),
-                    ends.get(Dimension.TXN_LENGTH)));
+            runs.add(end("longest transactions", withTxnLength(withKeys(writing(FEW_WRITES), ends.get(Dimension.KEYS)),
+                    ends.get(Dimension.TXN_LENGTH))));
         }
         return runs;
     }
@@ -99,18 +91,17 @@ public record WideRuns(TestOptions official) {
         return official.newWorkload().coordination() == Coordination.CONSENSUS;
     }
 
-    /** Stands in a plan for each run whose sizes are drawn, and costs about as much. */
-    TestOptions typical() {
-        return sized(ends().has(Dimension.KEY_WRITES) ? TYPICAL_WRITES : FEW_WRITES);
+    private static RunKind end(String name, TestOptions test) {
+        return RunKind.drawn(name, test, RunKind.Size.END_OF_RANGE, random -> drawHotNode(test, random));
     }
 
-    boolean drawsSizes(TestOptions planned) {
-        return planned.equals(typical());
+    List<RunKind> withDrawnSizes(int runs) {
+        TestOptions typical = writing(ends().has(Dimension.KEY_WRITES) ? TYPICAL_WRITES : FEW_WRITES);
+        return Collections.nCopies(exist() ? runs : 0, RunKind.drawn("drawn sizes", typical, RunKind.Size.DRAWN,
+                random -> drawHotNode(drawSizes(random), random)));
     }
 
-    /** Draws a run for one of {@link #toTheEnds}, or for {@link #typical}. */
-    TestOptions draw(TestOptions planned, RandomGenerator random) {
-        TestOptions run = drawsSizes(planned) ? drawSizes(random) : planned;
+    private static TestOptions drawHotNode(TestOptions run, RandomGenerator random) {
         Settings settings = run.settings();
         return run.hotNode().isEmpty() ? run
                 : run.with(TestOption.HOT_NODE, settings.nodes().get(random.nextInt(settings.nodesWithClients())));
@@ -121,7 +112,7 @@ public record WideRuns(TestOptions official) {
         ToIntFunction<Dimension> size = dimension -> LogScale.draw(random, 1, Math.max(1, ends.get(dimension)));
         int steps = LogScale.draw(random, MIN_WRITES, Math.max(FEW_WRITES, ends.get(Dimension.KEY_WRITES)));
         int txnLength = size.applyAsInt(Dimension.TXN_LENGTH);
-        TestOptions run = withTxnLength(sized(Math.max(MIN_WRITES, steps / txnLength)), txnLength)
+        TestOptions run = withTxnLength(writing(Math.max(MIN_WRITES, steps / txnLength)), txnLength)
                 .with(TestOption.RATE, (double) LogScale.draw(random, MIN_RATE, RATE));
         run = withKeys(run, LogScale.draw(random, 1, Math.clamp(ends.get(Dimension.KEYS), 1, steps)));
         run = withOverlap(run, LogScale.draw(random, 2, ends.get(Dimension.OVERLAP))); // other runs have one client
@@ -135,13 +126,13 @@ public record WideRuns(TestOptions official) {
     }
 
     /** What to try if a run to the end of a range costs too much; empty if it is small already. */
-    Optional<TestOptions> smaller(TestOptions run) {
+    static Optional<TestOptions> smaller(TestOptions run) {
         int writes = run.get(TestOption.WRITES) / 4;
         return writes < MIN_WRITES ? Optional.empty() : Optional.of(withWrites(run, writes));
     }
 
     /** A run on one key, without faults. */
-    private TestOptions sized(int writes) {
+    private TestOptions writing(int writes) {
         return withWrites(official.withoutFaults().stressed(1, RATE, 1), writes).allowingSlow()
                 .reset(TestOption.AVAILABILITY, TestOption.KEY_COUNT, TestOption.MAX_WRITES_PER_KEY);
     }
@@ -172,6 +163,6 @@ public record WideRuns(TestOptions official) {
     /** A partition lasts, so that a backlog grows. Other faults change each second, so that nodes restart with data. */
     private static TestOptions withFaults(TestOptions run, List<String> faults) {
         return run.with(TestOption.NEMESIS, faults).with(TestOption.NEMESIS_INTERVAL,
-                faults.equals(List.of("partition")) ? StressConfiguration.UNBROKEN : 1.0);
+                faults.equals(List.of("partition")) ? RunKind.UNBROKEN : 1.0);
     }
 }

@@ -1,0 +1,200 @@
+package bench.search.swarm;
+
+import module java.base;
+import bench.check.Requirement;
+import bench.engine.CostModel;
+import bench.engine.sim.Player;
+import bench.net.nemesis.Fates.Latency;
+import bench.rules.Rule;
+import bench.run.TestOption;
+import bench.run.TestOptions;
+import bench.search.swarm.Share.Position;
+import bench.search.swarm.Share.Split;
+import bench.workload.Broadcast;
+import bench.workload.Counter;
+import bench.workload.Echo;
+import bench.workload.Kafka;
+import bench.workload.LinKv;
+import bench.workload.Transactions;
+import bench.workload.UniqueIds;
+import bench.workload.larger.Dimension;
+
+/**
+ * All kinds of randomized runs of a test. Soak files depend on them, so a new or changed kind needs a {@link Rule} of
+ * the latest version. A cap is a few times the runs that any node of {@code tests/broken} needs in {@code Detections}.
+ *
+ * @param hasShortIds whether the node's random ids look too short, so that a duplicate is within reach
+ */
+record RunTable(TestOptions official, Player player, CostModel costs, boolean hasShortIds) {
+
+    private static final double UNLIMITED = Double.POSITIVE_INFINITY;
+    /** The most operations per second in a brief run. A test with more is busy. */
+    private static final int BRIEF_RATE = 100;
+    /** Ten seconds for an election, and ten in which nodes must serve. */
+    private static final int STEADY_SECONDS = 20;
+    /** In that time, it gives every node dozens of requests of each type. */
+    private static final int STEADY_RATE = 20;
+
+    List<Share> shares() {
+        LargerRuns larger = new LargerRuns(official);
+        boolean isStateless = official.newWorkload() instanceof Echo;
+        // Repeats detect nothing that denser runs miss, except for an exceeded limit.
+        boolean hasFewRepeats = official.follows(Rule.FEW_OFFICIAL_REPEATS) && official.limits().none();
+        return List.of(
+                new Share(Position.MAIN, Split.EVENLY, isStateless ? 0.5 : 1, ofWorkload()),
+                new Share(Position.EARLY, Split.IN_ORDER, 0.5, stalls()),
+                new Share(Position.EARLY, Split.IN_ORDER, 0.6, larger.toTheEnds()),
+                new Share(Position.LAST, Split.IN_ORDER, 0.09, larger.withDrawnSizes(8)),
+                new Share(Position.LAST, Split.EVENLY, 0.5, ChaosRuns.of(official, player)),
+                new Share(Position.LAST, Split.IN_ORDER, UNLIMITED, forLiveness()),
+                new Share(Position.FIRST, Split.IN_ORDER, UNLIMITED, forMajority()),
+                new Share(Position.LAST, Split.IN_ORDER, hasFewRepeats ? 0.05 : 1, repeats()));
+    }
+
+    /** The kinds that show a bug soonest. A slow node gets only the first few, so these differ most. */
+    private List<RunKind> ofWorkload() {
+        RunKind brief = stressed("brief", 2, BRIEF_RATE, 1);
+        RunKind tiny = stressed("tiny", 1, 20, 10);
+        return switch (official.newWorkload()) {
+            case UniqueIds _ -> { // ids that depend on the clock need many requests at once
+                RunKind dense = stressed("dense", hasShortIds ? 10 : 1, 100_000, 1);
+                yield hasShortIds ? List.of(brief, dense, dense)
+                        : concat(List.of(brief.atMost(6)), Collections.nCopies(6, dense));
+            }
+            case Broadcast _ -> ofBroadcast(brief.atMost(10));
+            case Counter _ -> extended(Collections.nCopies(4, stressed("tiny", 1, 20, 1).atMost(48)));
+            case Kafka _ -> {
+                RunKind second = stressed("brief", 1, BRIEF_RATE, 1);
+                yield extended(List.of(onOneKey(tiny).atMost(40), onOneKey(second).atMost(30), second.atMost(10)));
+            }
+            case LinKv _ -> ofRegisters(brief);
+            // Some anomalies need thousands of transactions. Brief runs must add up to those unless the test has them.
+            case Transactions _ when isBusy() -> extended(List.of(brief.atMost(8), tiny.atMost(20)));
+            default -> extended(List.of(brief, tiny));
+        };
+    }
+
+    /** Tiny runs pay off with partitions. An official run at a high rate fills queues of a hundred values by itself. */
+    private List<RunKind> ofBroadcast(RunKind brief) {
+        boolean hasLimits = !official.limits().none();
+        return extended(List.of(brief,
+                hasLimits ? RunKind.exactly("official, shortened", official.shortened(2)) : brief,
+                stressed("tiny", 1, 10, 10).atMost(hasLimits ? 0 : hasFaults() ? 80 : 10),
+                stressed("full queues", 10, BRIEF_RATE, 20).atMost(official.rate() < BRIEF_RATE ? 1 : 0)));
+    }
+
+    /** These outlast a timeout, whose effect shows later. Bugs of consensus need faults, and then all runs. */
+    private List<RunKind> ofRegisters(RunKind brief) {
+        if (official.nemesis().contains("kill")) {
+            return List.of(stressed("quick restarts", 5, BRIEF_RATE, 0.3), stressed("restarts", 5, 50, 0.5));
+        }
+        return concat(Stream.of(brief, stressed("medium", 5, 50, 1), stressed("long", 10, 50, 2))
+                .map(kind -> kind.atMost(hasFaults() ? Integer.MAX_VALUE : 10)).toList(), reordered());
+    }
+
+    /** A workload's brief kinds, with those that the test's faults and rate call for. */
+    private List<RunKind> extended(List<RunKind> brief) {
+        if (official.nemesis().contains("kill")) { // after a long absence, clients ask for other keys
+            return List.of(stressed("quick restarts", 5, BRIEF_RATE, 0.3).atMost(8),
+                    stressed("slow restarts", 30, 3, 2).atMost(14));
+        }
+        List<RunKind> kinds = new ArrayList<>(brief);
+        if (official.nemesis().contains("partition")) { // a node may give up, or wait longer and longer to retry
+            kinds.add(1, stressed("long partition", 20, Math.min(official.rate(), 10), RunKind.UNBROKEN).atMost(5));
+            kinds.add(3, stressed("very long partition", 100, 0.3, RunKind.UNBROKEN).atMost(3));
+        }
+        kinds.addAll(reordered());
+        if (isBusy()) {
+            concat(brief, brief).forEach(kind -> kinds.add(onOneKey(kind)));
+            // For what happens once in thousands of operations. Larger runs find the same, so the caps are 0.
+            kinds.add(onOneKey(withoutFaults("busy", official.stressed(10, official.rate(), 1))).atMost(0));
+            if (hasFaults()) {
+                kinds.add(stressed("busy partition", 5, official.rate(), RunKind.UNBROKEN).atMost(0));
+            }
+        }
+        return kinds;
+    }
+
+    /** Only with a latency of its own does a message overtake an earlier one from the same sender. */
+    private List<RunKind> reordered() {
+        double rate = Math.min(official.rate(), 300); // keeps several messages on one link
+        TestOptions test = official.stressed(1, rate, official.nemesisIntervalSeconds())
+                .withLatency(new Latency(Latency.Distribution.EXPONENTIAL, 2)); // too short for any timeout
+        boolean hasPeers = official.get(TestOption.NODE_COUNT) > 1;
+        return hasPeers ? List.of(onOneKey(withoutFaults("reordered", test)).atMost(8)) : List.of();
+    }
+
+    /**
+     * Runs for races between Java's threads. Handlers overlap only with two clients on a node, which must not change
+     * the verdict of a test without requirements. A run has time to ask a node again after a timeout. It stalls at a
+     * third of all places, so 30 runs try each about ten times. A key's first use often races.
+     */
+    private List<RunKind> stalls() {
+        if (!costs.hasSimulatedThreads() || official.required().isEmpty()) {
+            return List.of();
+        }
+        TestOptions test = official.stressed(10, 10, official.nemesisIntervalSeconds())
+                .withClients(Math.max(2 * official.get(TestOption.NODE_COUNT), official.settings().ownClients()));
+        RunKind plain = withoutFaults("stalls", test).stalling();
+        RunKind newKeys = !official.ranges().ends().has(Dimension.KEYS) ? plain
+                : onOneKey(withoutFaults("stalls", test.with(TestOption.MAX_WRITES_PER_KEY, 4))).stalling();
+        return IntStream.range(0, 30).mapToObj(i -> i % 2 == 0 ? newKeys : plain).toList();
+    }
+
+    /** Liveness shows only in a long period without a change of faults, which no other run need have. */
+    private List<RunKind> forLiveness() {
+        List<RunKind> runs = new ArrayList<>();
+        if (official.required().contains(Requirement.LIVENESS) && official.availability() == null) {
+            if (hasFaults() || official.timeLimitSeconds() < STEADY_SECONDS) {
+                runs.add(RunKind.exactly("steady", official.withoutFaults().shortened(STEADY_SECONDS)));
+            }
+            if (hasFaults() && official.newWorkload().finalGenerator() == null) { // or final reads show the recovery
+                runs.addAll(Collections.nCopies(4, stressed("recovery", 2 * STEADY_SECONDS,
+                        Math.min(official.rate(), STEADY_RATE), STEADY_SECONDS)));
+            }
+        }
+        return runs;
+    }
+
+    /**
+     * No other runs can show that a majority does not serve, so even a short search needs these. Two of nine partitions
+     * isolate a given one of three nodes, so fewer than 1 % of searches never do.
+     */
+    private List<RunKind> forMajority() {
+        return Collections.nCopies(official.required().contains(Requirement.MAJORITY) && hasFaults() ? 20 : 0,
+                stressed("majority", STEADY_SECONDS, Math.min(official.rate(), STEADY_RATE), RunKind.UNBROKEN));
+    }
+
+    /** A node that passes half of the official runs passes five once in 32 tries. A large test is not worth that. */
+    private List<RunKind> repeats() {
+        double operations = official.rate() * official.timeLimitSeconds();
+        return Collections.nCopies(operations > 10_000 ? 0 : 4, RunKind.exactly("official", official));
+    }
+
+    private RunKind stressed(String name, long seconds, double operationsPerSecond, double faultIntervalSeconds) {
+        return RunKind.near(name, official.stressed(seconds, operationsPerSecond, faultIntervalSeconds), official);
+    }
+
+    private RunKind withoutFaults(String name, TestOptions stressed) {
+        return RunKind.near(name, stressed.withoutFaults(), official);
+    }
+
+    /** All clients use the same key, so that their operations conflict. */
+    private static RunKind onOneKey(RunKind kind) {
+        UnaryOperator<TestOptions> oneKey = test -> test.with(TestOption.KEY_COUNT, 1);
+        return new RunKind(kind.name() + ", one key", oneKey.apply(kind.test()), kind.draw().andThen(oneKey),
+                kind.size(), kind.maxRuns());
+    }
+
+    private boolean hasFaults() {
+        return !official.nemesis().isEmpty();
+    }
+
+    private boolean isBusy() {
+        return official.rate() > BRIEF_RATE;
+    }
+
+    private static List<RunKind> concat(List<RunKind> first, List<RunKind> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+}
