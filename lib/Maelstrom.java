@@ -10,6 +10,7 @@ import java.lang.Boolean;
 import java.lang.Deprecated;
 import java.lang.Exception;
 import java.lang.IllegalArgumentException;
+import java.lang.Integer;
 import java.lang.Math;
 import java.lang.Record;
 import java.lang.constant.Constable;
@@ -940,9 +941,11 @@ public final class Maelstrom {
             if (e instanceof java.lang.Error && !loggedErrors.add(e)) { // together() has logged it, and thrown it again
                 return;
             }
-            String code = (e.getCause() instanceof RemoteRpcError ? e.getCause() : e) instanceof RemoteRpcError error
-                    ? "uncaught-error " + error.number() + " " + error.waitedMillis
-                    : "exception " + e.getClass().getSimpleName();
+            RemoteRpcError error = e.getCause() instanceof RemoteRpcError cause ? cause
+                    : e instanceof RemoteRpcError own ? own : null;
+            host.fails(what, e, error == null ? null : error.number(), error == null ? 0 : error.waitedMillis);
+            String code = error == null ? "exception " + e.getClass().getSimpleName()
+                    : "uncaught-error " + error.number() + " " + error.waitedMillis;
             log("[%s] %s%.200s failed: %s".formatted(code, placeInScript(e), what, e));
             if (!(e instanceof RpcError || e instanceof JacksonException)) { // their text says enough
                 host.log(e);
@@ -1299,6 +1302,9 @@ public final class Maelstrom {
 
         /** The current task waits in this method: in rpc for a receiver, in withLock for a key and its holder. */
         default void waits(String method, Object... details) { }
+
+        /** The next line of the log tells of this failure. The code is null unless an rpc has ended with it. */
+        default void fails(String work, Throwable failure, Integer errorCode, long waitedMillis) { }
 
         default void inspect(Collection<?> handlers) { } // a simulator shows the state that they hold
         default void log(String line) { System.err.println(line); }

@@ -41,7 +41,7 @@ class LayersTest {
             rules    |
             launch   | base
             finding  | base
-            history  | base
+            history  | base, finding
             net      | finding, history
             check    | base, history
             workload | base, rules, finding, history, net, check

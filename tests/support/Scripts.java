@@ -146,7 +146,7 @@ final class Scripts {
 
     private static Journal logging(BiConsumer<String, String> log) {
         return (_, event) -> {
-            if (event instanceof Event.Log(String node, String line, _)) {
+            if (event instanceof Event.Log(String node, String line, _, _)) {
                 log.accept(node, line);
             }
         };

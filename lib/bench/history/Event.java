@@ -57,8 +57,16 @@ public sealed interface Event {
         STARTED, KILLED, PAUSED, RESUMED, DEAF, CRASHED
     }
 
-    /** A node wrote a line to its stderr. */
-    record Log(String node, String line, Attribution attribution) implements Event {
+    /**
+     * A node wrote a line to its stderr.
+     *
+     * @param thrown the exception that it tells of, if the bench had the {@code Throwable}. Files have only the line
+     */
+    record Log(String node, String line, Attribution attribution, Optional<Thrown> thrown) implements Event {
+
+        public Log(String node, String line, Attribution attribution) {
+            this(node, line, attribution, Optional.empty());
+        }
 
         public Log(String node, String line) {
             this(node, line, Attribution.UNRECORDED);

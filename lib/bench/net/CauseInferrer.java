@@ -27,7 +27,7 @@ public final class CauseInferrer implements Journal {
         switch (event) {
             case Event.Send send when send.attribution().equals(Attribution.UNRECORDED) ->
                     linker.record(nanos, send.with(infer(send.src(), nanos)));
-            case Event.Log(String node, String line, Attribution by) when by.equals(Attribution.UNRECORDED) ->
+            case Event.Log(String node, String line, Attribution by, _) when by.equals(Attribution.UNRECORDED) ->
                     journal.record(nanos, new Event.Log(node, line, infer(node, nanos)));
             case Event.Recv arrival -> {
                 lastArrival = Optional.of(arrival);

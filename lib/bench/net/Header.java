@@ -70,4 +70,9 @@ public record Header(String type, String msgId, String inReplyTo, String code, S
     public boolean isError() {
         return type.equals("error");
     }
+
+    /** Scans only the few bodies that can be one. */
+    public static boolean isError(String body) {
+        return body.contains("\"error\"") && of(body).isError();
+    }
 }

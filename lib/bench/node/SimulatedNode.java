@@ -6,6 +6,7 @@ import bench.finding.Frame;
 import bench.finding.Mistake;
 import bench.history.Attribution;
 import bench.history.Cause;
+import bench.history.Thrown;
 import bench.net.EventLoop;
 import bench.net.Exit;
 import bench.net.Message;
@@ -28,6 +29,7 @@ public abstract class SimulatedNode implements Node {
     private Runnable afterTurn = () -> { };
     private BiConsumer<Cause, Task> onSwitch = (_, _) -> { };
     private Attribution attribution = Attribution.of(Cause.START);
+    private Optional<Thrown> unlogged = Optional.empty();
     private boolean paused;
     private long pausedNanos;
     private volatile boolean killed;
@@ -80,6 +82,17 @@ public abstract class SimulatedNode implements Node {
     @Override
     public final Attribution attribution() {
         return attribution;
+    }
+
+    /** Says that the next line of the log tells of this exception. */
+    public final void announce(Thrown exception) {
+        unlogged = Optional.of(exception);
+    }
+
+    public final Optional<Thrown> takeAnnounced() {
+        Optional<Thrown> announced = unlogged;
+        unlogged = Optional.empty();
+        return announced;
     }
 
     /** What has the fields of a script in this JVM: its instance, or its class if main is static. */

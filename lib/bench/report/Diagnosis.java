@@ -82,11 +82,11 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
     private Map<Finding, Finding> causes(List<Incident> incidents, List<Finding> failures) {
         Map<Finding, Finding> errors = new HashMap<>();
         for (Finding failure : failures) {
-            ProofDependence proof = new ProofDependence(explainer, run.upstream().isEmpty(), failure);
-            for (Incident cause : proof.causesAmong(incidents)) {
+            Headline headline = new Headline(explainer, run.upstream().isEmpty(), failure);
+            for (Incident cause : headline.causesAmong(incidents)) {
                 Finding error = cause.finding().with(Severity.ERROR);
                 boolean hasOwnTrace = failure.operations().isEmpty() || error.kind() == Kind.DEAF_NODE
-                        || proof.hasEndedRequest(cause);
+                        || headline.hasCostReply(cause);
                 errors.putIfAbsent(cause.finding(), hasOwnTrace ? error : error.with(new Detail.CauseOf(failure)));
             }
         }

@@ -33,7 +33,8 @@ record Incident(Finding finding, List<Occurrence> occurrences) {
         return occurrences.stream().anyMatch(each -> each.effect() == effect);
     }
 
-    Stream<Occurrence> between(long fromNanos, long toNanos) {
-        return occurrences.stream().filter(each -> fromNanos <= each.nanos() && each.nanos() <= toNanos);
+    /** A misuse is logged only once, but is in the code all the time. */
+    Stream<Occurrence> until(long nanos) {
+        return occurrences.stream().filter(each -> each.nanos() <= nanos || each.effect() == Effect.OBJECTED);
     }
 }

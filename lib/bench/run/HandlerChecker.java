@@ -10,26 +10,25 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
-import bench.net.DeliveryCost;
+import bench.history.Thrown;
 import bench.net.Header;
-import bench.run.log.HelperLine;
-import bench.run.log.LoggedExceptions;
-import bench.run.log.LoggedMistakes;
+import bench.net.Message;
+import bench.net.ReplyLinker;
+import bench.rules.Rule;
+import bench.run.log.LogReader;
+import bench.run.log.LostReplies;
+import bench.run.log.Occurrence;
 import bench.workload.Workload;
 import bench.workload.larger.Dimension;
 
 /**
- * Finds a request that failed for a bug in its handler, and not because the node was slow: its reply was malformed, or
- * an exception cost the reply. A timeout and an error reply from a store or a peer are no such exceptions. Nodes wrap
- * these in exceptions of their own, so one is also excused if the node may have given up on the request. A handler
- * that has not waited can have got neither, whatever the words of its exception or its reply.
+ * Fails a request that a bug in its handler has cost its reply. {@link LostReplies} says which exceptions cost one, and
+ * this class excuses those that a correct node may throw, too. Nodes wrap timeouts and error replies in exceptions of
+ * their own, so one is excused if its node may have given up. A handler that has not waited has no such excuse.
  */
 final class HandlerChecker implements Journal {
 
-    static final int CRASH = 13;
-    private static final String ANOMALY = "failed-handler";
-    /** Reading the clock takes a process a little virtual time, but less than any message takes. */
-    private static final long TURN_NANOS = DeliveryCost.NORMAL_NANOS;
+    private static final String RACE = ConcurrentModificationException.class.getSimpleName();
     /** A request that has waited this long may have run into a timeout of its node. */
     private static final long SHORT_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -40,144 +39,134 @@ final class HandlerChecker implements Journal {
     private static final Pattern ACCIDENTAL =
             Pattern.compile("NullPointer|OutOfBounds|ConcurrentModification|IndexError|changed size|runtime error");
 
+    private final boolean checksAll;
+    private final boolean checksRaces;
     private final boolean hasElections;
-    /** The ids of the error replies that are under way. */
-    private final Set<Long> errors = new HashSet<>();
-    private final Map<String, Long> lastErrorNanos = new HashMap<>();
-    private final Map<String, Arrival> lastArrivals = new HashMap<>();
-    private final Map<String, LoggedExceptions> logs = new HashMap<>();
-    private final OpenRequests requests = new OpenRequests();
-    /** By client. */
-    private final Map<String, Waiting> waiting = new HashMap<>();
-    private final Set<String> servingNodes = new HashSet<>();
-    private boolean hasHadFault;
+    private final LogReader reader = new LogReader();
+    private final LostReplies replies = new LostReplies();
+
+    /** The exceptions without an excuse, which may still cost a request that waits. */
+    private final List<Suspect> suspects = new ArrayList<>();
+    /** By task, the concurrent modifications after which the node has not gone on with the request. */
+    private final Map<Cause, Suspect> races = new HashMap<>();
+    private final SequencedMap<Cause, Violation> lostToRaces = new LinkedHashMap<>();
     private Optional<Violation> violation = Optional.empty();
 
-    private record Arrival(long nanos, long id, String src) {
-    }
+    private final Set<Long> errorsUnderWay = new HashSet<>();
+    private final Map<String, Long> lastErrorNanos = new HashMap<>();
+    private final Set<String> servingNodes = new HashSet<>();
+    private final Set<String> nodesWithLosses = new HashSet<>();
+    private boolean hasHadFault;
+    private boolean hasHadOutage;
 
-    /** @param suspects the exceptions since the operation began that may count against it */
-    private record Waiting(long beginNanos, List<Thrown> suspects) {
-    }
-
-    /** @param request the one whose arrival has caused the exception */
-    private record Thrown(String node, String text, Optional<OpenRequests.Request> request) {
-
+    private record Suspect(Occurrence at, Thrown thrown) {
         boolean isAccidental() {
-            return ACCIDENTAL.matcher(text).find();
+            return ACCIDENTAL.matcher(thrown.text()).find();
         }
 
         boolean soundsExpected() {
-            return !isAccidental() && EXPECTED.matcher(text).find();
+            return !isAccidental() && EXPECTED.matcher(thrown.text()).find();
         }
     }
 
     HandlerChecker(TestOptions test) {
         Workload workload = test.newWorkload();
+        this.checksAll = test.follows(Rule.CHECK_HANDLERS);
+        this.checksRaces = test.follows(Rule.CHECK_CONCURRENT_MODIFICATION);
         this.hasElections = workload.coordination() == Coordination.CONSENSUS
                 && !workload.ranges().ends().has(Dimension.BACKLOG);
     }
 
+    /** What must get the events of the run. */
+    Journal journal() {
+        return checksAll ? new ReplyLinker(this) : checksRaces ? this : Journal.NOBODY;
+    }
+
     @Override
     public void record(long nanos, Event event) {
+        replies.record(nanos, event);
+        hasHadFault |= event instanceof Event.Lost || event instanceof Event.Fault;
         switch (event) {
-            case Event.Send send -> {
-                Header header = Header.of(send.body());
-                requests.noteSend(send, header, causeOf(send.src(), nanos, send.attribution()));
-                if (header.isError()) {
-                    errors.add(send.id());
-                }
-            }
-            case Event.Recv(long id, String src, String dest) -> {
-                lastArrivals.put(dest, new Arrival(nanos, id, src));
-                if (errors.remove(id)) {
-                    lastErrorNanos.put(dest, nanos);
-                }
-            }
-            case Event.Lost _, Event.Fault _ -> hasHadFault = true;
-            case Event.Log(String node, String line, Attribution by) -> exceptionIn(node, line).ifPresent(text ->
-                    noteException(nanos, new Thrown(node, text, requests.noteException(causeOf(node, nanos, by)))));
-            case Event.Operation begin when begin.op().isInvoke() ->
-                    waiting.put(begin.client(), new Waiting(nanos, new ArrayList<>()));
-            case Event.Operation end -> noteEnd(end, waiting.remove(end.client()).suspects);
+            case Event.Send send -> noteSend(send);
+            case Event.Recv(long id, _, String dest) when errorsUnderWay.remove(id) -> lastErrorNanos.put(dest, nanos);
+            case Event.Lost lost when Message.isBetweenServers(lost.src(), lost.dest()) ->
+                    nodesWithLosses.addAll(List.of(lost.src(), lost.dest()));
+            case Event.NodeChange change -> hasHadOutage |= change.state() != Event.State.STARTED;
+            case Event.Log log when checksAll || log.thrown().isPresent() ->
+                    reader.read(nanos, log, _ -> { }).ifPresent(thrown -> noteException(nanos, log, thrown.get()));
+            case Event.Operation end when !end.op().isInvoke() -> noteEnd(end.op(), end.node());
             default -> { }
         }
     }
 
-    /** The cause is unknown if a message and a timer wake a process together. That message has not waited either. */
-    private Cause causeOf(String node, long nanos, Attribution by) {
-        return by.cause() == Cause.UNKNOWN && lastArrivals.get(node) instanceof Arrival last && last.nanos == nanos
-                ? new Cause.Arrival(last.id) : by.cause();
-    }
-
-    private Optional<String> exceptionIn(String node, String line) {
-        if (LoggedMistakes.COPIED_MESSAGE.matcher(line).lookingAt()) {
-            return Optional.empty();
+    /** A race has cost nothing if the node goes on with its request, or answers it however late. */
+    private void noteSend(Event.Send send) {
+        boolean isError = Header.isError(send.body());
+        if (isError) {
+            errorsUnderWay.add(send.id());
         }
-        Optional<HelperLine> ofHelper = HelperLine.parse(line);
-        Optional<String> exception = logs.computeIfAbsent(node, _ -> new LoggedExceptions())
-                .next(ofHelper.map(HelperLine::sentence).orElse(line));
-        return ofHelper.isEmpty() ? exception : ofHelper
-                .filter(own -> own.code().equals("exception") || own.arguments().contains("future"))
-                .map(own -> own.text().replaceFirst(".*? failed: ", ""));
+        if (!Message.isClient(send.dest())) {
+            races.remove(send.attribution().task());
+        } else if (!isError) {
+            races.keySet().removeIf(task -> replies.answers(send, task));
+        }
     }
 
-    private void noteException(long nanos, Thrown thrown) {
-        boolean mayLackLeader = hasElections && (hasHadFault || !servingNodes.contains(thrown.node));
-        if (mayLackLeader || thrown.soundsExpected() && thrown.request.isEmpty()) {
+    private void noteException(long nanos, Event.Log log, Thrown thrown) {
+        Attribution by = replies.complete(nanos, log.node(), log.attribution());
+        Suspect suspect = new Suspect(new Occurrence(log.node(), nanos, by, Occurrence.Effect.PRINTED), thrown);
+        if (checksRaces && thrown.fate().isHidden() && thrown.type().equals(RACE)
+                && replies.isWaiting(log.attribution().task())) {
+            races.put(by.task(), suspect);
+        }
+        boolean mayEndHandler = !thrown.fate().isHidden() || thrown.fate() == Thrown.Fate.FUTURE;
+        boolean mayLackLeader = hasElections && (hasHadFault || !servingNodes.contains(log.node()));
+        if (!checksAll || !mayEndHandler || thrown.rpcError().isPresent() || mayLackLeader) {
             return;
         }
-        Arrival last = lastArrivals.get(thrown.node);
-        if (last != null && waiting.containsKey(last.src) && nanos - last.nanos < TURN_NANOS) {
-            waiting.get(last.src).suspects.add(thrown); // the request has only just arrived
-            return;
-        }
-        // Any request that waits may be the one whose handler has thrown.
-        long sinceNanos = waiting.values().stream().mapToLong(Waiting::beginNanos).min().orElse(nanos);
-        boolean mayHaveGivenUp = hasHadFault || lastErrorNanos.getOrDefault(thrown.node, -1L) >= sinceNanos
-                || !thrown.isAccidental() && nanos - sinceNanos >= SHORT_TIMEOUT_NANOS;
-        if (!mayHaveGivenUp) {
-            waiting.values().forEach(request -> request.suspects.add(thrown));
-        } else if (!thrown.soundsExpected()) { // an earlier exception may have come from a timer, as a request arrived
-            waiting.values().forEach(request -> request.suspects.removeIf(each -> each.node.equals(thrown.node)));
+        long sinceNanos = replies.waitingSinceNanos(nanos);
+        boolean mayHaveGivenUp = hasHadFault || lastErrorNanos.getOrDefault(log.node(), -1L) >= sinceNanos
+                || !suspect.isAccidental() && nanos - sinceNanos >= SHORT_TIMEOUT_NANOS;
+        if (!mayHaveGivenUp || replies.followsArrival(suspect.at)) {
+            suspects.add(suspect);
+        } else if (!suspect.soundsExpected()) { // an earlier exception may have come from a timer, as a request arrived
+            suspects.removeIf(each -> each.at.node().equals(log.node()));
         }
     }
 
-    private void noteEnd(Event.Operation end, List<Thrown> suspects) {
-        if (end.op().isOk()) {
-            servingNodes.add(end.node());
-        } else if (end.op().error() instanceof OpError.Malformed) {
-            fail(end.op(), Phrases.because(end.op()));
-        } else {
-            suspects.stream().filter(thrown -> hasCostReply(thrown, end)).findFirst().ifPresent(thrown ->
-                    fail(end.op(), ", because %s threw %s".formatted(thrown.node, Phrases.plain(thrown.text))));
+    private void noteEnd(Op end, String node) {
+        if (end.isOk()) {
+            servingNodes.add(node);
+        } else if (checksAll && violation.isEmpty()) {
+            violation = end.error() instanceof OpError.Malformed ? Optional.of(failureOf(end, Phrases.because(end)))
+                    : suspects.stream().filter(it -> isToBlame(it, end)).findFirst().map(it -> failureOf(end,
+                            ", because %s threw %s".formatted(it.at.node(), Phrases.plain(it.thrown.text()))));
         }
+        boolean mayHaveRetried = hasHadOutage || nodesWithLosses.contains(node);
+        races.forEach((task, race) -> {
+            if (!mayHaveRetried && replies.hasCost(race.at, race.thrown.text(), end)) {
+                lostToRaces.put(task, failureOf(end, ", because %s threw a %s at %s".formatted(race.at.node(), RACE,
+                        Phrases.plain(race.thrown.place()))));
+            }
+        });
+        suspects.removeIf(each -> each.at.nanos() < replies.waitingSinceNanos(end.time()));
     }
 
-    private static boolean hasCostReply(Thrown thrown, Event.Operation end) {
-        boolean isOwn = thrown.node.equals(end.node());
-        Optional<OpenRequests.Request> failedAtOnce = thrown.request.filter(OpenRequests.Request::hasFailedAtOnce);
-        boolean hasNotWaited = failedAtOnce.filter(request -> request.asker.equals(end.client())).isPresent();
-        return switch (end.op().error()) {
-            case OpError.Timeout _ -> isOwn && (hasNotWaited || !thrown.soundsExpected());
-            case OpError.Reply(int code, String text) when code == CRASH && text.contains(thrown.text) ->
-                    failedAtOnce.isPresent() || !thrown.soundsExpected(); // also if a peer has thrown it
-            case OpError.Reply(int code, String text) when code == CRASH ->
-                    isOwn && (hasNotWaited || !thrown.soundsExpected() && !EXPECTED.matcher(text).find());
-            case null, default -> false;
-        };
+    /** After a wait, the words of a timeout excuse an exception: its own, or those of a reply that rewords it. */
+    private boolean isToBlame(Suspect suspect, Op end) {
+        String text = suspect.thrown.text();
+        boolean soundsExpected = suspect.soundsExpected() || end.error() instanceof OpError.Reply(_, String why)
+                && !why.contains(text) && EXPECTED.matcher(why).find();
+        return replies.hasCost(suspect.at, text, end) && (!soundsExpected || replies.cameAtOnce(suspect.at, text, end));
     }
 
-    private void fail(Op end, String because) {
-        violation = violation.or(() -> Optional.of(failureOf(end, because)));
-    }
-
-    static Violation failureOf(Op end, String because) {
-        return new Violation(ANOMALY, List.of(), List.of(end),
+    private static Violation failureOf(Op end, String because) {
+        return new Violation("failed-handler", List.of(), List.of(end),
                 clients -> List.of("The %s of %s failed%s.".formatted(end.f(), clients.at(end), because)));
     }
 
     Optional<Violation> violation() {
-        return violation;
+        lostToRaces.keySet().retainAll(races.keySet());
+        return lostToRaces.isEmpty() ? violation : Optional.of(lostToRaces.firstEntry().getValue());
     }
 }

@@ -11,7 +11,6 @@ import bench.net.nemesis.WallClocks;
 import bench.node.NodeContext;
 import bench.node.NodeFactory;
 import bench.node.SimulatedNode;
-import bench.rules.Rule;
 import bench.run.budget.RunBudget;
 import bench.run.result.RunResult;
 
@@ -24,13 +23,12 @@ public final class SimulatedLauncher implements Node.Launcher {
     final Duration patience;
     final RunBudget budget;
     final InvariantChecker invariants;
+    final HandlerChecker handlers;
     /** The latest node of each name. The watchdog reads it on another thread. */
     final Map<String, SimulatedNode> nodes = new ConcurrentHashMap<>();
 
     private final TestOptions options;
     private final Function<String, Path> disks;
-    private final Optional<HandlerChecker> handlers;
-    private final ConcurrentModificationChecker modifications = new ConcurrentModificationChecker();
     private final Journal logs;
     private final Map<String, Integer> starts = new HashMap<>();
     private final List<Dice> dice = new ArrayList<>();
@@ -55,9 +53,8 @@ public final class SimulatedLauncher implements Node.Launcher {
         this.options = options;
         this.factory = factory;
         this.disks = disks;
-        this.handlers = options.follows(Rule.CHECK_HANDLERS) ? Optional.of(new HandlerChecker(options))
-                : Optional.empty();
-        this.logs = Journal.all(List.of(logs, handlerJournal()));
+        this.handlers = new HandlerChecker(options);
+        this.logs = Journal.all(List.of(logs, handlers.journal()));
         this.patience = patience;
         this.budget = new RunBudget(loop, options.settings().nodes().size());
         if (options.hasPlan() && options.plan().fork() != null) {
@@ -88,7 +85,7 @@ public final class SimulatedLauncher implements Node.Launcher {
     }
 
     private void log(String id, String line) {
-        logs.record(loop.now(), new Event.Log(id, line, nodes.get(id).attribution()));
+        logs.record(loop.now(), new Event.Log(id, line, nodes.get(id).attribution(), nodes.get(id).takeAnnounced()));
     }
 
     @Override
@@ -101,18 +98,9 @@ public final class SimulatedLauncher implements Node.Launcher {
         return node;
     }
 
-    /** Checks the handlers. Unless nodes may be slow, the liveness checker counts most of their failures. */
-    Journal handlerJournal() {
-        Journal ofSlowNodes = handlers.isPresent() ? handlers.get() : Journal.NOBODY;
-        return !options.follows(Rule.CHECK_CONCURRENT_MODIFICATION) ? ofSlowNodes
-                : Journal.all(List.of(ofSlowNodes, modifications));
-    }
-
     /** Adds to a result what only the simulator knows of its nodes. */
     RunResult complete(RunResult run) {
-        RunResult checked = invariants.violation()
-                .or(() -> modifications.violation().or(() -> handlers.flatMap(HandlerChecker::violation))
-                        .filter(_ -> run.failure().isEmpty()))
+        RunResult checked = invariants.violation().or(() -> handlers.violation().filter(_ -> run.failure().isEmpty()))
                 .map(run::failedBy).orElse(run);
         return nodes.values().stream().flatMap(node -> node.unseenRaces().stream()).findFirst()
                 .map(races -> checked.with(Finding.of(races))).orElse(checked);

@@ -97,7 +97,7 @@ public final class WhyText {
                     body(id, steps));
             case Event.Operation(Op op, String node, _) -> "a client of %s %s %s %s".formatted(node,
                     op.isInvoke() ? "asked for" : "learned the outcome of", op.f(), Json.write(op.value()));
-            case Event.Log(String node, String line, _) -> node + " logged " + line;
+            case Event.Log(String node, String line, _, _) -> node + " logged " + line;
         };
     }
 

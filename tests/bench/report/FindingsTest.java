@@ -174,9 +174,10 @@ class FindingsTest {
                 other.js:5: an ordinary line
                 """.lines().forEach(line -> log.record(0, new Event.Log("n0", line)));
         assertEquals(List.of(List.of(new Frame("/app/node.py", 9), new Frame("/app/node.py", 20)),
-                List.of(new Frame("/app/node.js", 31))), log.all().stream().map(Finding::stack).toList());
+                List.of(new Frame("/app/node.js", 31))),
+                log.withOccurrences().keySet().stream().map(Finding::stack).toList());
         assertEquals(List.of(Detail.Plain.ENDED_THREAD, Detail.Plain.NONE),
-                log.all().stream().map(Finding::detail).toList());
+                log.withOccurrences().keySet().stream().map(Finding::detail).toList());
     }
 
     @Tag("slow")

@@ -325,7 +325,7 @@ class SimulatorTest {
         assertEquals(List.of("-Xmx1g", "-Duser.language=pl"), options.ignored());
         RunResult outcome = Simulator.run(Scripts.parse(ECHO, 1),
                 new Script(List.of(folder), "script", List.of(), options), _ -> folder, (_, event) -> {
-                    if (event instanceof Event.Log(String node, String line, _)) {
+                    if (event instanceof Event.Log(String node, String line, _, _)) {
                         logs.computeIfAbsent(node, _ -> new ArrayList<>()).add(line);
                     }
                 }, TestRun.Observer.NOBODY, Scripts.PATIENCE);

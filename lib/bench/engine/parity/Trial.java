@@ -6,8 +6,10 @@ import bench.finding.Mistake;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.OpError;
+import bench.history.Thrown;
 import bench.node.NodeFailure;
 import bench.run.log.HelperLine;
+import bench.run.log.LogReader;
 import bench.run.result.RunResult;
 import bench.workload.model.Exchange;
 
@@ -54,20 +56,21 @@ final class Trial implements Journal {
     public synchronized void record(long nanos, Event event) {
         if (event instanceof Event.NodeChange(_, Event.State state, String why) && why != null) {
             add(Kind.CRASH, "", state == Event.State.DEAF ? "goes deaf, because " + why : why);
-        } else if (event instanceof Event.Log(_, String line, _)) {
-            read(line);
+        } else if (event instanceof Event.Log log) {
+            read(log);
         }
     }
 
-    private void read(String line) {
+    private void read(Event.Log log) {
+        String line = log.line();
         Matcher exception = EXCEPTION.matcher(line);
-        if (HelperLine.parse(line).orElse(null) instanceof HelperLine logged) {
-            switch (logged.code()) {
-                case "exception" -> addException(logged.place() + logged.arguments(), logged.sentence());
-                case "hidden" -> hiddenException = Optional.of(logged.sentence());
-                default -> { }
+        if (LogReader.exceptionIn(log).orElse(null) instanceof Thrown thrown) {
+            if (thrown.fate().isHidden()) {
+                hiddenException = Optional.of(HelperLine.withoutCodes(line));
+            } else if (thrown.rpcError().isEmpty()) {
+                addException(thrown.place() + thrown.type(), HelperLine.withoutCodes(line));
             }
-        } else if (!line.startsWith("\t") && exception.find()) { // frames are indented
+        } else if (!line.startsWith("\t") && exception.find() && HelperLine.parse(line).isEmpty()) { // no frame
             addException(exception.group(1), line);
         }
         isExcused |= NO_JVM.matcher(line).find();

@@ -79,7 +79,7 @@ public final class JournalFile {
                         message("late", id, src, dest).field("until", untilNanos);
                 case Event.NodeChange(String node, Event.State state, String why) ->
                         field("event", "node").field("node", node).field("state", lowerCase(state)).ifAny("why", why);
-                case Event.Log(String node, String text, Attribution by) ->
+                case Event.Log(String node, String text, Attribution by, _) ->
                         field("event", "log").field("node", node).field("line", text).attribution(by);
                 case Event.Fault(String fault, boolean begins, FaultTarget target) -> field("event", "fault")
                         .field("fault", fault).field("state", begins ? "begin" : "end").field("value", target.value());

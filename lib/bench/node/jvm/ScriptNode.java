@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.text.Printable;
 import bench.finding.Mistake;
 import bench.finding.Mistake.Type;
+import bench.history.Thrown;
 import bench.history.format.PlainJsonReader;
 import bench.net.StdoutLine;
 import bench.node.NodeContext;
@@ -235,6 +236,13 @@ final class ScriptNode extends SimulatedNode {
                 log(args[0]);
                 yield null;
             }
+            case "fails" -> {
+                Throwable failure = (Throwable) args[1];
+                announce(new Thrown(Thrown.Fate.ENDED_WORK, failure.getClass().getSimpleName(), failure.toString(),
+                        ScriptStacks.of(failure), (String) args[0],
+                        Optional.ofNullable((Integer) args[2]).map(code -> new Thrown.RpcError(code, (long) args[3]))));
+                yield null;
+            }
             case "fail" -> {
                 fail("", (Throwable) args[0]);
                 yield null;
@@ -330,6 +338,8 @@ final class ScriptNode extends SimulatedNode {
     private void fail(String logPrefix, Throwable thrown) {
         StringWriter trace = new StringWriter().append(logPrefix);
         Script.withoutBench(thrown).printStackTrace(new PrintWriter(trace));
+        announce(new Thrown(Thrown.Fate.ENDED_THREAD, thrown.getClass().getSimpleName(), logPrefix + thrown,
+                ScriptStacks.of(thrown)));
         trace.toString().lines().forEach(this::log);
         boolean isWrapped = thrown instanceof ExceptionInInitializerError && thrown.getCause() != null;
         Throwable cause = isWrapped ? thrown.getCause() : thrown;

@@ -76,6 +76,12 @@ final class ScriptStacks implements LineListener {
                 .filter(frame -> !HelperClasses.contains(frame.getClassName())).toList());
     }
 
+    /** The frames of the script, whose classes have no package. */
+    static List<Frame> of(Throwable exception) {
+        return frames(Stream.of(exception.getStackTrace()).filter(frame -> !frame.getClassName().contains(".")
+                && !HelperClasses.contains(frame.getClassName())).toList());
+    }
+
     /** Reports the handlers and timers that wait, without the loop that called them. The other threads are idle. */
     void waiting(Collection<Thread> threads) {
         listener.threadsAtEnd(threads.stream().sorted(Comparator.comparingLong(Thread::threadId))

@@ -2,8 +2,11 @@ package bench.node.threads;
 
 import module java.base;
 import bench.base.text.Printable;
+import bench.finding.Frame;
+import bench.history.Thrown;
+import bench.history.Thrown.Fate;
 
-/** Logs the exceptions of a node that nobody would see otherwise, as lines with the code {@code hidden}. */
+/** Records the exceptions that a node does not print itself. Those that no JVM would show get a line in its log. */
 final class HiddenExceptions {
     /** What programs throw themselves to report a timeout or an error reply. */
     private static final Set<Class<?>> DELIBERATE = Set.of(Exception.class, RuntimeException.class,
@@ -14,11 +17,6 @@ final class HiddenExceptions {
     private final ThreadedNode node;
     /** An exception passes from one future to the next, and from one catch block to the next. */
     private final Set<Throwable> logged = Collections.newSetFromMap(new IdentityHashMap<>());
-
-    /** What has become of an exception. The last two have ended a task, whose future keeps them. */
-    private enum Fate {
-        CAUGHT, UNCAUGHT, FUTURE, PERIODIC
-    }
 
     HiddenExceptions(ThreadedNode node) {
         this.node = node;
@@ -92,15 +90,31 @@ final class HiddenExceptions {
     }
 
     private void log(Throwable cause, Fate fate) {
-        Optional<String> place = node.stack.place(cause.getStackTrace());
-        if (place.isPresent() && (logged.add(cause) || fate == Fate.PERIODIC)) {
-            node.observer.executes(node.stack.own(cause.getStackTrace()).getFirst()); // the line of its step
-            node.streams.log("[hidden %s %s] %s: %s".formatted(fate.name().toLowerCase(Locale.ROOT),
-                    cause.getClass().getSimpleName(), place.get(), cause.toString().lines().findFirst().orElse("")));
+        List<Frame> stack = node.stack.own(cause.getStackTrace());
+        if (!stack.isEmpty() && (logged.add(cause) || fate == Fate.PERIODIC)) {
+            Thrown thrown = new Thrown(fate, cause.getClass().getSimpleName(), cause.toString(), stack);
+            node.observer.executes(stack.getFirst()); // the line of its step
+            node.announce(thrown);
+            node.streams.log("[hidden %s %s] %s: %s".formatted(fate.name().toLowerCase(Locale.ROOT), thrown.type(),
+                    thrown.place(), thrown.text()));
         }
     }
 
+    /** Does what a JVM does if a thread has no handler for its exception. */
+    void print(Thread thread, Throwable exception) {
+        String prefix = "Exception in thread \"" + thread.getName() + "\" ";
+        node.announce(new Thrown(Fate.ENDED_THREAD, exception.getClass().getSimpleName(), prefix + exception,
+                withCauses(exception).flatMap(it -> node.stack.own(it.getStackTrace()).stream()).distinct().toList()));
+        node.streams.err.print(prefix);
+        exception.printStackTrace(node.streams.err);
+        node.takeAnnounced(); // the program may have redirected its stderr
+    }
+
     private static Throwable rootOf(Throwable exception) {
-        return Stream.iterate(exception, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList().getLast();
+        return withCauses(exception).toList().getLast();
+    }
+
+    private static Stream<Throwable> withCauses(Throwable exception) {
+        return Stream.iterate(exception, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
     }
 }

@@ -212,8 +212,7 @@ final class ThreadedNode extends SimulatedNode {
         } else if (process.uncaughtHandler.isPresent()) {
             process.uncaughtHandler.get().uncaughtException(thread, exception);
         } else {
-            streams.err.print("Exception in thread \"" + thread.getName() + "\" ");
-            exception.printStackTrace(streams.err);
+            exceptions.print(thread, exception);
         }
     }
 

@@ -6,16 +6,20 @@ import bench.base.text.Times;
 import bench.check.DurabilityChecker;
 import bench.check.Violation;
 import bench.check.Violation.Clients;
+import bench.history.Cause;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
+import bench.history.format.Json;
+import bench.net.Header;
 import bench.net.Message;
 import bench.report.cost.Profiler;
 import bench.report.cost.Spread;
 import bench.report.graph.MessageGraph;
 import bench.run.log.LoggedMistakes;
+import bench.run.log.LostReplies;
 
 /** What explanations need to know about a run, such as which client belongs to which node, and the faults. */
 public final class Run {
@@ -32,6 +36,7 @@ public final class Run {
     /** When the last reply was sent: by client while its operation is open, and then by the index of its end. */
     private final Map<String, Long> openReplyNanos = new HashMap<>();
     private final Map<Integer, Long> replyNanos = new HashMap<>();
+    private final Supplier<LostReplies> replies = new Lazy<>(() -> replay(new LostReplies()));
     private final Supplier<Spread> spread;
     private final Supplier<Profiler> profiler;
     private Optional<Violation> leftOver;
@@ -110,8 +115,34 @@ public final class Run {
         return leftOver;
     }
 
-    public void replay(Journal listener) {
+    public <T extends Journal> T replay(T listener) {
         events.accept(listener);
+        return listener;
+    }
+
+    public LostReplies replies() {
+        return replies.get();
+    }
+
+    /**
+     * When messages with data could first have told each node of an operation, had the network lost none of them.
+     *
+     * @param ignored the arrivals that have told nothing
+     */
+    public Map<String, Long> reach(Op begin, long untilNanos, Set<Cause> ignored) {
+        Map<String, Long> since = new HashMap<>(Collections.singletonMap(nodeOf(begin), begin.time()));
+        Map<Long, Event.Send> carriers = new HashMap<>();
+        replay((nanos, event) -> {
+            long id = event instanceof Event.Recv recv ? recv.id() : event instanceof Event.Lost lost ? lost.id() : -1;
+            if (event instanceof Event.Send send && since.getOrDefault(send.src(), Long.MAX_VALUE) <= nanos
+                    && !Message.isClient(send.dest()) && !ignored.contains(new Cause.Arrival(send.id()))) {
+                carriers.put(send.id(), send);
+            } else if (carriers.remove(id) instanceof Event.Send it && nanos <= untilNanos) {
+                since.computeIfAbsent(it.dest(), _ ->
+                        Header.NAMES.containsAll(Json.tree(it.body()).propertyNames()) ? null : nanos);
+            }
+        });
+        return since;
     }
 
     public List<String> nodes() {

@@ -1,6 +1,7 @@
 package bench.run.log;
 
 import module java.base;
+import bench.finding.Frame;
 
 /**
  * A line that the helper has logged, such as {@code [uncaught-error 0 2000] node.java:12: … failed: …}. The code and
@@ -15,7 +16,7 @@ public record HelperLine(String code, List<String> arguments, String place, Stri
 
     private static final Pattern CODE = Pattern.compile("\\[(misuse|handler|blocked|exception \\S*"
             + "|hidden (?:caught|uncaught|future|periodic) \\S+"
-            + "|error-reply \\S+ -?\\d+|uncaught-error -?\\d+ -?\\d{1,18}|reply-dropped \\S+ \\d{1,9})] ");
+            + "|error-reply \\S+ -?\\d+|uncaught-error -?\\d{1,18} -?\\d{1,18}|reply-dropped \\S+ \\d{1,9})] ");
     private static final Pattern CODED = Pattern.compile(CODE + "(?:(\\S+\\.\\w+:\\d+): )?(.*)");
 
     /** Released helpers log no codes. Their sentences no longer change, so each can be given its code. */
@@ -60,6 +61,17 @@ public record HelperLine(String code, List<String> arguments, String place, Stri
     /** A log as it is quoted to people. */
     public static String withoutCodes(String log) {
         return CODE.matcher(log).replaceAll("");
+    }
+
+    List<Frame> stack() {
+        return place == null ? List.of() : SourceLocation.stackIn(place);
+    }
+
+    /** Takes its text apart with a pattern that matches any text. */
+    MatchResult parts(Pattern pattern) {
+        Matcher parts = pattern.matcher(text);
+        parts.matches();
+        return parts;
     }
 
     /** The line without its code. */

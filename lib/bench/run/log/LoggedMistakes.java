@@ -8,6 +8,8 @@ import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.history.Thrown;
+import bench.history.Thrown.Fate;
 import bench.net.Message;
 import bench.node.LineReader;
 import bench.run.log.Occurrence.Effect;
@@ -21,23 +23,15 @@ public final class LoggedMistakes implements Journal {
 
     /** These take a text of the helper apart for display. Each matches any text. */
     private static final Pattern MISUSE = Pattern.compile("(?:mistake: )?(?<mistake>.*?)(?:\\. (?<advice>.+))?");
-    private static final Pattern FAILURE = Pattern.compile("(?:(?<task>\\{.*?}|.*?) failed: )?(?<exception>.*)");
     private static final Pattern REFUSAL =
             Pattern.compile("(?:.*? error \\d+: )?(?<refusal>(?<general>.*?)(?:(?:; it was| in \\{).*)?)");
 
     /** Released helpers have no code that tells this misuse from the others. */
     private static final Pattern MISREAD_REPLY = Pattern.compile("the reply (\\S+) is read as ");
 
-    /** What Python, Java, Rust, Ruby and OCaml print when an exception ends a thread, or a task of asyncio. */
-    private static final Pattern THREAD_ENDS = Pattern.compile(
-            "Exception in thread |thread '.*' .*panicked at |terminated with exception|killed on uncaught exception"
-                    + "|future: <Task finished ");
-
     /** Bounds the memory that a node can fill with different errors. */
     private static final int MAX_UNCAUGHT = 1_000;
 
-    /** Maelstrom's libraries log each message like this. That is most of a log, and the journal has the messages. */
-    public static final Pattern COPIED_MESSAGE = Pattern.compile("[\\d/:. ]*+(?:Received|Sent|Sending) \\{");
     private static final int MAX_PER_CODE = 3;
     /** For each mistake. It bounds the memory for one that is made all the time. */
     private static final int MAX_OCCURRENCES = 10_000;
@@ -52,21 +46,20 @@ public final class LoggedMistakes implements Journal {
         }
     }
 
-    /** An exception in a log. */
-    public record Thrown(long nanos, String text) { }
+    /** An exception that a node has printed. */
+    public record Printed(long nanos, String text) { }
 
     private record DroppedReply(String client, long nanos, Duration age) { }
 
-    private final Map<String, LoggedExceptions> exceptions = new HashMap<>();
-    private final Map<String, Thrown> last = new HashMap<>();
-    private final Map<String, StackTraces> traces = new HashMap<>();
+    private final LogReader reader = new LogReader();
+    private final Map<String, Printed> last = new HashMap<>();
     /** By a text that is the same for all occurrences. */
     private final Map<String, Finding> mistakes = new LinkedHashMap<>();
-    /** The stack trace of the first occurrence, by the same text. */
-    private final Map<String, List<String>> stacks = new HashMap<>();
+    /** The first occurrence of each printed exception, by the same text. */
+    private final Map<String, Supplier<Thrown>> printed = new HashMap<>();
     private final Map<String, List<Occurrence>> occurrences = new HashMap<>();
-    /** The errors that handlers did not catch, by the text that their clients get. */
-    private final Map<String, HelperLine> uncaught = new LinkedHashMap<>();
+    /** How long each rpc waited whose timeout nobody caught, by its text. That may pass through several nodes. */
+    private final Map<String, Long> timeoutMillis = new LinkedHashMap<>();
     /** The text of the last misuse at each line of the script. */
     private final Map<String, String> misuses = new HashMap<>();
     private final List<DroppedReply> droppedReplies = new ArrayList<>();
@@ -76,11 +69,10 @@ public final class LoggedMistakes implements Journal {
 
     @Override
     public void record(long nanos, Event event) {
-        if (event instanceof Event.Log(String node, String line, _)) {
+        if (event instanceof Event.Log log) {
             lineCount++;
-            if (!COPIED_MESSAGE.matcher(line).lookingAt()) {
-                read(nanos, node, line);
-            }
+            Occurrence at = new Occurrence(log.node(), nanos, log.attribution(), Effect.PRINTED);
+            reader.read(nanos, log, line -> noteRemark(at, line)).ifPresent(thrown -> noteException(at, thrown));
         }
     }
 
@@ -98,109 +90,84 @@ public final class LoggedMistakes implements Journal {
         }
     }
 
-    private void read(long nanos, String node, String line) {
-        Optional<HelperLine> ofHelper = HelperLine.parse(line);
-        Optional<String> exception = exceptions.computeIfAbsent(node, _ -> new LoggedExceptions())
-                .next(ofHelper.map(HelperLine::sentence).orElse(line));
-        StackTraces trace = traces.computeIfAbsent(node, _ -> new StackTraces());
-        if (ofHelper.isPresent()) {
-            read(nanos, node, ofHelper.get());
-        } else if (exception.isPresent()) {
-            String text = exception.get();
-            last.put(node, new Thrown(nanos, text));
-            boolean isKnown = lastHiddenNanos.remove(node, nanos) && !THREAD_ENDS.matcher(text).find();
-            trace.collect(text, line, isKnown ? _ -> { } : note(Phrases.withoutValues(text), Effect.PRINTED,
-                    thrown(text).at(node, nanos).with("logged", text))::add);
-        } else {
-            trace.next(line);
-        }
-    }
-
-    private void read(long nanos, String node, HelperLine line) {
+    private void noteRemark(Occurrence at, HelperLine line) {
         if (line.code().equals("reply-dropped")) {
-            droppedReplies.add(new DroppedReply(line.arguments().getFirst(), nanos,
+            droppedReplies.add(new DroppedReply(line.arguments().getFirst(), at.nanos(),
                     Duration.ofMillis(Long.parseLong(line.arguments().getLast()))));
         } else if (line.code().equals("error-reply")) {
-            noteErrorReply(nanos, node, line);
+            noteErrorReply(at, line);
         } else if (line.place() == null) {
             return; // the script has no part in it
         } else if (line.code().equals("misuse")) {
             misuses.put(line.place(), line.text());
-            MatchResult text = parts(MISUSE, line);
+            MatchResult text = line.parts(MISUSE);
             Matcher misread = MISREAD_REPLY.matcher(text.group("mistake"));
             Detail detail = misread.lookingAt() ? new Detail.MisreadReply(misread.group(1)) : Detail.Plain.NONE;
-            note(text.group("mistake"), Effect.OBJECTED, Finding.of(Code.MISUSE).at(node, nanos).with(detail)
+            note(text.group("mistake"), at.with(Effect.OBJECTED), Finding.of(Code.MISUSE).with(detail)
                     .with("place", line.place()).with("mistake", text.group("mistake"))
-                    .with("advice", text.group("advice"))).add(line.place());
+                    .with("advice", text.group("advice")).withStack(line.stack()));
         } else if (line.code().equals("blocked")) {
-            note(line.sentence(), Effect.OBJECTED,
-                    Finding.of(Code.BLOCKING_SLEEP).at(node, nanos).with("place", line.place())).add(line.place());
+            note(line.sentence(), at.with(Effect.BLOCKED),
+                    Finding.of(Code.BLOCKING_SLEEP).with("place", line.place()).withStack(line.stack()));
         } else if (line.code().equals("handler")) {
-            note(line.place(), Effect.ENDED_HANDLER, Finding.of(Code.UNHANDLED_MESSAGE).at(node, nanos)
-                    .with(Detail.Plain.HANDLER_WARNING).with("handler", line.sentence())).add(line.place());
-        } else if (line.code().equals("hidden")) {
-            noteHidden(nanos, node, line);
-        } else {
-            noteFailure(nanos, node, line);
+            note(line.place(), at.with(Effect.ENDED_HANDLER), Finding.of(Code.UNHANDLED_MESSAGE)
+                    .with(Detail.Plain.HANDLER_WARNING).with("handler", line.sentence()).withStack(line.stack()));
         }
-    }
-
-    private void noteHidden(long nanos, String node, HelperLine line) {
-        String fate = line.arguments().getFirst();
-        if (fate.equals("uncaught")) {
-            return; // its thread prints it next
-        }
-        lastHiddenNanos.put(node, nanos);
-        Finding finding = thrown(line.text()).at(node, nanos).with("place", line.place())
-                .with("exception", line.text()).with(fate, true);
-        note(line.place() + fate, fate.equals("caught") ? Effect.PRINTED : Effect.ENDED_TASK,
-                fate.equals("periodic") ? finding.with(Detail.Plain.ENDED_THREAD) : finding).add(line.place());
     }
 
     /** The history has the errors that clients got, and the exception behind an error 13 has a line of its own. */
-    private void noteErrorReply(long nanos, String node, HelperLine line) {
-        String error = line.arguments().getLast();
-        if (Message.isClient(line.arguments().getFirst()) || error.equals("13")) {
-            return;
-        }
-        if (error.equals("10") || error.equals("12")) { // no handler fits
-            MatchResult text = parts(REFUSAL, line);
-            note(text.group("general"), Effect.ENDED_HANDLER,
-                    Finding.of(Code.UNHANDLED_MESSAGE).at(node, nanos).with("refusal", text.group("refusal")));
+    private void noteErrorReply(Occurrence at, HelperLine line) {
+        boolean fitsNoHandler = Set.of("10", "12").contains(line.arguments().getLast());
+        if (fitsNoHandler && !Message.isClient(line.arguments().getFirst())) {
+            MatchResult text = line.parts(REFUSAL);
+            note(text.group("general"), at.with(Effect.ENDED_HANDLER),
+                    Finding.of(Code.UNHANDLED_MESSAGE).with("refusal", text.group("refusal")));
         }
     }
 
-    private void noteFailure(long nanos, String node, HelperLine line) {
-        MatchResult text = parts(FAILURE, line);
-        String exception = text.group("exception");
-        if (misuses.getOrDefault(line.place(), "").endsWith(exception.substring(exception.indexOf(' ') + 1))) {
-            return; // the helper has thrown what it had logged
+    private void noteException(Occurrence at, Supplier<Thrown> withLaterFrames) {
+        Thrown thrown = withLaterFrames.get();
+        switch (thrown.fate()) {
+            case PRINTED, ENDED_THREAD -> {
+                last.put(at.node(), new Printed(at.nanos(), thrown.text()));
+                boolean isKnown = lastHiddenNanos.remove(at.node(), at.nanos()) && thrown.fate() == Fate.PRINTED;
+                String key = Phrases.withoutValues(thrown.text());
+                if (!isKnown && note(key, at, findingOf(thrown).with("logged", thrown.text()))) {
+                    printed.putIfAbsent(key, withLaterFrames);
+                }
+            }
+            case CAUGHT, FUTURE, PERIODIC -> {
+                lastHiddenNanos.put(at.node(), at.nanos());
+                note(thrown.place() + thrown.fate(), thrown.fate() == Fate.CAUGHT ? at : at.with(Effect.ENDED_TASK),
+                        located(findingOf(thrown), thrown).with(Finding.nameOf(thrown.fate()), true)
+                                .with(thrown.fate() == Fate.PERIODIC ? Detail.Plain.ENDED_THREAD : Detail.Plain.NONE));
+            }
+            case UNCAUGHT -> { } // its thread prints it next
+            case ENDED_WORK -> noteFailure(at, thrown);
         }
-        if (line.code().equals("uncaught-error") && uncaught.size() < MAX_UNCAUGHT) {
-            uncaught.putIfAbsent(exception, line);
+    }
+
+    private void noteFailure(Occurrence at, Thrown thrown) {
+        String message = thrown.text().substring(thrown.text().indexOf(' ') + 1);
+        if (thrown.stack().isEmpty() || misuses.getOrDefault(thrown.place(), "").endsWith(message)) {
+            return; // the script has no part in it, or the helper has thrown what it had logged
         }
-        Finding finding = origin(exception, 0).map(timeout -> Long.valueOf(timeout.arguments().getLast()))
+        thrown.rpcError().filter(error -> error.code() == 0 && timeoutMillis.size() < MAX_UNCAUGHT)
+                .ifPresent(timeout -> timeoutMillis.putIfAbsent(thrown.text(), timeout.waitedMillis()));
+        Finding finding = timeoutMillis.keySet().stream().filter(thrown.text()::endsWith).map(timeoutMillis::get)
                 .map(ms -> Finding.of(Code.UNCAUGHT_TIMEOUT).with(new Detail.Timeout(ms)).with("timeout", ms))
-                .orElseGet(() -> thrown(exception));
-        Effect effect = line.text().startsWith("{") ? Effect.ENDED_HANDLER : Effect.ENDED_TASK; // it quotes the message
-        note(line.place() + finding.code(), effect, finding.at(node, nanos).with("place", line.place())
-                .with("exception", exception).with("task", text.group("task"))).add(line.place());
+                .findFirst().orElseGet(() -> findingOf(thrown));
+        Effect effect = thrown.work().startsWith("{") ? Effect.ENDED_HANDLER : Effect.ENDED_TASK;
+        note(thrown.place() + finding.code(), at.with(effect), located(finding, thrown).with("task", thrown.work()));
     }
 
-    private static MatchResult parts(Pattern pattern, HelperLine line) {
-        Matcher parts = pattern.matcher(line.text());
-        parts.matches();
-        return parts;
+    private static Finding findingOf(Thrown thrown) {
+        return Finding.of(thrown.text().contains("AssertionError") ? Code.FAILED_ASSERTION : Code.EXCEPTION);
     }
 
-    private static Finding thrown(String exception) {
-        return Finding.of(exception.contains("AssertionError") ? Code.FAILED_ASSERTION : Code.EXCEPTION);
-    }
-
-    /** Where this error was first thrown, if a text quotes it. It may have passed through several nodes. */
-    private Optional<HelperLine> origin(String text, int error) {
-        return uncaught.keySet().stream().filter(text::endsWith).map(uncaught::get)
-                .filter(line -> line.arguments().getFirst().equals(Integer.toString(error))).findFirst();
+    private static Finding located(Finding finding, Thrown thrown) {
+        return finding.with("place", thrown.place()).with("exception", thrown.text())
+                .withStack(thrown.stack().stream().limit(1).toList());
     }
 
     /** The age at which the helper dropped a request that this client made between these times. */
@@ -210,38 +177,33 @@ public final class LoggedMistakes implements Journal {
                 .map(DroppedReply::age).findFirst();
     }
 
-    public Optional<Thrown> lastException(String node) {
+    public Optional<Printed> lastException(String node) {
         return Optional.ofNullable(last.get(node));
     }
 
-    /** Counts an occurrence, and returns a list for its stack trace. Only that of the first one is kept. */
-    private List<String> note(String key, Effect effect, Finding occurrence) {
-        List<String> trace = new ArrayList<>();
-        long ofSameCode = mistakes.values().stream().filter(each -> each.code().equals(occurrence.code())).count();
-        if (mistakes.containsKey(key) || ofSameCode < MAX_PER_CODE) {
-            mistakes.merge(key, occurrence, Finding::again);
-            stacks.putIfAbsent(key, trace);
-            List<Occurrence> known = occurrences.computeIfAbsent(key, _ -> new ArrayList<>());
-            if (known.size() < MAX_OCCURRENCES) {
-                known.add(new Occurrence(occurrence.nodes().getFirst(), occurrence.nanos().orElseThrow(), effect));
-            }
+    /** Counts an occurrence. Returns false if there are too many mistakes with its code. */
+    private boolean note(String key, Occurrence at, Finding mistake) {
+        long ofSameCode = mistakes.values().stream().filter(each -> each.code().equals(mistake.code())).count();
+        if (!mistakes.containsKey(key) && ofSameCode >= MAX_PER_CODE) {
+            return false;
         }
-        return trace;
-    }
-
-    /** The first few mistakes of each code. */
-    public List<Finding> all() {
-        return List.copyOf(withOccurrences().keySet());
+        mistakes.merge(key, mistake.at(at.node(), at.nanos()), Finding::again);
+        if (occurrences.computeIfAbsent(key, _ -> new ArrayList<>()).size() < MAX_OCCURRENCES) {
+            occurrences.get(key).add(at);
+        }
+        return true;
     }
 
     /** The first few mistakes of each code, and when they were made. */
     public Map<Finding, List<Occurrence>> withOccurrences() {
         Map<Finding, List<Occurrence>> all = new LinkedHashMap<>();
         for (String key : mistakes.keySet()) {
-            String trace = String.join("\n", stacks.get(key));
-            Finding mistake = mistakes.get(key).withStack(SourceLocation.stackIn(trace));
-            if (THREAD_ENDS.matcher(trace).find()) {
-                mistake = mistake.with(Detail.Plain.ENDED_THREAD).with("ended-thread", true);
+            Finding mistake = mistakes.get(key);
+            if (printed.containsKey(key)) {
+                Thrown first = printed.get(key).get();
+                boolean endsThread = first.fate() == Fate.ENDED_THREAD;
+                mistake = mistake.withStack(first.stack()).with("ended-thread", endsThread)
+                        .with(endsThread ? Detail.Plain.ENDED_THREAD : Detail.Plain.NONE);
             }
             all.put(mistake, List.copyOf(occurrences.get(key)));
         }
@@ -250,15 +212,8 @@ public final class LoggedMistakes implements Journal {
 
     /** A text for each exception that is the same in every run that has it. */
     public Stream<String> exceptionKeys() {
-        return Stream.concat(keysOf(Code.EXCEPTION), keysOf(Code.FAILED_ASSERTION));
-    }
-
-    private Stream<String> keysOf(Code code) {
-        return mistakes.keySet().stream().filter(key -> mistakes.get(key).is(code));
-    }
-
-    public boolean has(Code code) {
-        return keysOf(code).findAny().isPresent();
+        return mistakes.keySet().stream()
+                .filter(key -> mistakes.get(key).is(Code.EXCEPTION) || mistakes.get(key).is(Code.FAILED_ASSERTION));
     }
 
     /** How many lines all nodes have logged. */

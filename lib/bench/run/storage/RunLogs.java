@@ -28,7 +28,7 @@ public final class RunLogs {
 
         @Override
         public synchronized void record(long nanos, Event event) {
-            if (!closed && event instanceof Event.Log(String node, String line, _)) {
+            if (!closed && event instanceof Event.Log(String node, String line, _, _)) {
                 long nowMillis = TimeUnit.NANOSECONDS.toMillis(nanos);
                 if (nowMillis != millis) {
                     millis = nowMillis;
@@ -84,7 +84,7 @@ public final class RunLogs {
 
         @Override
         public void record(long nanos, Event event) {
-            if (!(event instanceof Event.Log(String node, String line, _))) {
+            if (!(event instanceof Event.Log(String node, String line, _, _))) {
                 journal.record(nanos, event);
                 return;
             }

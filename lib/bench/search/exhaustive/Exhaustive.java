@@ -213,7 +213,7 @@ public record Exhaustive(SimulationPool pool, TestOptions options, BooleanSuppli
                         arrivals.add(underWay.remove(id).at(nanos));
                     }
                 }
-                case Event.Log(String node, _, _) -> step(node, nanos);
+                case Event.Log(String node, _, _, _) -> step(node, nanos);
                 case Event.Operation(Op op, _, _) -> endNanos = op.isInvoke() ? endNanos : nanos;
                 default -> { }
             }

@@ -22,7 +22,8 @@ class HelperLineTest {
         for (String line : List.of(prefix + " in other words", released)) {
             LoggedMistakes log = new LoggedMistakes();
             log.record(0, new Event.Log("n0", line));
-            assertEquals(List.of(code), log.all().stream().map(Finding::code).toList(), line);
+            assertEquals(List.of(code),
+                    log.withOccurrences().keySet().stream().map(Finding::code).toList(), line);
         }
     }
 }

@@ -13,6 +13,7 @@ import bench.report.explain.Explanation;
 import bench.report.explain.Run;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.Trace;
+import bench.run.log.LogReader;
 import bench.run.log.LoggedMistakes;
 import bench.run.log.SourceLocation;
 
@@ -28,7 +29,7 @@ public final class CrashExplainer implements Journal {
     private static final String BEGIN_WITH = "Begin with line ";
 
     private final NodeFailure broken;
-    private final Optional<LoggedMistakes.Thrown> thrown;
+    private final Optional<LoggedMistakes.Printed> thrown;
     private final Map<Long, Event.Send> underWay = new HashMap<>();
     private Event.Send last;
     private long lastNanos;
@@ -96,7 +97,7 @@ public final class CrashExplainer implements Journal {
     /** What Go's {@code log.Fatal} and a shell print before they exit looks like any other line. */
     private static Optional<String> lastLine(List<String> log) {
         return log.reversed().stream().findFirst().map(line -> TIMES.matcher(line).replaceFirst(""))
-                .filter(line -> line.matches("\\S.*") && !LoggedMistakes.COPIED_MESSAGE.matcher(line).lookingAt())
+                .filter(line -> line.matches("\\S.*") && !LogReader.COPIED_MESSAGE.matcher(line).lookingAt())
                 .map(Phrases::plain);
     }
 
@@ -108,7 +109,7 @@ public final class CrashExplainer implements Journal {
         if (hasCrashed && cause.isPresent()) {
             lines.add("%s crashed: %s".formatted(broken.node(), cause.get()));
             lines.add("It %s at %s.".formatted(broken.exit().orElseThrow().how(),
-                    Times.seconds(thrown.map(LoggedMistakes.Thrown::nanos).orElse(ended.getAsLong()))));
+                    Times.seconds(thrown.map(LoggedMistakes.Printed::nanos).orElse(ended.getAsLong()))));
         } else {
             Optional<String> said = broken.exit().filter(Exit::isUnexplained).isPresent() ? lastLine(log)
                     : Optional.empty();

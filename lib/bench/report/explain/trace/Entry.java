@@ -61,7 +61,7 @@ abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault, Entry.
     final String content() {
         return switch (this) {
             case MessageEntry message -> Message.withoutIds(message.text);
-            case Log log -> log.line;
+            case Log log -> log.event.line();
             case Fault fault -> fault.event.toString();
             case NodeChange change -> change.event.toString();
             case Operation operation -> operation.op.toString();
@@ -129,15 +129,15 @@ abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault, Entry.
         private static final Pattern ERROR = Pattern.compile("(?i)error|exception|^\\[handler]"
                 + "|\\b(?:err\\b|fail|fatal|panic|cannot|can't|could not|couldn't|unable to)");
 
-        final String line;
+        final Event.Log event;
         private final Optional<MessageEntry> cause;
         private final boolean isError;
 
         Log(Event.Log log, Moment moment, Owner owner, Optional<MessageEntry> cause) {
             super(log.node(), log.node(), moment, owner);
-            this.line = log.line();
+            this.event = log;
             this.cause = cause;
-            this.isError = ERROR.matcher(line).find();
+            this.isError = ERROR.matcher(log.line()).find();
         }
 
         @Override

@@ -309,7 +309,8 @@ final class Slice {
             if (entry instanceof Entry.Fault fault && (fault.end.isEmpty() || fault.end.get().position() > from)) {
                 add(entry, Role.CAUSE);
             } else if (entry instanceof Entry.NodeChange || entry instanceof Entry.Log log && entry.isError()
-                    && errors.size() < MAX_CAUSES && errors.add(Phrases.withoutValues(Printable.brief(log.line)))) {
+                    && errors.size() < MAX_CAUSES
+                    && errors.add(Phrases.withoutValues(Printable.brief(log.event.line())))) {
                 add(entry, nodes.contains(entry.src) || entry.position() > from ? Role.CAUSE : Role.CONTEXT);
             }
         }

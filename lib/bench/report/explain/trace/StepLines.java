@@ -52,7 +52,7 @@ record StepLines(Replay replay, TurnEntries turns) {
     private Optional<Frame> ofOtherEvent(Fold fold) {
         Entry entry = fold.first();
         if (entry instanceof Entry.Log log) {
-            return turns.senderOf(log).map(turn -> turn.logged().get(log.line));
+            return turns.senderOf(log).map(turn -> turn.logged().get(log.event.line()));
         }
         Optional<Turn> turn = turns.turnAt(entry);
         return Stream.of(turn.flatMap(Turn::timeout).flatMap(Turn.Effect::line), changedAt(fold),

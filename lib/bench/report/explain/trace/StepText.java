@@ -10,6 +10,7 @@ import bench.history.Cause;
 import bench.history.Event;
 import bench.history.Op;
 import bench.history.Partition;
+import bench.history.Thrown;
 import bench.net.Header;
 import bench.net.Message;
 import bench.node.stack.Stall;
@@ -17,6 +18,7 @@ import bench.node.stack.Task;
 import bench.node.stack.Wait;
 import bench.report.explain.FaultHistory;
 import bench.run.log.HelperLine;
+import bench.run.log.LogReader;
 import bench.workload.model.QuietRun;
 import tools.jackson.databind.JsonNode;
 
@@ -109,8 +111,7 @@ final class StepText {
                         whose(replayed), stall.stack().getFirst().file().endsWith(".go") ? "goroutine" : "thread",
                         (stall.endNanos() - stall.beginNanos()) / 1e6);
             };
-            case Entry.Log log -> HelperLine.parse(log.line).flatMap(StepText::describe)
-                    .orElseGet(() -> "logs: " + Printable.brief(HelperLine.withoutCodes(log.line)));
+            case Entry.Log log -> describe(log.event);
             case Entry.Fault fault -> describe(fault.event)
                     + fault.end.map(end -> ", until " + Times.exact(end.nanos())).orElse("");
             case Entry.NodeChange change -> switch (change.event.state()) {
@@ -145,15 +146,13 @@ final class StepText {
     }
 
     /** What the helper logs of a mistake is a finding, whose sentence stands above or below the trace. */
-    private static Optional<String> describe(HelperLine line) {
-        return Optional.ofNullable(switch (line.code()) {
-            case "exception" -> "throws " + String.join(" ", line.arguments());
-            case "hidden" -> "throws " + line.arguments().getLast()
-                    + (line.arguments().contains("periodic") ? ", which ends a periodic task" : "");
-            case "uncaught-error" -> "does not catch the error of a call";
-            case "handler", "misuse" -> "the helper logs a mistake";
-            default -> null;
-        });
+    private static String describe(Event.Log log) {
+        if (LogReader.exceptionIn(log).orElse(null) instanceof Thrown it) {
+            return it.rpcError().isPresent() ? "does not catch the error of a call"
+                    : "throws " + it.type() + (it.fate() == Thrown.Fate.PERIODIC ? ", which ends a periodic task" : "");
+        }
+        return HelperLine.parse(log.line()).filter(line -> line.code().matches("handler|misuse")).isPresent()
+                ? "the helper logs a mistake" : "logs: " + Printable.brief(HelperLine.withoutCodes(log.line()));
     }
 
     private String describe(Turn turn) {

@@ -135,7 +135,7 @@ final class TurnEntries {
 
     private List<Entry> outputOf(Turn turn) {
         Stream<Entry.Log> logs = logsByTime.getOrDefault(turn.nanos(), List.of()).stream()
-                .filter(log -> log.src.equals(turn.node()) && turn.logged().containsKey(log.line));
+                .filter(log -> log.src.equals(turn.node()) && turn.logged().containsKey(log.event.line()));
         return Stream.<Entry>concat(logs, turn.sent().stream().flatMap(id -> timeline.message(id).stream()))
                 .sorted(Comparator.comparingLong(entry -> entry.begin.position())).toList();
     }

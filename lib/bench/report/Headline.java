@@ -1,0 +1,126 @@
+package bench.report;
+
+import module java.base;
+import bench.base.Lazy;
+import bench.finding.Detail;
+import bench.finding.Finding;
+import bench.history.Cause;
+import bench.history.Op;
+import bench.history.OpError;
+import bench.node.jvm.LongSleepDetector;
+import bench.report.explain.Run;
+import bench.report.explain.RunExplainer;
+import bench.report.explain.ViolationDetail;
+import bench.run.log.Occurrence;
+import bench.run.log.Occurrence.Effect;
+import bench.run.result.Judge;
+
+/**
+ * Chooses the mistakes that rank before a violation. A mistake does if it has cost the reply that the violation is
+ * about, or has stopped work that the failure needed.
+ */
+final class Headline {
+
+    /** The error codes not-supported and malformed-request, which say that no handler has run. */
+    private static final Set<Integer> REFUSALS = Set.of(10, 12);
+
+    private final RunExplainer explainer;
+    private final Run run;
+    private final boolean hasLogTimes;
+    private final Finding violation;
+    private final ViolationDetail detail;
+    private final boolean isFailedRequest;
+    private final long endNanos;
+
+    /** @param hasLogTimes false for the logs of upstream Maelstrom */
+    Headline(RunExplainer explainer, boolean hasLogTimes, Finding violation) {
+        this.explainer = explainer;
+        this.run = explainer.run;
+        this.hasLogTimes = hasLogTimes;
+        this.violation = violation;
+        this.detail = violation.detail(ViolationDetail.class).orElseThrow();
+        this.isFailedRequest = detail.failed().isPresent();
+        this.endNanos = violation.nanos().orElse(0);
+    }
+
+    List<Incident> causesAmong(List<Incident> incidents) {
+        if (violation.code().equals(Judge.LIMITS)) {
+            return List.of(); // an exceeded limit follows from no single event
+        }
+        List<Incident> mistakes = incidents.stream().filter(each -> each.finding().kind().isCause()
+                && each.finding().severity() != Finding.Severity.NOTE).toList();
+        // A lost reply leaves nothing to explain for a mistake that was over by then.
+        boolean isExplained = mistakes.stream().anyMatch(this::hasCostReply);
+        return mistakes.stream().filter(each -> hasCostReply(each) || hasStoppedNeededWork(each, mistakes)
+                && (!isExplained || each.isLasting() || cameWithFailure(each, Effect.OBJECTED, Effect.BLOCKED)))
+                .toList();
+    }
+
+    /** A program that prints an exception may have recovered from it, unless it has lost a reply each time. */
+    boolean hasCostReply(Incident mistake) {
+        return cameWithFailure(mistake, Effect.ENDED_HANDLER) || cameWithFailure(mistake, Effect.PRINTED)
+                && (mistake.isLasting() || run.replies().haveEachCostOne(mistake.until(endNanos)));
+    }
+
+    private boolean cameWithFailure(Incident mistake, Effect... effects) {
+        return isFailedRequest && mistake.occurrences().stream().anyMatch(each ->
+                List.of(effects).contains(each.effect()) && run.replies().mayHaveCost(each, lastOperation()));
+    }
+
+    /** A failed request may have needed any work before it. A wrong answer has needed the nodes with the write. */
+    private boolean hasStoppedNeededWork(Incident mistake, List<Incident> all) {
+        if (mistake.finding().detail() instanceof Detail.MisreadReply(String name)) {
+            List<Long> carriers = explainer.explain(violation, false).finding().messages();
+            return detail.mayFollowFromStop() && (new MisreadReplies(run, name).wereNeeded(carriers) || all.stream()
+                    .anyMatch(it -> it.isThrownBy(mistake) && (carriers.isEmpty() || hasStoppedNeededWork(it, all))));
+        } else if (violation.operations().isEmpty()) {
+            return mistake.isLasting() || !mistake.has(Effect.PRINTED) && !mistake.has(Effect.BLOCKED);
+        } else if (!detail.mayFollowFromStop() || Incident.since(mistake.finding()) > endNanos) {
+            return false;
+        }
+        Supplier<Map<String, Long>> holders = new Lazy<>(() -> holdersOfStuckWrite(mistake));
+        BiPredicate<String, Long> held = (node, nanos) -> holders.get().getOrDefault(node, Long.MAX_VALUE) <= nanos;
+        return mistake.isLasting() || mistake.until(endNanos).anyMatch(each -> switch (each.effect()) {
+            case PRINTED -> isFailedRequest && !hasLogTimes;
+            case BLOCKED -> !wasRefused() && blocksLastOperation(each);
+            case OBJECTED -> isFailedRequest || holders.get().keySet().equals(Set.of(each.node()));
+            case ENDED_TASK -> isFailedRequest ? !wasRefused() : held.test(each.node(), each.nanos());
+            case ENDED_HANDLER -> isFailedRequest || !held.test(each.node(), each.nanos()) && run.graph
+                    .find(each.by().cause()).filter(input -> held.test(input.src(), input.nanos())).isPresent();
+        });
+    }
+
+    private boolean blocksLastOperation(Occurrence sleep) {
+        long beginNanos = run.history.invocationOf(lastOperation()).time();
+        return beginNanos - LongSleepDetector.REPORT_INTERVAL_NANOS <= sleep.nanos()
+                && (isFailedRequest || violation.nodes().contains(sleep.node()));
+    }
+
+    /** Whether the request has failed by its form, or by that of its reply, and not for want of other work. */
+    private boolean wasRefused() {
+        OpError error = lastOperation().error();
+        return error instanceof OpError.Malformed
+                || error instanceof OpError.Reply(int code, _) && REFUSALS.contains(code);
+    }
+
+    /** Since when each node may have known of the write. None if its reader may have: the fault then lies elsewhere. */
+    private Map<String, Long> holdersOfStuckWrite(Incident mistake) {
+        String reader = run.nodeOf(lastOperation());
+        Set<Cause> unhandled = mistake.until(endNanos).filter(each -> each.effect() == Effect.ENDED_HANDLER)
+                .map(each -> each.by().cause()).collect(Collectors.toSet());
+        return lastWrite(violation.operations().stream().map(run.history.ops()::get), reader)
+                .or(() -> lastWrite(run.history.clientOps().filter(Op::isOk), reader))
+                .map(write -> run.reach(write, endNanos, unhandled))
+                .filter(holders -> hasLogTimes && !holders.containsKey(reader)).orElse(Map.of());
+    }
+
+    private Optional<Op> lastWrite(Stream<Op> operations, String reader) {
+        return operations.map(run.history::invocationOf)
+                .filter(op -> op.value() != null && !op.isFinal() && op.time() <= endNanos)
+                .filter(op -> !Objects.equals(run.nodeOf(op), reader)).max(Comparator.comparingInt(Op::index));
+    }
+
+    private Op lastOperation() {
+        return run.history.ops().get(violation.operations().getLast());
+    }
+}

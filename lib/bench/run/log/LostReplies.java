@@ -1,0 +1,171 @@
+package bench.run.log;
+
+import module java.base;
+import bench.history.Attribution;
+import bench.history.Cause;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.history.Op;
+import bench.history.OpError;
+import bench.net.DeliveryCost;
+import bench.net.Header;
+
+/**
+ * Decides whether an exception has cost a client its reply. It belongs to the request that its recorded task or cause
+ * names. Only if they name none, as for a timer or in real time, may it have cost any request that was waiting.
+ */
+public final class LostReplies implements Journal {
+
+    private static final int CRASH = 13;
+    /** Reading the clock takes a process a little virtual time, but less than any message takes. */
+    private static final long TURN_NANOS = DeliveryCost.NORMAL_NANOS;
+    /** A process logs on another pipe than it replies on, so its line may be read a little after the reply. */
+    private static final long LOG_LAG_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** By client, the oldest first. */
+    private final SequencedMap<String, Request> waiting = new LinkedHashMap<>();
+    private final Map<Cause, Request> byArrival = new HashMap<>();
+    /** By the index of their ends in the history. */
+    private final Map<Integer, Request> failed = new LinkedHashMap<>();
+    private final Map<String, Arrival> lastArrivals = new HashMap<>();
+    /** The messages whose arrival has led to an error reply, and those that it has answered with the error crash. */
+    private final Set<Cause> causesOfErrors = new HashSet<>();
+    private final Set<Cause> crashedAtOnce = new HashSet<>();
+
+    private record Arrival(long nanos, Cause cause) { }
+
+    /** An operation of a client. */
+    private static final class Request {
+        private final String node;
+        private final long beginNanos;
+        private Event.Send lastMessage;
+        private long endNanos = Long.MAX_VALUE;
+        /** Null unless it has failed. */
+        private OpError error;
+
+        Request(String node, long beginNanos) {
+            this.node = node;
+            this.beginNanos = beginNanos;
+        }
+
+        boolean spans(Occurrence exception, long lagNanos) {
+            return beginNanos <= exception.nanos() && exception.nanos() - lagNanos <= endNanos;
+        }
+    }
+
+    @Override
+    public void record(long nanos, Event event) {
+        switch (event) {
+            case Event.Operation(Op op, String node, String client) when op.isInvoke() ->
+                    waiting.put(client, new Request(node, nanos));
+            case Event.Operation(Op op, _, String client) when waiting.containsKey(client) -> {
+                Request request = waiting.remove(client);
+                request.endNanos = nanos;
+                request.error = op.error();
+                if (op.error() != null) {
+                    failed.put(op.index(), request);
+                }
+            }
+            case Event.Send send when waiting.containsKey(send.src()) -> {
+                waiting.get(send.src()).lastMessage = send;
+                byArrival.put(new Cause.Arrival(send.id()), waiting.get(send.src()));
+            }
+            case Event.Send send when Header.isError(send.body()) -> noteError(nanos, send);
+            case Event.Recv(long id, _, String dest) ->
+                    lastArrivals.put(dest, new Arrival(nanos, new Cause.Arrival(id)));
+            default -> { }
+        }
+    }
+
+    private void noteError(long nanos, Event.Send reply) {
+        if (complete(nanos, reply.src(), reply.attribution()).cause() instanceof Cause.Arrival cause) {
+            causesOfErrors.add(cause);
+            if (reply.request().equals(OptionalLong.of(cause.message()))
+                    && Header.of(reply.body()).code().equals(Integer.toString(CRASH))) {
+                crashedAtOnce.add(cause);
+            }
+        }
+    }
+
+    /**
+     * Fills in what a simulated process does not report of what it does just now. It handles the message that has only
+     * just arrived. That is also its cause if a timer has woken it at the same moment.
+     */
+    public Attribution complete(long nanos, String node, Attribution by) {
+        Arrival last = lastArrivals.get(node);
+        return last == null || nanos - last.nanos >= TURN_NANOS ? by
+                : new Attribution(by.cause() == Cause.UNKNOWN && nanos == last.nanos ? last.cause : by.cause(),
+                        by.task() == Cause.UNKNOWN ? last.cause : by.task());
+    }
+
+    private Optional<Request> ownerOf(Occurrence exception) {
+        return Stream.of(exception.by().task(), exception.by().cause()).map(byArrival::get)
+                .filter(request -> request != null && request.spans(exception, 0)).findFirst();
+    }
+
+    /** Whether the exception of this moment belongs to a client's request that has only just arrived. */
+    public boolean followsArrival(Occurrence exception) {
+        return lastArrivals.get(exception.node()) instanceof Arrival last && exception.nanos() - last.nanos < TURN_NANOS
+                && ownerOf(exception).filter(owner -> owner == byArrival.get(last.cause)).isPresent();
+    }
+
+    /** Whether this is the task of a request whose client still waits. */
+    public boolean isWaiting(Cause task) {
+        return waiting.containsValue(byArrival.get(task));
+    }
+
+    /** Whether a message is the reply to the client's request of this task. */
+    public boolean answers(Event.Send reply, Cause task) {
+        Event.Send request = byArrival.get(task).lastMessage;
+        return reply.dest().equals(request.src())
+                && Header.of(request.body()).msgId().equals(Header.of(reply.body()).inReplyTo());
+    }
+
+    /** When the oldest request began that still waits. */
+    public long waitingSinceNanos(long nowNanos) {
+        return waiting.isEmpty() ? nowNanos : waiting.firstEntry().getValue().beginNanos;
+    }
+
+    /** Whether it has left this operation without a reply, or with the error crash. A peer's text must be quoted. */
+    public boolean hasCost(Occurrence exception, String text, Op end) {
+        Request request = failed.get(end.index());
+        if (request == null || !request.spans(exception, 0) || ownerOf(exception).orElse(request) != request) {
+            return false;
+        }
+        boolean isOwn = request.node.equals(exception.node());
+        return end.error() instanceof OpError.Reply(int code, String why)
+                ? code == CRASH && (isOwn || why.contains(text)) : end.error() instanceof OpError.Timeout && isOwn;
+    }
+
+    /**
+     * Whether an exception that has cost this operation came before its handler had waited for anything. An arrival can
+     * also wake the handler of an earlier request. So silence proves it only if the node has served all of those.
+     */
+    public boolean cameAtOnce(Occurrence exception, String text, Op end) {
+        Request request = failed.get(end.index());
+        boolean isOwn = byArrival.get(exception.by().cause()) == request;
+        if (end.error() instanceof OpError.Reply(_, String why)) {
+            return crashedAtOnce.contains(exception.by().cause()) && (isOwn || why.contains(text));
+        }
+        return isOwn && Stream.concat(waiting.values().stream(), failed.values().stream())
+                .filter(it -> it != request && it.node.equals(request.node) && it.beginNanos <= exception.nanos())
+                .noneMatch(it -> it.spans(exception, 0) || it.error instanceof OpError.Timeout);
+    }
+
+    /** Whether it came while this operation was failing, on any node, and no other request has absorbed it. */
+    public boolean mayHaveCost(Occurrence mistake, Op end) {
+        return failed.get(end.index()) instanceof Request request && mayHaveCost(mistake, request);
+    }
+
+    private boolean mayHaveCost(Occurrence mistake, Request request) {
+        return request.spans(mistake, LOG_LAG_NANOS) && (causesOfErrors.contains(mistake.by().cause())
+                || ownerOf(mistake).filter(owner -> owner.error == null).isEmpty());
+    }
+
+    /** Whether each of these has a failed request of its own. If not, the nodes can recover from the exception. */
+    public boolean haveEachCostOne(Stream<Occurrence> exceptions) {
+        List<Request> left = new LinkedList<>(failed.values());
+        return exceptions.allMatch(each ->
+                left.stream().filter(request -> mayHaveCost(each, request)).findFirst().map(left::remove).isPresent());
+    }
+}
