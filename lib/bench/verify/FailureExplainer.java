@@ -19,7 +19,7 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
     After explain(TestState state) throws IOException, InterruptedException {
         Optional<RecordedRun> ofSearch = state.search().failure();
         Counterexample small = shrink(ofSearch.orElseGet(() -> recorded(state.result().run().orElseThrow())));
-        TestResult shown = show(small).withFiguresOf(state.result());
+        TestResult shown = show(small).withFiguresOf(state.result()).foundBy(state.search());
         boolean followsWholeRun = !state.result().isValid() && !state.result().run().orElseThrow().test().hasPlan();
         TestResult result = !followsWholeRun ? shown
                 : shown.after(ofSearch.isEmpty() ? state.result() : state.result().ledBy(shown.findings()));
@@ -54,9 +54,10 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
             replay = neededSizes(small, replay).map(replay::with).orElse(replay);
         }
         RunReport report = runs.explainAsPartOf(small.original(), replay).storeResults();
-        runs.listener.on(new TestEvent.Shrunk(small, report, runs.race(report)));
+        TestEvent.Shrunk shrunk = new TestEvent.Shrunk(small, report, runs.race(report));
+        runs.listener.on(shrunk);
         runs.storePage(report);
-        TestResult shown = runs.resultOf(report);
+        TestResult shown = runs.resultOf(report).with(Provenance.of(Optional.of(report), Optional.of(shrunk)));
         return !shown.isValid() ? shown
                 : shown.and(List.of(Finding.of(Code.VALID_REPLAY).with("cause", small.original().cause())));
     }

@@ -103,8 +103,8 @@ final class FailureSearch {
         }
         SearchResult reported = search.showsBug() || !state.result().isValid() ? search.withoutFixes() : search;
         runs.listener.on(new TestEvent.Searched(reported));
-        return (search.failure().isPresent() ? state : state.with(state.result().and(reported.problems())))
-                .after(Outcome.PASSED);
+        TestResult withEvidence = state.result().and(reported.problems()).foundBy(reported);
+        return (search.failure().isPresent() ? state : state.with(withEvidence)).after(Outcome.PASSED);
     }
 
     /** Each call has a pool of its own, whose threads give their cores back when it ends. */

@@ -41,7 +41,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered) {
         Optional<FailureMemory.Entry> replayed = runs.test.rememberedOfficialRun();
         long seed = replayed.isPresent() ? runs.test.seed() : withRealPartition(runs.test.spec().options()).seed();
         TestResult result = runs.official(step, seed, remembered::keep);
-        TestState next = state.with(state.search()
+        TestState next = state.withOfficialRun(result).with(state.search()
                 .withRemembered(replayed.flatMap(entry -> remembered.afterOfficialRun(entry, result))));
         if (state.result().isValid()) {
             return replace(next, result);
@@ -61,7 +61,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered) {
 
     /** Lets a run take the place of the verdict so far. */
     private After replace(TestState state, TestResult result) {
-        return state.with(result.and(warnings(state.result()))).after(runs.outcomeOf(result));
+        return state.withOfficialRun(result).with(result.and(warnings(state.result()))).after(runs.outcomeOf(result));
     }
 
     /** What remains of an earlier verdict. Nothing does if an engine has refused the test, or has given up. */

@@ -30,7 +30,8 @@ final class PlanRunner {
     /** Empty if a run has failed only beside others. */
     Optional<TestResult> run() throws IOException, InterruptedException {
         plan.omissions(Finding.Kind.FALLBACK).forEach(runs::noticeOnceStarted);
-        TestState state = new TestState(runs.withoutRun(), SearchResult.empty(plan.seed(), 0), Optional.empty());
+        TestState state = new TestState(runs.withoutRun(), SearchResult.empty(plan.seed(), 0), Optional.empty(),
+                Optional.empty());
         try {
             for (List<Step> steps = plan.steps(); !steps.isEmpty();) {
                 After after = carryOut(steps.getFirst(), state);
@@ -43,7 +44,7 @@ final class PlanRunner {
         } finally {
             runs.awaitPages();
         }
-        TestResult result = state.result();
+        TestResult result = state.result().with(state.result().runs().endingWith(state));
         return Optional.of(runs.finish(result.isValid() ? result.and(BlindSpots.of(runs, state)) : result,
                 state.search()));
     }

@@ -32,12 +32,11 @@ import tools.jackson.databind.json.JsonMapper;
  * @param figures  those of the official run
  * @param search   the randomized runs, if the test has any
  * @param cases    how often each anomaly occurred, if the engine can tell
- * @param run      the run that decided the verdict, as long as it is in memory
  * @param wholeRun the result of the official or the quiet run, if that has failed and a shrunk run is shown instead
  */
 public record TestResult(String test, String program, String engine, Status ending, Explanations findings,
                          Duration time, Optional<Path> store, @JsonIgnore EdnMap results, Figures figures,
-                         Optional<Search> search, Map<String, Integer> cases, @JsonIgnore Optional<RunResult> run,
+                         Optional<Search> search, Map<String, Integer> cases, @JsonIgnore Provenance runs,
                          Optional<TestResult> wholeRun) {
 
     /** @param runs how many randomized runs have ended */
@@ -47,7 +46,7 @@ public record TestResult(String test, String program, String engine, Status endi
     /** That of a test without a run. */
     public TestResult(String test, String program, String engine, Status ending, Explanations findings, Duration time) {
         this(test, program, engine, ending, findings, time, Optional.empty(), EdnMap.NONE, Figures.NONE,
-                Optional.empty(), Map.of(), Optional.empty(), Optional.empty());
+                Optional.empty(), Map.of(), Provenance.NONE, Optional.empty());
     }
 
     static TestResult of(TestSpec spec, Engine engine, RunReport report) {
@@ -55,7 +54,7 @@ public record TestResult(String test, String program, String engine, Status endi
         EdnMap results = report.results();
         return new TestResult(spec.name(), spec.bin(), engine.name(), run.ending(), report.findings(), Duration.ZERO,
                 run.store().map(Store::folder), results, Figures.of(results), Optional.empty(), run.cases(),
-                Optional.of(run), Optional.empty());
+                Provenance.of(Optional.of(report), Optional.empty()), Optional.empty());
     }
 
     /** Adds findings from outside its run. An error comes first, and fails the test. */
@@ -65,36 +64,44 @@ public record TestResult(String test, String program, String engine, Status endi
     }
 
     TestResult and(Explanations more) {
-        return with(ending, findings.and(more), run, wholeRun.map(whole -> whole.and(more)));
+        return with(ending, findings.and(more), runs, wholeRun.map(whole -> whole.and(more)));
     }
 
     /** Puts other findings before its own. */
     TestResult ledBy(Explanations first) {
-        return with(ending, first.and(findings), run, wholeRun.map(whole -> whole.ledBy(first)));
+        return with(ending, first.and(findings), runs, wholeRun.map(whole -> whole.ledBy(first)));
     }
 
     public TestResult withEnding(Status other) {
-        return with(other, findings, run, wholeRun);
+        return with(other, findings, runs, wholeRun);
     }
 
     TestResult withFiguresOf(TestResult official) {
         return new TestResult(test, program, engine, ending, findings, time, store, results, official.figures, search,
-                official.cases.isEmpty() ? cases : official.cases, run, wholeRun);
+                official.cases.isEmpty() ? cases : official.cases, runs, wholeRun);
     }
 
     /** This result of a shrunk run, as what is shown after a whole run has failed. */
     TestResult after(TestResult whole) {
-        return with(ending, findings, run, Optional.of(whole));
+        return with(ending, findings, runs, Optional.of(whole));
     }
 
-    private TestResult with(Status status, Explanations all, Optional<RunResult> deciding, Optional<TestResult> whole) {
+    TestResult with(Provenance other) {
+        return with(ending, findings, other, wholeRun);
+    }
+
+    TestResult foundBy(SearchResult finder) {
+        return with(runs.foundBy(finder));
+    }
+
+    private TestResult with(Status status, Explanations all, Provenance behind, Optional<TestResult> whole) {
         return new TestResult(test, program, engine, status, all, time, store, results, figures, search, cases,
-                deciding, whole);
+                behind, whole);
     }
 
     TestResult finished(Duration whole, Optional<Search> searched) {
         return new TestResult(test, program, engine, ending, findings, whole, store, results, figures, searched, cases,
-                run, wholeRun);
+                runs, wholeRun);
     }
 
     /** The result of a test that has no run to show, and ended for this reason. */
@@ -122,13 +129,13 @@ public record TestResult(String test, String program, String engine, Status endi
     /** This result as that of another test, which need not run because it would end in the same way. */
     public TestResult as(String other) {
         return new TestResult(other, program, engine, ending, findings, Duration.ZERO, store, results, figures, search,
-                cases, Optional.empty(), wholeRun);
+                cases, Provenance.NONE, wholeRun);
     }
 
     /** This result with the names that a table gives to its test and its program. */
     public TestResult named(String otherTest, String otherProgram) {
         return new TestResult(otherTest, otherProgram, engine, ending, findings, time, store, results, figures, search,
-                cases, Optional.empty(), wholeRun);
+                cases, Provenance.NONE, wholeRun);
     }
 
     /** For another process of the same bench. The results of the checkers stay in the store. */
@@ -144,7 +151,12 @@ public record TestResult(String test, String program, String engine, Status endi
     private TestResult withStoredResults() {
         EdnMap stored = store.map(folder -> new StoredRun(folder).readableResults()).orElse(EdnMap.NONE);
         return new TestResult(test, program, engine, ending, findings, time, store, stored, figures, search, cases,
-                Optional.empty(), wholeRun.map(TestResult::withStoredResults));
+                Provenance.NONE, wholeRun.map(TestResult::withStoredResults));
+    }
+
+    /** The run that decided the verdict, as long as it is in memory. */
+    public Optional<RunResult> run() {
+        return runs.deciding().map(RunReport::run);
     }
 
     /** The page that shows the deciding run, if there is one. */
@@ -195,12 +207,12 @@ public record TestResult(String test, String program, String engine, Status endi
 
     /** Whether its run has no wrong answer, but too many messages or too much latency. */
     boolean exceedsOnlyLimits() {
-        return run.filter(each -> each.cause().isOnlyLimits()).isPresent();
+        return run().filter(each -> each.cause().isOnlyLimits()).isPresent();
     }
 
     /** Whether a node has exited before it got any operation. */
     public boolean hasFailedToStart() {
-        return run.filter(each -> each.operations() == 0).flatMap(RunResult::failure).flatMap(NodeFailure::exit)
+        return run().filter(each -> each.operations() == 0).flatMap(RunResult::failure).flatMap(NodeFailure::exit)
                 .isPresent();
     }
 

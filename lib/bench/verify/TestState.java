@@ -1,6 +1,7 @@
 package bench.verify;
 
 import module java.base;
+import bench.engine.EngineKind;
 import bench.report.RunReport;
 
 /**
@@ -8,22 +9,29 @@ import bench.report.RunReport;
  *
  * @param result   the verdict, if the test ended here
  * @param quietRun present once it has been made
+ * @param official likewise
  */
-record TestState(TestResult result, SearchResult search, Optional<RunReport> quietRun) {
+record TestState(TestResult result, SearchResult search, Optional<RunReport> quietRun, Optional<RunReport> official) {
 
     /** What a step returns. */
     record After(Outcome outcome, TestState state) { }
 
     TestState with(TestResult other) {
-        return new TestState(other, search, quietRun);
+        return new TestState(other, search, quietRun, official);
     }
 
     TestState with(SearchResult other) {
-        return new TestState(result, other, quietRun);
+        return new TestState(result, other, quietRun, official);
     }
 
     TestState withQuietRun(RunReport run) {
-        return new TestState(result, search, Optional.of(run));
+        return new TestState(result, search, Optional.of(run), official);
+    }
+
+    /** Upstream Maelstrom's run shows no latency, so a simulated one stays. */
+    TestState withOfficialRun(TestResult run) {
+        return official.isPresent() && run.ranOn(EngineKind.JEPSEN) ? this
+                : new TestState(result, search, quietRun, run.runs().deciding());
     }
 
     After after(Outcome outcome) {

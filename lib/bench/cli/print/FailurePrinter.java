@@ -10,7 +10,6 @@ import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.program.ShellWords;
-import bench.report.RunReport;
 import bench.report.explain.Explanation;
 import bench.report.explain.FindingText;
 import bench.run.TestOption;
@@ -18,67 +17,31 @@ import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.scenario.CommandWriter;
 import bench.search.shrink.ShrinkResult;
+import bench.verify.Provenance;
 import bench.verify.SearchResult;
-import bench.verify.TestEvent;
-import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
 
 /**
- * Follows a test of several runs, and prints its failure on one screen: one verdict, one report, the explanation, and
- * one command. The runs that have passed on the way are left out.
+ * Prints the failure of a test of several runs on one screen: one verdict, one report, the explanation, and one
+ * command. The runs that have passed on the way are left out.
  */
-final class FailurePrinter implements TestListener {
+final class FailurePrinter {
 
     private final Context context;
     private final TerminalStream out;
     private final Summary summary;
-    private final boolean isWatched;
+    private final TestSpec spec;
+    private final TestResult result;
+    private final Provenance runs;
 
-    private TestSpec spec;
-    private Optional<RunReport> official = Optional.empty();
-    /** The last run that has failed, and how it was shrunk. */
-    private Optional<RunReport> failed = Optional.empty();
-    private Optional<TestEvent.Shrunk> shrunk = Optional.empty();
-    /** The last report of the search, and the last one that showed a bug. */
-    private Optional<SearchResult> search = Optional.empty();
-    private Optional<SearchResult> finder = Optional.empty();
-
-    FailurePrinter(Context context, boolean isWatched) {
+    FailurePrinter(Context context, TestSpec spec, TestResult result) {
         this.context = context;
         this.out = context.out();
         this.summary = new Summary(context);
-        this.isWatched = isWatched;
-    }
-
-    @Override
-    public void on(TestEvent event) {
-        switch (event) {
-            case TestEvent.Built built -> {
-                spec = built.plan().spec();
-                official = Optional.empty(); // a test that restarts is built again
-            }
-            case TestEvent.RunEnded(_, RunReport report, _) -> {
-                // Upstream's run prints no latency, so the metrics of a simulated one stay.
-                if (!report.run().test().isQuietRun() && (official.isEmpty() || report.run().upstream().isEmpty())) {
-                    official = Optional.of(report);
-                }
-                if (report.run().ending().isFailure()) {
-                    failed = Optional.of(report);
-                    shrunk = Optional.empty();
-                    finder = Optional.empty();
-                }
-            }
-            case TestEvent.Searched(SearchResult result) -> {
-                search = Optional.of(result);
-                finder = result.showsBug() ? search : finder;
-            }
-            case TestEvent.Shrunk small -> {
-                failed = Optional.of(small.replay());
-                shrunk = Optional.of(small);
-            }
-            default -> { }
-        }
+        this.spec = spec;
+        this.result = result;
+        this.runs = result.runs();
     }
 
     /** Whether the test has failed with an error to show. Upstream Maelstrom may fail one and leave only its log. */
@@ -87,14 +50,14 @@ final class FailurePrinter implements TestListener {
     }
 
     /** Prints what stands above the explanation, and may scroll out of a small window. */
-    void printVerdict(TestResult result) {
-        out.println(verdict(result));
-        search.stream().flatMap(each -> each.remembered().stream())
+    void printVerdict() {
+        out.println(verdict());
+        runs.search().stream().flatMap(each -> each.remembered().stream())
                 .filter(finding -> finding.is(Code.REMEMBERED_RUN_FAILS))
                 .forEach(finding -> summary.note(FindingText.of(finding).label() + ": "
                         + context.shown(finding.detail(Detail.Remembered.class).orElseThrow().file())));
-        official.ifPresent(summary::messagesAndLatency);
-        shrunk.ifPresent(small -> new SearchPrinter(context, spec).printCaveats(small));
+        runs.official().ifPresent(summary::messagesAndLatency);
+        runs.shrunk().ifPresent(small -> new SearchPrinter(context, spec).printCaveats(small));
         result.findings().with(Finding.Severity.NOTE).stream()
                 .filter(note -> note.finding().kind() != Finding.Kind.FALLBACK)
                 .filter(note -> note.finding().kind() != Finding.Kind.UNCHECKED)
@@ -107,19 +70,19 @@ final class FailurePrinter implements TestListener {
     }
 
     /** Prints the explanation, and the command that repeats it. A watch session ends with its keys instead. */
-    void printExplanation(TestResult result) throws IOException {
-        String repeat = "Repeat      maelstrom " + ShellWords.join(command(result));
+    void printExplanation(boolean isWatched) throws IOException {
+        String repeat = "Repeat      maelstrom " + ShellWords.join(command());
         if (isWatched) {
             out.println(repeat);
         }
         if (hasFound(Code.MAP_RACE)) {
             out.println("\n" + out.bad(out.fitted("✗ Go's race detector found " + foundBySearch() + ".", 4)));
-            new RacePrinter(context).printFatal(finder.orElseThrow().races().orElseThrow());
+            new RacePrinter(context).printFatal(runs.finder().orElseThrow().races().orElseThrow());
         } else {
             if (hasFound(Code.HARMFUL_RACE)) {
-                new RacePrinter(context).printHarmful(finder.orElseThrow().races().orElseThrow());
+                new RacePrinter(context).printHarmful(runs.finder().orElseThrow().races().orElseThrow());
             }
-            failed.ifPresentOrElse(
+            runs.deciding().filter(it -> it.run().ending().isFailure() || runs.shrunk().isPresent()).ifPresentOrElse(
                     report -> new RunFailurePrinter(out, isWatched).print(report.with(result.findings())),
                     () -> new FindingPrinter(out).print(result.findings()));
         }
@@ -129,22 +92,22 @@ final class FailurePrinter implements TestListener {
     }
 
     /** Such as {@code ✗ Invalid: lost (the official run; shrunk from 206 operations to 2)}. */
-    private String verdict(TestResult result) {
-        RunResult run = original(result);
+    private String verdict() {
+        RunResult run = original();
         Explanation error = result.findings().errors().getFirst();
         if (hasFound(Code.MAP_RACE)) {
             return out.bad("✗ Invalid: a data race");
         }
         List<String> facts = new ArrayList<>(List.of(origin(run)));
-        shrunk.flatMap(small -> small.counterexample().shrunk())
+        runs.shrunk().flatMap(small -> small.counterexample().shrunk())
                 .filter(small -> small.operationsAfter() < small.operationsBefore())
                 .map(FailurePrinter::sizes).ifPresent(facts::add);
         if (run.cause().isOnlyLimits()) {
-            search.filter(each -> each.runs() > 0 && !each.showsBug())
+            runs.search().filter(each -> each.runs() > 0 && !each.showsBug())
                     .ifPresent(each -> facts.add("no wrong answer in " + Nouns.count(each.runs(), "randomized run")));
         }
         String verdict = error.finding().is(Code.FLOOD) ? out.bad("✗ Invalid: limits")
-                : finder.isPresent() && !run.isRunaway() ? summary.verdict(run.cause()) : summary.verdict(run);
+                : runs.finder().isPresent() && !run.isRunaway() ? summary.verdict(run.cause()) : summary.verdict(run);
         return verdict + " (" + String.join("; ", facts) + ")";
     }
 
@@ -153,9 +116,9 @@ final class FailurePrinter implements TestListener {
     }
 
     private String origin(RunResult run) {
-        if (finder.isPresent()) {
-            return finder.get().error().isEmpty() ? "a remembered run"
-                    : foundBySearch() + ", --search-seed " + finder.get().seed();
+        if (runs.finder().isPresent()) {
+            return runs.finder().get().error().isEmpty() ? "a remembered run"
+                    : foundBySearch() + ", --search-seed " + runs.finder().get().seed();
         } else if (run.upstream().isPresent()) {
             return "the official run, on upstream Maelstrom";
         }
@@ -163,25 +126,25 @@ final class FailurePrinter implements TestListener {
     }
 
     private boolean hasFound(Code code) {
-        return finder.flatMap(SearchResult::error).filter(error -> error.is(code)).isPresent();
+        return runs.finder().flatMap(SearchResult::error).filter(error -> error.is(code)).isPresent();
     }
 
     private String foundBySearch() {
-        return FindingText.of(finder.flatMap(SearchResult::error).orElseThrow()).label();
+        return FindingText.of(runs.finder().flatMap(SearchResult::error).orElseThrow()).label();
     }
 
     /** The deciding run before it was shrunk. */
-    private RunResult original(TestResult result) {
-        return shrunk.map(small -> small.counterexample().original()).or(result::run).orElseThrow();
+    private RunResult original() {
+        return runs.shrunk().map(small -> small.counterexample().original()).or(result::run).orElseThrow();
     }
 
     /** It needs no stored file, so it also repeats a failure from the log of a pipeline. */
-    private List<String> command(TestResult result) throws IOException {
+    private List<String> command() throws IOException {
         if (hasFound(Code.MAP_RACE)) { // only a search runs the race detector
             return command(spec.options(), List.of("--sim-version", "" + spec.options().get(TestOption.SIM_VERSION),
-                    "--search-seed", Long.toString(finder.orElseThrow().seed())));
+                    "--search-seed", Long.toString(runs.finder().orElseThrow().seed())));
         }
-        TestOptions test = original(result).test();
+        TestOptions test = original().test();
         return command(test, result.ranOn(EngineKind.SIM) ? SeedText.arguments(test)
                 : List.of("--engine", result.engine()));
     }

@@ -51,7 +51,6 @@ public final class TestPrinter implements TestListener {
     private final HeldOutput held;
     private final String preface;
     private final boolean isWatched;
-    private final FailurePrinter failure;
     private final ProgressPrinter progress;
     private final InterruptPrinter interruption;
     /** Not the time of the last build, because a test that restarts is built again. */
@@ -85,7 +84,6 @@ public final class TestPrinter implements TestListener {
         this.context = context.printingTo(out);
         this.preface = preface;
         this.isWatched = isWatched;
-        this.failure = new FailurePrinter(context, isWatched);
         this.progress = new ProgressPrinter(context, held::isHolding);
         this.interruption = new InterruptPrinter(context);
     }
@@ -116,7 +114,7 @@ public final class TestPrinter implements TestListener {
         if (isOnOneScreen) {
             held.discard();
             new FindingPrinter(out).printAlone(heldNotes);
-            failure.printVerdict(result);
+            new FailurePrinter(context.printingTo(console), spec, result).printVerdict();
         } else {
             release();
         }
@@ -156,7 +154,7 @@ public final class TestPrinter implements TestListener {
      */
     public void printExplanation(TestResult result, Arguments why) throws IOException {
         if (isOnOneScreen) {
-            failure.printExplanation(result);
+            new FailurePrinter(context.printingTo(console), test.spec(), result).printExplanation(isWatched);
         } else {
             printCommands(result, why);
             printFailure();
@@ -222,7 +220,6 @@ public final class TestPrinter implements TestListener {
             return;
         }
         interruption.on(event);
-        failure.on(event);
         switch (event) {
             case TestEvent.Recorded(long nanos, Event recorded) -> journal.record(nanos, recorded);
             case TestEvent.Searching _ -> {

@@ -1,0 +1,31 @@
+package bench.verify;
+
+import module java.base;
+import bench.report.RunReport;
+
+/**
+ * The runs behind a {@link TestResult}. Only the process that has made them has them.
+ *
+ * @param deciding the run that decided the verdict
+ * @param shrunk   present if that run is a counterexample
+ * @param finder   the search as it was when it found the failure; empty if the official or the quiet run did
+ * @param official the official run, if the test got that far
+ * @param search   the search at the end of the test
+ */
+public record Provenance(Optional<RunReport> deciding, Optional<TestEvent.Shrunk> shrunk, Optional<SearchResult> finder,
+                         Optional<RunReport> official, Optional<SearchResult> search) {
+
+    static final Provenance NONE = of(Optional.empty(), Optional.empty());
+
+    static Provenance of(Optional<RunReport> deciding, Optional<TestEvent.Shrunk> shrunk) {
+        return new Provenance(deciding, shrunk, Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    Provenance foundBy(SearchResult found) {
+        return found.showsBug() ? new Provenance(deciding, shrunk, Optional.of(found), official, search) : this;
+    }
+
+    Provenance endingWith(TestState last) {
+        return new Provenance(deciding, shrunk, finder, last.official(), Optional.of(last.search()));
+    }
+}
