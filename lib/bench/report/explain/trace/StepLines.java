@@ -16,7 +16,7 @@ record StepLines(Replay replay, TurnEntries turns) {
         Stream<Frame> further = Stream.concat(Stream.of(first), fold.reply().stream())
                 .flatMap(entry -> turns.furtherLinesOf(entry).stream());
         Stream<Frame> executed = Stream.concat(fold.turns().stream().flatMap(turn -> turn.lines().stream()), further);
-        Set<Frame> ofStart = first.isInit() || first instanceof Entry.NodeChange ? turns.startLines : Set.of();
+        Set<Frame> ofStart = first.isInit() || first instanceof Entry.NodeChange ? turns.lines.ofStart() : Set.of();
         return Stream.of(stackOf(first).stream(), executed, fold.reply().stream().flatMap(it -> stackOf(it).stream()),
                 ofStart.stream()).flatMap(lines -> lines).distinct().toList();
     }
@@ -81,12 +81,8 @@ record StepLines(Replay replay, TurnEntries turns) {
                 : turn.lastBranch().or(() -> isGossip ? turn.lines().stream().findFirst() : Optional.empty());
     }
 
-    /** Of the lines that the fewest types of message share, and then the fewest turns, the last. */
     private Optional<Frame> handledAt(Entry entry) {
-        return turns.turnAt(entry).stream().flatMap(turn -> turn.lines().reversed().stream())
-                .filter(line -> !turns.plumbing.contains(line))
-                .min(Comparator.<Frame>comparingInt(line -> turns.typesByLine.getOrDefault(line, Set.of()).size())
-                        .thenComparing(turns.turnsByLine::get));
+        return turns.turnAt(entry).flatMap(turns.lines::mostSpecific);
     }
 
     private Optional<Frame> sentAt(MessageEntry message) {

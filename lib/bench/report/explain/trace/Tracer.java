@@ -87,7 +87,7 @@ public final class Tracer {
         List<Trace.Step> steps = kept.stream().map(fold -> step(fold, text, lines)).toList();
         return new Trace(steps, timeline.messageCount, extent, replay.code(steps.stream()
                 .flatMap(step -> Stream.concat(step.namedLines(), step.lines().stream())).toList()), text.clients(),
-                recorded.turnsByLine.isEmpty() ? Trace.Coverage.SENDS
+                recorded.lines.counts().isEmpty() ? Trace.Coverage.SENDS
                         : replay.hasOwnLoop() ? Trace.Coverage.WITH_READ_LOOP : Trace.Coverage.EXECUTED);
     }
 
