@@ -13,9 +13,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.Context;
+import bench.course.LevelSoak;
 import bench.finding.Finding;
 import bench.node.jvm.NodeConsole;
 import bench.report.explain.FindingText;
+import bench.rules.SimVersion;
+import bench.run.TestOption;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -48,7 +51,7 @@ class LayersTest {
             program  | base, launch
             node     | base, finding, history, net, program
             run      | base, rules, finding, history, net, check, workload, node
-            scenario | base, history, net, check, workload, program, run
+            scenario | base, rules, history, net, check, workload, program, run
             engine   | base, rules, finding, history, net, check, workload, program, node, run, scenario
             search   | base, rules, launch, finding, history, net, check, workload, program, node, run, scenario, \
                        engine
@@ -102,6 +105,27 @@ class LayersTest {
                                 .or(assignableTo(IO.class)).or(simpleNameEndingWith("Printer")))
                 .orShould().callMethod(Context.class, "out").orShould().callMethod(Context.class, "err")
                 .check(CLASSES);
+    }
+
+    /** Everything else asks for a rule. */
+    @Test
+    void onlyParsersPrintersAndRunRulesAskForTheVersionOrAllowSlow() {
+        Set<String> allowed = Set.of("RunRules", "SimVersion",
+                "TestOption", "TestOptions", "TestInput", "SoakCommand", "LevelSoak", "ClusterBuilder",
+                "CommandWriter", "SeedText", "ProcessReasons", "SoakTable", "Cli");
+        noClasses().that(resideInAPackage("bench..").and(DescribedPredicate.describe("neither parse nor print", type ->
+                        !allowed.contains(outermost(type).replaceFirst(".*\\.", ""))
+                                && !type.getName().endsWith("Printer"))))
+                .should().accessField(TestOption.class, "SIM_VERSION")
+                .orShould().accessField(TestOption.class, "ALLOW_SLOW")
+                .orShould().callMethod(LevelSoak.class, "simVersion")
+                .orShould().dependOnClassesThat().belongToAnyOf(SimVersion.class).check(CLASSES);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bench.run.stress, TestRun", "bench.workload.larger, Workload", "bench.workload.larger, Kafka"})
+    void aPartDoesNotUseWhatItIsAPartOf(String part, String whole) {
+        noClasses().that().resideInAPackage(part).should().dependOnClassesThat().haveSimpleName(whole).check(CLASSES);
     }
 
     /** A decision reads the fields of a finding and its detail, which the compiler checks. */

@@ -3,7 +3,8 @@ package bench.base;
 /** The version of this project, and that of the files that it stores. */
 public final class Version {
 
-    public static final String PROJECT = "6";
+    /** Counts the releases: it is one more than the folders in {@code tests/released}. */
+    public static final String PROJECT = "11";
 
     /** What files and lines of JSON name as their {@value #FIELD}. Without one, they are of the oldest shape. */
     public static final int FILES = 1;

@@ -51,8 +51,9 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
 
     /** This soak, and then what earlier releases ran for the same command. The first of them had no search. */
     public Stream<LevelSoak> withEarlierVersions() {
-        return Stream.of(this, new LevelSoak(level, bin, faults, searchSeed, 1),
-                new LevelSoak(level, bin, faults, Optional.empty(), 1));
+        return Stream.concat(IntStream.iterate(simVersion, version -> version > 0, version -> version - 1)
+                        .mapToObj(version -> new LevelSoak(level, bin, faults, searchSeed, version)),
+                Stream.of(new LevelSoak(level, bin, faults, Optional.empty(), 1)));
     }
 
     /** What a table calls it. */

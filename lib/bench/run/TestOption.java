@@ -148,10 +148,11 @@ public final class TestOption<T> {
     public static final TestOption<Integer> SIM_VERSION = new TestOption<>("--sim-version", "N",
             range(INT, 1, SimVersion.LATEST), 1,
             "Extension: the version of the simulator, which decides what run a seed gives (sim). Default: "
-                    + SimVersion.LATEST + ", but 1 with --seed, --seeds or a scenario, so that these keep their runs.");
+                    + SimVersion.LATEST + ", but 1 for a seed or a scenario that names none, which keeps its run.");
 
     public static final TestOption<Long> SEED = new TestOption<>("--seed", "N", LONG, null,
-            "Extension: replays the run with this seed (sim). With --test-count, each further run uses the next seed.");
+            "Extension: replays the run with this seed (sim). 17v2 is seed 17 of --sim-version 2. With "
+                    + "--test-count, each further run uses the next seed.");
 
     /** The options with which a search goes beyond the sizes of a test. Upstream Maelstrom has none of them. */
     public static final List<TestOption<?>> OF_LARGER_RUNS =

@@ -111,8 +111,8 @@ public final class TestRun {
     }
 
     private List<Phase> writes() {
-        LargerRunGenerator generator = new LargerRunGenerator(bed.workload, options.settings(),
-                options.get(TestOption.WRITES), options.hotNode(), bed.random);
+        var generator = new LargerRunGenerator(keys -> bed.workload.largerRunOperations(keys, bed.random),
+                options.settings(), options.get(TestOption.WRITES), options.hotNode(), bed.random);
         options.hotNode().ifPresent(node -> bed.faults.aimPartitionsAt(node, bed.nodes()));
         return List.of(next -> work(generator, true, next),
                 next -> bed.loop.after(options.nemesis().isEmpty() ? 0 : FAULT_TAIL_NANOS, next),

@@ -31,7 +31,7 @@ public final class CommandReader {
 
     private static TestOptions read(List<String> arguments, Consumer<String> others) {
         Map<String, List<String>> texts = new HashMap<>();
-        Deque<String> rest = new ArrayDeque<>(new Arguments(arguments).options());
+        Deque<String> rest = new ArrayDeque<>(new Arguments(SeedText.expand(arguments)).options());
         while (!rest.isEmpty()) {
             String argument = rest.remove();
             String[] parts = argument.split("=|(?<=^-w)(?=.)", 2); // --rate=5, or -wecho

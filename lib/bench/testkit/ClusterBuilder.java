@@ -42,7 +42,7 @@ public final class ClusterBuilder {
     }
 
     /**
-     * As {@code --sim-version}: with 2, nodes start at different times, and ordinary Java programs run in this JVM.
+     * As {@code --sim-version}: from 2 on, nodes start at different times, and ordinary Java runs in this JVM.
      * Default: 1, so that a test keeps its run.
      */
     public ClusterBuilder simVersion(int version) {

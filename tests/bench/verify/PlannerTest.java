@@ -6,6 +6,7 @@ import bench.course.Catalogue;
 import bench.course.LevelSoak;
 import bench.engine.EngineKind;
 import bench.engine.Engines;
+import bench.rules.SimVersion;
 import bench.run.TestOptions;
 import bench.scenario.CommandReader;
 import bench.verify.Outcome;
@@ -144,7 +145,7 @@ class PlannerTest {
         Files.writeString(folder.resolve("node.java"), Files.readString(Path.of(ECHO))
                 .replace("lib/", Shell.home() + "/lib/"));
         Files.writeString(Files.createDirectories(folder.resolve(".maelstrom-failures/node.java")).resolve("1.command"),
-                "test -w echo --node-count 1 --time-limit 10 --sim-version 2 --seed 77");
+                "test -w echo --node-count 1 --time-limit 10 --seed 77v" + SimVersion.LATEST);
         TestPlan plan = new TestService(Contexts.in(folder))
                 .prepare(Catalogue.require("1").spec("node.java").avoidingUpstream());
         assertEquals("Quiet official remembered search summary quiet", describe(plan.steps()));

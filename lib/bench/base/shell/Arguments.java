@@ -76,9 +76,12 @@ public record Arguments(List<String> all) {
         return joined(List.of(arguments, rest()));
     }
 
-    /** The value of an option; empty if it is not there. */
+    /** The last value of an option; empty if it is not there. */
     public Optional<String> value(String option) {
-        return options().stream().dropWhile(argument -> !argument.equals(option)).skip(1).findFirst();
+        List<String> split = options().stream()
+                .flatMap(each -> Stream.of(each.split("=", each.startsWith(option + "=") ? 2 : 1))).toList();
+        return split.contains(option) ? split.stream().skip(split.lastIndexOf(option) + 1).findFirst()
+                : Optional.empty();
     }
 
     /** What stands in front of an argument: an option without a value, or a value. */

@@ -38,6 +38,8 @@ import bench.cli.watch.WatchCommand;
 import bench.course.Catalogue;
 import bench.engine.jepsen.RealMaelstrom;
 import bench.program.Cache;
+import bench.rules.SimVersion;
+import bench.scenario.SeedText;
 import bench.verify.Breakdown;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -98,7 +100,7 @@ public final class Cli extends RootCommand {
                             refuse(context, words, words.length == 0 ? HOW_TO_BEGIN : Validation.explain(error, words)))
                     .setExecutionExceptionHandler((error, _, _) -> error instanceof UsageException
                             ? refuse(context, words, error.getMessage()) : fail(context, error))
-                    .execute(words);
+                    .execute(SeedText.expand(List.of(words)).toArray(String[]::new));
         } catch (Exception e) {
             return fail(context, e);
         }
@@ -165,6 +167,7 @@ public final class Cli extends RootCommand {
     @Command(description = "Prints the version, and how this machine can test nodes in each language.")
     int version() {
         List.of(spec.version()).forEach(context.out()::println);
+        context.out().println("Simulator versions 1 to " + SimVersion.LATEST);
         context.out().println("Java " + Runtime.version() + ", " + System.getProperty("os.name"));
         context.out().println();
         new CapabilitiesPrinter(engines.builder(), maelstrom).print();

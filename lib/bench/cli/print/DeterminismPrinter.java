@@ -2,13 +2,14 @@ package bench.cli.print;
 
 import module java.base;
 import bench.run.TestOptions;
+import bench.scenario.SeedText;
 import bench.search.seeds.DeterminismCheck;
 
 /** Prints the result of {@code --check-determinism}. */
 public record DeterminismPrinter(PrintStream out) {
 
     public void print(DeterminismCheck check, TestOptions test) {
-        String seed = SeedText.describe(test);
+        String seed = SeedText.of(test);
         if (check.firstDifference().isEmpty()) {
             out.println("Deterministic: two runs of seed " + seed + " agree in all " + check.first().size()
                     + " events.");

@@ -16,6 +16,7 @@ import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.scenario.CommandWriter;
+import bench.scenario.SeedText;
 import bench.search.shrink.ShrinkResult;
 import bench.verify.Provenance;
 import bench.verify.SearchResult;
@@ -118,7 +119,8 @@ final class FailurePrinter {
     private String origin(RunResult run) {
         if (runs.finder().isPresent()) {
             return runs.finder().get().error().isEmpty() ? "a remembered run"
-                    : foundBySearch() + ", --search-seed " + runs.finder().get().seed();
+                    : foundBySearch() + ", --search-seed "
+                            + SeedText.ofSearch(runs.finder().get().seed(), spec.options());
         } else if (run.upstream().isPresent()) {
             return "the official run, on upstream Maelstrom";
         }
@@ -141,11 +143,11 @@ final class FailurePrinter {
     /** It needs no stored file, so it also repeats a failure from the log of a pipeline. */
     private List<String> command() throws IOException {
         if (hasFound(Code.MAP_RACE)) { // only a search runs the race detector
-            return command(spec.options(), List.of("--sim-version", "" + spec.options().get(TestOption.SIM_VERSION),
-                    "--search-seed", Long.toString(runs.finder().orElseThrow().seed())));
+            String seed = runs.finder().orElseThrow().seed() + "v" + spec.options().get(TestOption.SIM_VERSION);
+            return command(spec.options(), List.of("--search-seed", seed));
         }
         TestOptions test = original().test();
-        return command(test, result.ranOn(EngineKind.SIM) ? SeedText.arguments(test)
+        return command(test, result.ranOn(EngineKind.SIM) ? List.of("--seed", SeedText.of(test))
                 : List.of("--engine", result.engine()));
     }
 

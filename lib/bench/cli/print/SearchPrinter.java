@@ -12,6 +12,7 @@ import bench.report.explain.FindingText;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.scenario.CommandWriter;
+import bench.scenario.SeedText;
 import bench.search.swarm.SwarmResult;
 import bench.verify.Counterexample;
 import bench.verify.SearchResult;
@@ -30,9 +31,9 @@ record SearchPrinter(Context context, TestSpec spec) {
         TerminalStream out = context.out();
         boolean isOverLimits = standing == Standing.OVER_LIMITS;
         if (result.swarm().isPresent()) {
-            out.println("Search      %s%s; --search-seed %d repeats it".formatted(
+            out.println("Search      %s%s; --search-seed %s repeats it".formatted(
                     isOverLimits && !result.showsBug() ? "no wrong answer in " : "",
-                    Nouns.count(result.runs(), "randomized run"), result.seed()));
+                    Nouns.count(result.runs(), "randomized run"), SeedText.ofSearch(result.seed(), spec.options())));
             if (result.error().isPresent()) {
                 out.println(out.bad(switch (standing) {
                     case BEFORE_OFFICIAL_RUN -> "✗ Before the official run: ";
@@ -133,7 +134,7 @@ record SearchPrinter(Context context, TestSpec spec) {
 
     /** The command that repeats a run. */
     String command(TestOptions test) {
-        return "maelstrom "
-                + ShellWords.join(CommandWriter.write(test, true, List.of("--bin", spec.bin()), spec.args()));
+        return SeedText.shorten("maelstrom "
+                + ShellWords.join(CommandWriter.write(test, true, List.of("--bin", spec.bin()), spec.args())));
     }
 }

@@ -5,6 +5,7 @@ import bench.base.text.Nouns;
 import bench.course.LevelSoak;
 import bench.report.explain.FindingText;
 import bench.run.result.Reason;
+import bench.scenario.SeedText;
 import bench.search.seeds.Tally;
 import bench.search.soak.SoakTask;
 
@@ -77,7 +78,7 @@ public final class SoakTable {
             out.println("\n" + heading + ", run " + failure.seed() + ": " + failure.describe());
             Optional.ofNullable(failure.test()) // earlier versions have not written it down
                     .or(() -> repeat(total, failure.seed()))
-                    .ifPresent(command -> out.println("  " + command));
+                    .ifPresent(command -> out.println("  " + SeedText.shorten(command)));
         }
         if (failures.size() > MOST_NAMED) {
             out.println("\n  and " + (failures.size() - MOST_NAMED) + " more");
@@ -91,7 +92,7 @@ public final class SoakTable {
         runs.forEach((warning, some) -> {
             out.println("\n! " + title + ", run " + some.getFirst()
                     + (some.size() > 1 ? " and " + (some.size() - 1) + " more" : "") + ": valid, but " + warning);
-            repeat(total, some.getFirst()).ifPresent(command -> out.println("  " + command));
+            repeat(total, some.getFirst()).ifPresent(command -> out.println("  " + SeedText.shorten(command)));
         });
     }
 

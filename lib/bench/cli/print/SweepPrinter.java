@@ -9,6 +9,7 @@ import bench.program.ShellWords;
 import bench.report.RunReport;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.FindingText;
+import bench.scenario.SeedText;
 import bench.search.seeds.SeriesRunner;
 import bench.search.seeds.Tally;
 
@@ -29,7 +30,7 @@ public record SweepPrinter(Context context, boolean isShard) {
         print(tally, tally.unseen(), stored);
         out.print(speed(result));
         stored.forEach((seed, folder) ->
-                out.println("Results     " + context.shown(folder) + " (seed " + seed + ")"));
+                out.println("Results     " + context.shown(folder) + " (seed " + tally.name(seed) + ")"));
         if (tally.failures().size() > stored.size()) {
             out.println("Note        of " + tally.failures().size() + " failing runs, " + stored.size()
                     + " are stored");
@@ -61,21 +62,25 @@ public record SweepPrinter(Context context, boolean isShard) {
     private void print(Tally tally, long unseen, Map<Long, Path> stored) {
         PrintStream out = context.out();
         String why = tally.failures().isEmpty() ? " (interrupted)" : " (--keep-going runs all)";
-        out.println("Seeds       " + tally.seeds().range() + ": " + tally.describe()
+        out.println("Seeds       " + tally.name(tally.seeds().range()) + ": " + tally.describe()
                 + (unseen > 0 ? ". Not run: " + unseen + why : ""));
         tally.failures().stream().filter(failure -> !failure.cause().isEmpty()).findFirst().ifPresent(failure -> {
-            out.println("Reason      " + Printable.brief(failure.cause()) + " (seed " + failure.seed() + ")");
+            out.println("Reason      " + Printable.brief(failure.cause()) + " (seed " + tally.name(failure.seed())
+                    + ")");
             Stream.ofNullable(stored.get(failure.seed())).flatMap(SweepPrinter::lastWords)
                     .forEach(line -> out.println("    | " + Printable.brief(line)));
         });
         tally.stricterChecks().forEach(note ->
                     out.println("Note        " + String.join(" ", FindingText.of(note).text())));
+        tally.failures().stream().findFirst().ifPresent(first -> out.println("Repeat      "
+                + (first.test() != null ? SeedText.shorten(first.test()) : command(tally, first.seed()))));
+    }
+
+    private static String command(Tally tally, long seed) {
         boolean isScenario = tally.command().stream().anyMatch(word -> word.startsWith("--scenario"));
-        tally.failures().stream().findFirst().ifPresent(first -> out.println("Repeat      " + (first.test() != null
-                ? first.test()
-                : ShellWords.join(new Arguments(tally.command()).startingWith("maelstrom").with(isScenario
-                        ? List.of("--seeds", first.seed() + ".." + first.seed())
-                        : List.of("--engine", "sim", "--seed", Long.toString(first.seed()))).all()))));
+        return ShellWords.join(new Arguments(tally.command()).without("--sim-version").startingWith("maelstrom")
+                .with(isScenario ? List.of("--seeds", tally.name(seed + ".." + seed))
+                        : List.of("--engine", "sim", "--seed", tally.name(seed))).all());
     }
 
     /** What the node that broke a stored run has logged at its end. */

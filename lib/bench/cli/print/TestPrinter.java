@@ -30,6 +30,7 @@ import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.Judge;
 import bench.run.result.RunResult;
+import bench.scenario.SeedText;
 import bench.verify.SearchResult;
 import bench.verify.Step;
 import bench.verify.TestEvent;
@@ -175,7 +176,7 @@ public final class TestPrinter implements TestListener {
         } else if (result.ranOn(EngineKind.SIM) && !run.test().hasPlan() && run.failure().isEmpty()
                 && !Judge.exceedsOnlyLimits(result.results())) {
             out.println("Find the step that caused it:  "
-                    + ShellWords.join(why.with(SeedText.arguments(run.test())).all()));
+                    + ShellWords.join(why.with(List.of("--seed", SeedText.of(run.test()))).all()));
         }
     }
 
@@ -311,9 +312,9 @@ public final class TestPrinter implements TestListener {
             new StatusLine(console).show(() -> "Engine: " + engine.name());
         }
         switch (engine) {
-            case SimEngine sim -> out.printf("Engine: sim (%svirtual time; %s %s this run)%n",
+            case SimEngine sim -> out.printf("Engine: sim (%svirtual time; --seed %s %s this run)%n",
                     sim.sharesJvm(request) ? "in this JVM, " : "",
-                    String.join(" ", SeedText.arguments(request.options())),
+                    SeedText.of(request.options()),
                     sim.isDeterministic(request) ? "repeats" : "may not repeat");
             case JepsenEngine jepsen -> jepsen.maelstrom().ifPresent(installed -> {
                 out.println("Engine: jepsen (upstream Maelstrom, " + installed + ")");

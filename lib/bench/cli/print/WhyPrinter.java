@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.text.Times;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
+import bench.scenario.SeedText;
 import bench.scenario.Steps;
 import bench.search.why.NoReturn;
 import bench.search.why.NoReturn.Chance;
@@ -45,11 +46,11 @@ public final class WhyPrinter {
     /** Says how the run ended that is to be explained. */
     public static void replayed(PrintStream out, TestOptions test, Reason cause) {
         if (cause.isValid()) {
-            out.println("Seed " + SeedText.describe(test) + " is valid: there is nothing to explain. "
-                    + "--seeds 1..1000 looks for one that is not.");
+            out.println("Seed " + SeedText.of(test) + " is valid: there is nothing to explain. "
+                    + "--seeds 1.." + SeedText.of(test.withSeed(1000)) + " looks for one that is not.");
             return;
         }
-        out.println((test.hasPlan() ? "The scenario is " : "Seed " + SeedText.describe(test) + " is ") + cause);
+        out.println((test.hasPlan() ? "The scenario is " : "Seed " + SeedText.of(test) + " is ") + cause);
         if (cause.isOnlyLimits()) {
             out.println("No single step decides whether a run stays within its limits.");
         }

@@ -11,6 +11,7 @@ import bench.cli.options.OutputOptions;
 import bench.cli.options.TestArguments;
 import bench.cli.options.Validation;
 import bench.run.TestOption;
+import bench.scenario.SeedText;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -63,9 +64,12 @@ final class TestFlags {
     static TestFlags parse(String source, List<String> arguments, Context context) {
         TestFlags flags = new TestFlags();
         try {
-            flags.parser().registerConverter(Path.class, context::resolve).parseArgs(arguments.toArray(String[]::new));
+            flags.parser().registerConverter(Path.class, context::resolve)
+                    .parseArgs(SeedText.expand(arguments).toArray(String[]::new));
         } catch (ParameterException e) {
             throw new UsageException(source + ": " + Validation.explain(e, "test"));
+        } catch (UsageException e) {
+            throw new UsageException(source + ": " + e.getMessage());
         }
         return flags;
     }

@@ -22,10 +22,10 @@ import bench.cli.watch.WatchRunner;
 import bench.engine.EngineKind;
 import bench.program.Program;
 import bench.program.ShellWords;
-import bench.rules.SimVersion;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.scenario.Scenario;
+import bench.scenario.SeedText;
 import bench.verify.TestPlan;
 import bench.verify.TestResult;
 import bench.verify.TestService;
@@ -167,7 +167,7 @@ final class TestInvocation {
         boolean limitsLatency = test.has(TestOption.MAX_MEDIAN) || test.has(TestOption.MAX_LATENCY);
         if (limitsLatency && input.has(TestOption.SEED) && !input.namesSimVersion() && !test.hasPlan()) {
             context.err().println("Note: with --seed alone, all nodes start in the same instant, which can distort "
-                    + "latencies. Add --sim-version " + SimVersion.LATEST + " to stagger their starts.");
+                    + "latencies. --seed " + SeedText.of(test.withLatestSimVersion()) + " staggers their starts.");
         }
     }
 

@@ -30,7 +30,7 @@ public final class ProcessReasons {
         return switch (probed) {
             case JvmProbe.NeedsProcesses(String reason) -> Optional.of(reason);
             case JvmProbe.EarlierVersion _ -> Optional.of("This run keeps its history of --sim-version 1. "
-                    + "For one JVM, use --sim-version " + SimVersion.LATEST);
+                    + "For one JVM, use --sim-version %d, or a seed such as 1v%<d".formatted(SimVersion.LATEST));
             case JvmProbe.NoJavaCommand _, JvmProbe.Fits _ -> Optional.empty();
         };
     }

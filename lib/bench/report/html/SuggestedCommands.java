@@ -8,6 +8,7 @@ import bench.history.format.Keyword;
 import bench.program.ShellWords;
 import bench.run.result.Judge;
 import bench.run.storage.Store.StoredCommand;
+import bench.scenario.SeedText;
 
 /**
  * The commands that a report offers. They work in the folder where the run was started, and the page may be shown to
@@ -40,7 +41,7 @@ final class SuggestedCommands {
     }
 
     private List<Map<Keyword, Object>> all() {
-        String options = options();
+        String options = SeedText.shorten(options());
         List<Map<Keyword, Object>> steps = new ArrayList<>();
         if (run.ending() != Status.VALID) {
             steps.add(step("A hint for this level", "maelstrom hint"));

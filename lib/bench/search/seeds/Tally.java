@@ -13,6 +13,7 @@ import bench.node.NodeFailure;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
 import bench.run.result.StricterCheck;
+import bench.scenario.SeedText;
 import bench.search.pool.SeedPool;
 import bench.search.swarm.SwarmSearch;
 import tools.jackson.core.JacksonException;
@@ -195,10 +196,15 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
         return StricterCheck.notes(failures.stream().map(Failure::reason).toList());
     }
 
+    /** A seed or a range as it is shown, with the version of these runs. */
+    public String name(Object seedOrRange) {
+        return seedOrRange + SeedText.suffixOf(command);
+    }
+
     /** What happened in runs, each time with the seeds. */
-    private static <T> String bySeeds(Collection<T> runs, Function<T, String> what, Function<T, Long> seed) {
+    private <T> String bySeeds(Collection<T> runs, Function<T, String> what, Function<T, Long> seed) {
         Map<String, List<String>> seeds = runs.stream().collect(Collectors.groupingBy(what,
-                LinkedHashMap::new, Collectors.mapping(each -> seed.apply(each).toString(), Collectors.toList())));
+                LinkedHashMap::new, Collectors.mapping(each -> name(seed.apply(each)), Collectors.toList())));
         return seeds.entrySet().stream().map(entry -> entry.getKey()
                         + (entry.getValue().size() > 1 ? ": seeds " : ": seed ")
                         + Nouns.list(entry.getValue(), MOST_NAMED))

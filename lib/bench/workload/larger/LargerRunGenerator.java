@@ -6,7 +6,6 @@ import bench.history.Op;
 import bench.workload.Generator;
 import bench.workload.Invocation;
 import bench.workload.Settings;
-import bench.workload.Workload;
 
 /** Generates the operations of a larger run, until that many writes are acknowledged. */
 public final class LargerRunGenerator implements Generator {
@@ -33,11 +32,11 @@ public final class LargerRunGenerator implements Generator {
     }
 
     /** @param hotNode the node that gets all writes, if there is one */
-    public LargerRunGenerator(Workload workload, Settings settings, int writes, Optional<String> hotNode,
-                              RandomGenerator random) {
+    public LargerRunGenerator(Function<Keys, Operations> ofWorkload, Settings settings, int writes,
+                              Optional<String> hotNode, RandomGenerator random) {
         this.random = random;
         this.keys = new Keys(random, Objects.requireNonNullElse(settings.keyCount(), 1), writes);
-        this.operations = workload.largerRunOperations(keys, random);
+        this.operations = ofWorkload.apply(keys);
         this.writes = writes;
         this.isWriter = thread -> hotNode.isEmpty() || hotNode.get().equals(settings.nodeOf(thread));
     }

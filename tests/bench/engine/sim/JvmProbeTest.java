@@ -158,7 +158,7 @@ class JvmProbeTest {
     @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            thin.jar                                  | --seed 1 | For one JVM, use --sim-version 2
+            thin.jar                                  | --seed 1 | For one JVM, use --sim-version
             JAVA --add-modules java.sql -jar thin.jar | --once   | the options --add-modules java.sql
             JAVA --add-modules java.sql -jar thin.jar | --debug  | the options --add-modules java.sql
             other/bin/java -jar thin.jar              | --once   | asks for the JDK in
