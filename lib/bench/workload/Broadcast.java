@@ -1,19 +1,6 @@
 package bench.workload;
 
 import module java.base;
-import bench.check.Checker;
-import bench.check.DurabilityChecker;
-import bench.check.ReadChecker;
-import bench.check.SafetyChecker;
-import bench.check.SetFull;
-import bench.check.Violation;
-import bench.history.History;
-import bench.workload.larger.Keys;
-import bench.workload.larger.NumberOperations;
-import bench.workload.larger.Operations;
-import bench.workload.larger.Ranges;
-import bench.workload.model.Model;
-import bench.workload.model.SetModel;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,7 +8,11 @@ import tools.jackson.databind.node.ObjectNode;
  * Messages that nodes forward to each other. Clients tell 0, 1, 2, …, read all the time, and read once more at the end,
  * when every node must have every message.
  */
-public record Broadcast(Settings settings) implements Workload {
+public final class Broadcast extends SetWorkload {
+
+    public Broadcast(Settings settings) {
+        super(settings, "broadcast", "message", "messages");
+    }
 
     /** Tells a node who its neighbours are. */
     @Override
@@ -36,70 +27,8 @@ public record Broadcast(Settings settings) implements Workload {
     }
 
     @Override
-    public List<String> operations() {
-        return List.of("broadcast 7", "read nil");
-    }
-
-    @Override
-    public Generator generator(RandomGenerator random) {
-        return Generator.counting(random, "broadcast");
-    }
-
-    @Override
     public Generator finalGenerator() {
         return Generator.once(settings.concurrency(), Invocation.FINAL_READ);
-    }
-
-    @Override
-    public Generator strictFinalGenerator() {
-        return new StrictFinalReads(finalGenerator());
-    }
-
-    @Override
-    public List<Backlog> backlogs(History history) {
-        return SetBacklog.in(history, settings, "messages");
-    }
-
-    @Override
-    public Client client() {
-        return Client.ofNumbers("message", "messages", ClientStep.Reply::list);
-    }
-
-    @Override
-    public Ranges ranges() {
-        return Ranges.of("set", "value").withBacklog();
-    }
-
-    @Override
-    public Operations largerRunOperations(Keys keys, RandomGenerator random) {
-        return NumberOperations.ofSet(settings, "broadcast");
-    }
-
-    @Override
-    public void renew(ObjectNode request, LongSupplier unusedValues) {
-        if (request.has("message")) {
-            request.put("message", unusedValues.getAsLong());
-        }
-    }
-
-    @Override
-    public Model model() {
-        return new SetModel("broadcast", "message", "messages");
-    }
-
-    @Override
-    public Checker checker() {
-        return new SetFull("broadcast");
-    }
-
-    @Override
-    public SafetyChecker safetyChecker() {
-        return SafetyChecker.of(DurabilityChecker::unwritten);
-    }
-
-    @Override
-    public Optional<Violation> oddReply(History history) {
-        return ReadChecker.repeatedElement(history);
     }
 
     /** A read without an answer counts as failed, because it had no effect. */

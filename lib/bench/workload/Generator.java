@@ -48,14 +48,6 @@ public interface Generator {
         };
     }
 
-    /** Reads, and operations with the values 0, 1, 2, …, half and half. */
-    static Generator counting(RandomGenerator random, String f) {
-        AtomicLong next = new AtomicLong();
-        return mix(random, List.of(
-                () -> new Invocation(f, next.getAndIncrement()),
-                () -> new Invocation("read", null)));
-    }
-
     /** The same operation once for each thread. */
     static Generator once(int threads, Invocation invocation) {
         BitSet asked = new BitSet();

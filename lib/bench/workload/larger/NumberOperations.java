@@ -12,11 +12,6 @@ import bench.workload.Settings;
  */
 public record NumberOperations(Settings settings, String add, LongSupplier numbers) implements Operations {
 
-    /** Adds 0, 1, 2, … */
-    public static NumberOperations ofSet(Settings settings, String add) {
-        return new NumberOperations(settings, add, new AtomicLong()::getAndIncrement);
-    }
-
     @Override
     public Invocation write() {
         return new Invocation(add, numbers.getAsLong());
