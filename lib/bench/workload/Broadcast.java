@@ -28,7 +28,7 @@ public final class Broadcast extends SetWorkload {
 
     @Override
     public Generator finalGenerator() {
-        return Generator.once(settings.concurrency(), Invocation.FINAL_READ);
+        return Generator.deal(settings.concurrency(), List.of(Invocation.FINAL_READ));
     }
 
     /** A read without an answer counts as failed, because it had no effect. */

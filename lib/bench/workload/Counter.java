@@ -47,7 +47,7 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
 
     @Override
     public Generator finalGenerator() {
-        return Generator.once(settings.concurrency(), Invocation.FINAL_READ);
+        return Generator.deal(settings.concurrency(), List.of(Invocation.FINAL_READ));
     }
 
     /** Maelstrom's checker looks at every node, so only a node that may be slow has a backlog. */

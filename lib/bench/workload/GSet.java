@@ -1,5 +1,7 @@
 package bench.workload;
 
+import module java.base;
+
 /** Maelstrom's grow-only set, {@code g-set}. Its final reads are not flagged as final. */
 public final class GSet extends SetWorkload {
 
@@ -9,7 +11,7 @@ public final class GSet extends SetWorkload {
 
     @Override
     public Generator finalGenerator() {
-        return Generator.once(settings.concurrency(), new Invocation("read", null));
+        return Generator.deal(settings.concurrency(), List.of(new Invocation("read", null)));
     }
 
     /** As in Maelstrom, even after a definite error the outcome of an operation counts as unknown. */

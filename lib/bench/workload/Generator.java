@@ -48,23 +48,27 @@ public interface Generator {
         };
     }
 
-    /** The same operation once for each thread. */
-    static Generator once(int threads, Invocation invocation) {
-        BitSet asked = new BitSet();
+    /** Deals operations out to the first threads. Each operation is made, and each thread gets at least one. */
+    static Generator deal(int threads, List<Invocation> operations) {
+        List<Queue<Invocation>> byThread = Stream.<Queue<Invocation>>generate(ArrayDeque::new).limit(threads).toList();
+        for (int i = 0; !operations.isEmpty() && i < Math.max(threads, operations.size()); i++) {
+            byThread.get(i % threads).add(operations.get(i % operations.size()));
+        }
         return new Generator() {
             @Override
             public Invocation next(int thread, long nowNanos) {
-                if (asked.get(thread)) {
-                    return null;
-                }
-                asked.set(thread);
-                return invocation;
+                return thread < threads ? byThread.get(thread).poll() : null;
             }
 
             @Override
             public boolean isDone() {
-                return asked.cardinality() == threads;
+                return byThread.stream().allMatch(Queue::isEmpty);
             }
         };
+    }
+
+    /** Deals the final reads of a larger run out to the first client of each node. */
+    static Generator finalReads(Settings settings, List<Invocation> reads) {
+        return deal(settings.nodesWithClients(), reads.stream().map(Invocation::asFinal).toList());
     }
 }

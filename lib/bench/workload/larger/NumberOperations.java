@@ -24,6 +24,6 @@ public record NumberOperations(Settings settings, String add, LongSupplier numbe
 
     @Override
     public Optional<Generator> finalReads() {
-        return Optional.of(new FinalReads(settings, List.of(Invocation.FINAL_READ)));
+        return Optional.of(Generator.finalReads(settings, List.of(Invocation.FINAL_READ)));
     }
 }

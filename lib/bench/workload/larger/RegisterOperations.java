@@ -64,6 +64,6 @@ public final class RegisterOperations implements Operations {
 
     @Override
     public Optional<Generator> finalReads() {
-        return Optional.of(new FinalReads(settings, written.stream().map(RegisterOperations::readOf).toList()));
+        return Optional.of(Generator.finalReads(settings, written.stream().map(RegisterOperations::readOf).toList()));
     }
 }
