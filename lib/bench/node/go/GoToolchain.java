@@ -60,7 +60,9 @@ record GoToolchain(GoCommand go, String version, String system, String flags, Pa
         GoToolchain toolchain = new GoToolchain(go, version, system, settings.path("GOFLAGS").asString(),
                 folder.resolve("overlay.json"));
         if (!Files.exists(toolchain.overlay)) {
-            toolchain.patchLibrary(root.resolve("src"));
+            Path library = root.resolve("src");
+            toolchain.patchLibrary(library, GoOverlay.virtualTime(), GoOverlay.clock(library), List.of(),
+                    JSON.createObjectNode());
         }
         return toolchain;
     }
@@ -88,16 +90,22 @@ record GoToolchain(GoCommand go, String version, String system, String flags, Pa
         return result.out();
     }
 
-    private void patchLibrary(Path library) throws IOException {
-        GoOverlay patch = GoOverlay.virtualTime();
-        Map<Path, String> sources = sources(library, patch.packages());
-        Map<Path, String> files = new TreeMap<>(GoOverlay.clock(library));
+    /**
+     * Applies a patch to the library, adds files to it, and writes the overlay.
+     *
+     * @param buildFlags decide which files Go compiles
+     * @param earlier    the replacements of an overlay that this patch comes on top of
+     */
+    void patchLibrary(Path library, GoOverlay patch, Map<Path, String> added, List<String> buildFlags,
+                      ObjectNode earlier) throws IOException {
+        Map<Path, String> sources = sources(library, patch.packages(), buildFlags, earlier);
+        Map<Path, String> files = new TreeMap<>(added);
         try {
             files.putAll(patch.apply(library, sources));
         } catch (GoPatchException e) {
             throw unsupported("apply to", e.getMessage());
         }
-        writeOverlay(library, files, JSON.createObjectNode());
+        writeOverlay(library, files, earlier);
     }
 
     /**
@@ -106,7 +114,7 @@ record GoToolchain(GoCommand go, String version, String system, String flags, Pa
      * <p>Go compiles the full path into a replaced file, but its cache ignores where the library is. So each copy ends
      * with that path. Otherwise, stacks would name the files of another installation of the same Go.
      */
-    void writeOverlay(Path library, Map<Path, String> files, ObjectNode earlier) throws IOException {
+    private void writeOverlay(Path library, Map<Path, String> files, ObjectNode earlier) throws IOException {
         ObjectNode replace = earlier.deepCopy();
         for (Map.Entry<Path, String> file : files.entrySet()) {
             Path copy = overlay.resolveSibling(library.relativize(file.getKey()).toString().replace('/', '_'));
@@ -117,13 +125,16 @@ record GoToolchain(GoCommand go, String version, String system, String flags, Pa
     }
 
     /** The files of these packages that Go compiles for this system. Packages that it lacks have none. */
-    private Map<Path, String> sources(Path library, List<String> packages) throws IOException {
+    private Map<Path, String> sources(Path library, List<String> packages, List<String> buildFlags, ObjectNode earlier)
+            throws IOException {
         List<String> arguments = new ArrayList<>(List.of("list", "-e", "-tags", TAG, "-f",
                 "{{range .GoFiles}}{{$.ImportPath}}/{{println .}}{{end}}"));
+        arguments.addAll(buildFlags);
         arguments.addAll(packages);
         Map<Path, String> sources = new HashMap<>();
         for (String name : output(go, arguments).lines().filter(line -> !line.isBlank()).toList()) {
-            sources.put(library.resolve(name), Files.readString(library.resolve(name)));
+            String file = library.resolve(name).toString();
+            sources.put(Path.of(file), Files.readString(Path.of(earlier.path(file).asString(file))));
         }
         return sources;
     }

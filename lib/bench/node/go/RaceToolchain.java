@@ -52,25 +52,8 @@ final class RaceToolchain {
 
     private static void writeOverlay(GoToolchain race, Path ordinary) throws IOException {
         ObjectNode overlay = (ObjectNode) JSON.readTree(Files.readString(ordinary));
-        ObjectNode replace = overlay.withObject(GoToolchain.REPLACE);
-        GoOverlay patch = new GoOverlay(CHANGES);
         Path library = library(race);
-
-        List<String> arguments = new ArrayList<>(List.of("list", "-e", "-race", "-tags", GoToolchain.TAG, "-overlay",
-                ordinary.toString(), "-f", "{{range .GoFiles}}{{$.ImportPath}}/{{println .}}{{end}}"));
-        arguments.addAll(patch.packages());
-        Map<Path, String> sources = new HashMap<>();
-        for (String name : output(race.go(), arguments).lines().filter(line -> !line.isBlank()).toList()) {
-            String file = library.resolve(name).toString();
-            sources.put(Path.of(file), Files.readString(Path.of(replace.path(file).asString(file))));
-        }
-
-        Map<Path, String> files = new TreeMap<>(Map.of(library.resolve("runtime/zz_race_hooks.go"), HOOKS));
-        try {
-            files.putAll(patch.apply(library, sources));
-        } catch (GoPatchException e) {
-            throw race.unsupported("apply to", e.getMessage());
-        }
-        race.writeOverlay(library, files, replace);
+        race.patchLibrary(library, new GoOverlay(CHANGES), Map.of(library.resolve("runtime/zz_race_hooks.go"), HOOKS),
+                List.of("-race", "-overlay", ordinary.toString()), overlay.withObject(GoToolchain.REPLACE));
     }
 }
