@@ -119,6 +119,15 @@ public final class LenientText {
         }
     }
 
+    /** The {@link #head} of a file, or "" if it cannot be read: a program may be executable and not readable. */
+    public static String headOrEmpty(Path file, int bytes) {
+        try {
+            return head(file, bytes);
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
     private static String withoutMark(String text) {
         return text.startsWith(MARK) ? text.substring(1) : text;
     }

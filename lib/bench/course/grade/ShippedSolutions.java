@@ -29,13 +29,9 @@ public final class ShippedSolutions {
         if (!file.toString().endsWith(".java")) {
             return false;
         }
-        try {
-            String source = LenientText.head(file, MAX_BYTES);
-            String original = SCRIPT_BY_FINGERPRINT.get(fingerprint(source));
-            return original != null && !(OBVIOUS.matcher(original).matches() && hasHeaderOfStarter(source));
-        } catch (IOException e) {
-            return false; // its test reports that it cannot be read
-        }
+        String source = LenientText.headOrEmpty(file, MAX_BYTES);
+        String original = SCRIPT_BY_FINGERPRINT.get(fingerprint(source));
+        return original != null && !(OBVIOUS.matcher(original).matches() && hasHeaderOfStarter(source));
     }
 
     private static boolean hasHeaderOfStarter(String source) {

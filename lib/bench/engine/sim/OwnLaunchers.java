@@ -45,10 +45,6 @@ record OwnLaunchers(Context context) {
     }
 
     private static boolean isShellScript(Path file) {
-        try {
-            return SHELL_SCRIPT.matcher(LenientText.head(file, FIRST_LINE)).matches();
-        } catch (IOException e) {
-            return false; // it is a program that can be started and not read
-        }
+        return SHELL_SCRIPT.matcher(LenientText.headOrEmpty(file, FIRST_LINE)).matches();
     }
 }

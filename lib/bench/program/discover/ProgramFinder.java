@@ -207,12 +207,8 @@ public final class ProgramFinder {
     }
 
     private static boolean isTester(Path file) {
-        try {
-            String head = LenientText.head(file, HEAD_BYTES);
-            return TESTER.matcher(head).find() && !NodeRecognizer.mentionsProtocol(head);
-        } catch (IOException e) {
-            return false; // it can be started, but not read
-        }
+        String head = LenientText.headOrEmpty(file, HEAD_BYTES);
+        return TESTER.matcher(head).find() && !NodeRecognizer.mentionsProtocol(head);
     }
 
     private static Found found(Path file, List<String> words, Sign sign) {

@@ -46,12 +46,8 @@ final class PythonEnvironment {
         if (program.words().size() > 1) {
             return program.words();
         }
-        try {
-            Stream<String> interpreter = ENV_SHEBANG.matcher(LenientText.head(program.file(), SHEBANG_BYTES)).results()
-                    .flatMap(line -> Stream.of(line.group(1).split("\\s+")));
-            return Stream.concat(interpreter, program.words().stream()).toList();
-        } catch (IOException e) {
-            return program.words(); // a Go package, or an executable that cannot be read
-        }
+        Stream<String> interpreter = ENV_SHEBANG.matcher(LenientText.headOrEmpty(program.file(), SHEBANG_BYTES))
+                .results().flatMap(line -> Stream.of(line.group(1).split("\\s+")));
+        return Stream.concat(interpreter, program.words().stream()).toList();
     }
 }

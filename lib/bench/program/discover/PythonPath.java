@@ -20,15 +20,11 @@ public final class PythonPath {
         Path file = program.file();
         String given = context.environment().getOrDefault("PYTHONPATH", "");
         String variable = "PYTHONPATH=" + (given.isEmpty() ? "" : given + File.pathSeparator) + top;
-        try {
-            boolean isNeeded = program.name().endsWith(".py") && IMPORT.matcher(LenientText.head(file, HEAD_BYTES))
-                    .results().map(match -> match.group(1))
-                    .anyMatch(module -> hasModule(top, module) && !hasModule(file.getParent(), module));
-            return !isNeeded ? program : new Found(program.name(), file,
-                    Stream.concat(Stream.of(variable), program.words().stream()).toList(), program.sign());
-        } catch (IOException e) {
-            return program; // its test says why it cannot be read
-        }
+        boolean isNeeded = program.name().endsWith(".py") && IMPORT.matcher(LenientText.headOrEmpty(file, HEAD_BYTES))
+                .results().map(match -> match.group(1))
+                .anyMatch(module -> hasModule(top, module) && !hasModule(file.getParent(), module));
+        return !isNeeded ? program : new Found(program.name(), file,
+                Stream.concat(Stream.of(variable), program.words().stream()).toList(), program.sign());
     }
 
     /** The command that runs a script as a module of its package, if it has relative imports, which need that. */

@@ -88,11 +88,7 @@ public final class GoSource {
     }
 
     private static boolean contains(Path file, Pattern pattern) {
-        try {
-            return pattern.matcher(LenientText.head(file, LONGEST_FILE)).find();
-        } catch (IOException e) {
-            return false;
-        }
+        return pattern.matcher(LenientText.headOrEmpty(file, LONGEST_FILE)).find();
     }
 
     private static boolean isInModule(Path folder) {
