@@ -3,6 +3,7 @@ package bench.course;
 import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
+import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.base.io.Resource;
 import bench.base.shell.Arguments;
@@ -81,11 +82,7 @@ public final class Catalogue {
         }
 
         public boolean isPlayedBy(Path home, Path file) {
-            try {
-                return Files.isSameFile(file, home.resolve(script()));
-            } catch (IOException e) {
-                return false; // one of them does not exist
-            }
+            return FileTree.isSameFile(file, home.resolve(script()));
         }
 
         public List<String> options() {

@@ -128,16 +128,9 @@ public record Cache(Path folder, ActivityListener activities, BuildMemo memo) {
         FileTime oldest = FileTime.from(Instant.now().minus(age));
         try (Stream<Path> entries = Files.list(folder)) {
             entries.filter(entry -> entry.getFileName().toString().startsWith(prefix))
-                    .sorted(Comparator.comparing(Cache::lastModified).reversed()).skip(kept)
-                    .filter(entry -> lastModified(entry).compareTo(oldest) < 0).toList().forEach(FileTree::delete);
-        }
-    }
-
-    private static FileTime lastModified(Path file) {
-        try {
-            return Files.getLastModifiedTime(file);
-        } catch (IOException e) {
-            return FileTime.fromMillis(0);
+                    .sorted(Comparator.comparing(FileTree::lastModified).reversed()).skip(kept)
+                    .filter(entry -> FileTree.lastModified(entry).compareTo(oldest) < 0).toList()
+                    .forEach(FileTree::delete);
         }
     }
 }

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.io.AtomicFile;
+import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.base.shell.ShellQuoting;
 import bench.engine.Engine.Request;
@@ -67,13 +68,8 @@ public record FailureMemory(Context context, Path folder, List<String> names, Li
 
     /** Whether a failure of any program at this level is remembered in a working directory. */
     public static boolean hasAny(Path folder, String level) {
-        return list(folder.resolve(FOLDER).toFile()).flatMap(FailureMemory::list)
-                .anyMatch(file -> file.getName().matches(level + "[-.].*"));
-    }
-
-    /** Empty if there is no such folder, which a test that is running may have just deleted. */
-    private static Stream<File> list(File folder) {
-        return Stream.ofNullable(folder.listFiles()).flatMap(Stream::of);
+        return FileTree.children(folder.resolve(FOLDER)).flatMap(FileTree::children)
+                .anyMatch(file -> file.getFileName().toString().matches(level + "[-.].*"));
     }
 
     private static String folderName(String program) {
@@ -90,8 +86,8 @@ public record FailureMemory(Context context, Path folder, List<String> names, Li
     private List<Path> stems() {
         Pattern own = Pattern.compile(names.stream().map(Pattern::quote).collect(Collectors.joining("|", "((?:", ")"))
                 + "(?:\\.\\d+)?)(?:\\" + COMMAND + "|\\" + SCENARIO + ")");
-        return list(folder.toFile()).map(file -> own.matcher(file.getName())).filter(Matcher::matches)
-                .map(name -> name.group(1)).distinct()
+        return FileTree.children(folder).map(file -> own.matcher(file.getFileName().toString()))
+                .filter(Matcher::matches).map(name -> name.group(1)).distinct()
                 .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
                 .map(folder::resolve).toList();
     }

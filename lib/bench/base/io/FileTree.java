@@ -32,4 +32,28 @@ public final class FileTree {
     public static boolean hasRoom(Path place, long megabytes) {
         return place.toFile().getTotalSpace() == 0 || place.toFile().getUsableSpace() >> 20 >= megabytes;
     }
+
+    /** The nearest folder that has a file of this name: the given one, or one above it. */
+    public static Optional<Path> nearestWith(String name, Path folder) {
+        return Stream.iterate(folder, Objects::nonNull, Path::getParent)
+                .filter(each -> Files.exists(each.resolve(name))).findFirst();
+    }
+
+    /** Whether both paths lead to one file; false if one of them is missing. */
+    public static boolean isSameFile(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** When a file was last written; the epoch if it is missing. */
+    public static FileTime lastModified(Path file) {
+        try {
+            return Files.getLastModifiedTime(file);
+        } catch (IOException e) {
+            return FileTime.fromMillis(0);
+        }
+    }
 }

@@ -2,6 +2,7 @@ package bench.engine.sim;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.node.LaunchSpec;
 import bench.program.discover.WatchedFiles;
@@ -33,15 +34,7 @@ record OwnLaunchers(Context context) {
             return true; // as in python3 -m start: the node's interpreter may have run anybody's code
         }
         return Stream.concat(Stream.of(launcher.program()), script.stream())
-                .anyMatch(executed -> own.stream().anyMatch(file -> isSameFile(file, executed)));
-    }
-
-    private static boolean isSameFile(Path one, Path other) {
-        try {
-            return Files.isSameFile(one, other);
-        } catch (IOException e) {
-            return false; // a tool has removed its temporary program
-        }
+                .anyMatch(executed -> own.stream().anyMatch(file -> FileTree.isSameFile(file, executed)));
     }
 
     private static boolean isShellScript(Path file) {

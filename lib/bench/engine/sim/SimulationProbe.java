@@ -1,6 +1,7 @@
 package bench.engine.sim;
 
 import module java.base;
+import bench.base.io.FileTree;
 import bench.engine.Engine.Request;
 import bench.engine.sim.NodeRuntime.PatchedGo;
 import bench.engine.sim.NodeRuntime.Preloaded;
@@ -68,11 +69,7 @@ public final class SimulationProbe {
     private record Tried(LaunchSpec launch, FileTime written) {
 
         private static Tried of(LaunchSpec launch) {
-            try {
-                return new Tried(launch, Files.getLastModifiedTime(launch.program()));
-            } catch (IOException e) {
-                return new Tried(launch, FileTime.fromMillis(0)); // its start says what is wrong
-            }
+            return new Tried(launch, FileTree.lastModified(launch.program()));
         }
     }
 

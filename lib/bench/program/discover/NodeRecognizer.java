@@ -1,6 +1,7 @@
 package bench.program.discover;
 
 import module java.base;
+import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.program.ExecDiagnostics;
 import bench.program.discover.ProgramFinder.Found;
@@ -100,8 +101,7 @@ public final class NodeRecognizer {
 
     /** The root of the Go module around a package, or the package's folder if it is in none. */
     private static Path module(Path folder) {
-        return Stream.iterate(folder, Objects::nonNull, Path::getParent)
-                .filter(each -> Files.exists(each.resolve("go.mod"))).findFirst().orElse(folder);
+        return FileTree.nearestWith("go.mod", folder).orElse(folder);
     }
 
     private static boolean sourcesMentionProtocol(Path folder) throws IOException {

@@ -1,6 +1,7 @@
 package bench.program.go;
 
 import module java.base;
+import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.program.Program;
 
@@ -92,7 +93,6 @@ public final class GoSource {
     }
 
     private static boolean isInModule(Path folder) {
-        return Stream.iterate(folder, Objects::nonNull, Path::getParent)
-                .anyMatch(each -> Files.exists(each.resolve("go.mod")));
+        return FileTree.nearestWith("go.mod", folder).isPresent();
     }
 }

@@ -2,6 +2,7 @@ package bench.program.project;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
@@ -76,18 +77,13 @@ public enum BuildTool {
     public boolean isNeededBy(Path manifest, List<Found> mains) throws IOException {
         return switch (this) {
             case NPM -> HAS_DEPENDENCIES.matcher(LenientText.head(manifest, MANIFEST_BYTES)).find()
-                    && !isBesideOrAbove(manifest, "node_modules");
+                    && FileTree.nearestWith("node_modules", manifest.getParent()).isEmpty();
             // Many people do not commit go.sum, and Go builds nothing without it.
             case GO_MODULE -> LenientText.head(manifest, MANIFEST_BYTES).contains("\nrequire")
                     && Stream.of("go.sum", "vendor").map(manifest::resolveSibling).noneMatch(Files::exists)
-                    && !isBesideOrAbove(manifest, "go.work");
+                    && FileTree.nearestWith("go.work", manifest.getParent()).isEmpty();
             default -> mains.stream().anyMatch(this::compiles);
         };
-    }
-
-    private static boolean isBesideOrAbove(Path manifest, String name) {
-        return Stream.iterate(manifest.getParent(), Objects::nonNull, Path::getParent)
-                .anyMatch(folder -> Files.exists(folder.resolve(name)));
     }
 
     /** Whether a project of this tool is part of one that the other tool has built around it. CMake uses Make. */
