@@ -48,8 +48,11 @@ public final class UsageException extends RuntimeException {
 
     /** Refuses something if this system lacks what it needs. */
     public static void require(Capability needed, String what) {
-        needed.refusal(what).ifPresent(line -> {
-            throw new UsageException(line);
-        });
+        refuse(needed.refusal(what));
+    }
+
+    /** Throws the complaint, if there is one. */
+    public static void refuse(Optional<String> complaint) {
+        require(complaint.isEmpty(), complaint.orElse(""));
     }
 }

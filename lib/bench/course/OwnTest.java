@@ -3,6 +3,7 @@ package bench.course;
 import module java.base;
 import bench.base.io.LenientText;
 import bench.base.shell.Arguments;
+import bench.base.text.Misspelling;
 import bench.program.ShellWords;
 import bench.workload.Workloads;
 
@@ -91,11 +92,12 @@ public record OwnTest(String source, List<String> options) {
     /** The workload with the longest name in the file's name: {@code my_unique_ids2.py} is for unique-ids. */
     public static Optional<String> workloadInName(Path home, Path file) throws IOException {
         Map<String, String> workloads = new TreeMap<>();
-        Workloads.names().forEach(name -> workloads.put(letters(name), name));
+        Workloads.names().forEach(name -> workloads.put(Misspelling.letters(name), name));
         for (Catalogue.Challenge challenge : Catalogue.tests(home)) {
-            workloads.putIfAbsent(letters(challenge.script().replaceFirst("\\.\\w+$", "")), challenge.workload());
+            workloads.putIfAbsent(Misspelling.letters(challenge.script().replaceFirst("\\.\\w+$", "")),
+                    challenge.workload());
         }
-        String name = letters(file.getFileName().toString());
+        String name = Misspelling.letters(file.getFileName().toString());
         return longestIn(name, workloads).or(() -> longestIn(name, TITLES)).or(() -> ofLevelInName(file));
     }
 
@@ -112,9 +114,5 @@ public record OwnTest(String source, List<String> options) {
         return number.flatMap(found -> Catalogue.challenges().stream()
                 .filter(each -> each.level().startsWith(found.toLowerCase(Locale.ROOT))).findFirst())
                 .map(Catalogue.Challenge::workload);
-    }
-
-    private static String letters(String name) {
-        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
     }
 }

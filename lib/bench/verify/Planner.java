@@ -53,9 +53,7 @@ final class Planner {
         Engine engine = chooseEngine();
         UsageException.require(!needsSimulator(spec) || engine.isRepeatable(),
                 "Scenarios, stress and shrinking need sim");
-        engine.refusal(request).ifPresent(why -> {
-            throw new UsageException(why);
-        });
+        UsageException.refuse(engine.refusal(request));
         Step official = new Step(OFFICIAL_RUN, engine, true);
         boolean searches = searches(official);
         // Upstream Maelstrom has the only say in a plain test, and where it was asked for by name.

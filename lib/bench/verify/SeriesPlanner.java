@@ -44,7 +44,7 @@ public final class SeriesPlanner {
 
     /** Runs that take the place of the plan's search. */
     public Series soak(Variants variants) throws IOException {
-        requireManyRuns();
+        UsageException.refuse(sim.refusalOfMany(plan.request()));
         return new Series(variants::run, 1, checks(), differenceAsProcess(1));
     }
 
@@ -54,7 +54,7 @@ public final class SeriesPlanner {
      * @param further tests that get every other run, if there are any
      */
     public Series search(List<TestOptions> further) throws IOException {
-        requireManyRuns();
+        UsageException.refuse(sim.refusalOfMany(plan.request()));
         TestOptions official = plan.spec().options();
         SwarmSearch swarm = SwarmSearch.of(official, player(), CostModel.of(sim, plan.request()));
         boolean hasLongIds = official.newWorkload() instanceof UniqueIds && swarm.shortIds().isEmpty();
@@ -78,12 +78,6 @@ public final class SeriesPlanner {
         String command = spec.level().isEmpty() ? spec.program().command(spec.options().withSeed(number))
                 : ShellWords.join(List.of("maelstrom", "challenge", spec.name(), "--bin", spec.bin()));
         return new Tally.Failure(number, reason, command, cause);
-    }
-
-    private void requireManyRuns() throws IOException {
-        sim.refusalOfMany(plan.request()).ifPresent(why -> {
-            throw new UsageException(why);
-        });
     }
 
     private List<Run> checks() {

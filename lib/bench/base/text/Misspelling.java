@@ -37,7 +37,7 @@ public final class Misspelling {
         return Set.copyOf(Arrays.asList(name.toLowerCase(Locale.ROOT).split("[^a-z0-9]+")));
     }
 
-    private static String letters(String word) {
+    public static String letters(String word) {
         return word.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
     }
 

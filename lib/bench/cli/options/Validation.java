@@ -64,9 +64,7 @@ public record Validation(CommandSpec spec, Context context) {
 
     /** Refuses words that are in the wrong place, and returns notes on others that are hardly meant so. */
     public String notes(String bin, Optional<String> onNodes, List<String> stray, Arguments typed) {
-        misplaced(bin, stray, typed).ifPresent(complaint -> {
-            throw new UsageException(complaint);
-        });
+        UsageException.refuse(misplaced(bin, stray, typed));
         Optional<String> onArguments = stray.isEmpty() ? Optional.empty()
                 : Optional.of("the nodes get as arguments: " + ShellWords.join(stray));
         Arguments own = !spec.name().equals("challenge") ? typed // but without the options of the level

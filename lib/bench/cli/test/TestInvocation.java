@@ -208,9 +208,7 @@ final class TestInvocation {
     /** Starts the command again, in a JVM that waits for a debugger. */
     private int debug(String command, TestPlan test) throws IOException, InterruptedException {
         require(test.engine().isRepeatable(), "--engine", test.engine().name(), "--debug needs --engine sim");
-        cli.engines.sim().refusalInJvm(test.request()).ifPresent(why -> {
-            throw new UsageException(why);
-        });
+        UsageException.refuse(cli.engines.sim().refusalInJvm(test.request()));
         return new DebugLauncher(context).run(input.typed.startingWith(command), test.request().file());
     }
 

@@ -12,7 +12,6 @@ final class ContentHash {
 
     /** More than a project with its dependencies has. A link may lead to a whole disk. */
     private static final int MAX_FILES = 50_000;
-    private static final int BLOCK_BYTES = 1 << 16;
 
     private ContentHash() {
     }
@@ -51,9 +50,7 @@ final class ContentHash {
             MessageDigest content = Cache.sha256();
             if (Files.isRegularFile(file) && Files.isReadable(file)) {
                 try (InputStream in = Files.newInputStream(file)) {
-                    for (byte[] part = in.readNBytes(BLOCK_BYTES); part.length > 0; part = in.readNBytes(BLOCK_BYTES)) {
-                        content.update(part);
-                    }
+                    in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), content));
                 }
             }
             parts.addAll(List.of(file, Files.isExecutable(file), content.digest()));

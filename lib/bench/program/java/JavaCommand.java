@@ -150,9 +150,8 @@ public record JavaCommand(List<Path> classpath, String mainClass, List<String> a
 
     /** The words that start the program on the bench's JDK, up to its arguments. */
     public List<String> startOnOurJdk() {
-        String path = classpath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
         return Stream.of(List.of(Build.Jdk.current().java().toString(), "-XX:TieredStopAtLevel=1"), options,
-                List.of("-cp", path, mainClass)).flatMap(List::stream).toList();
+                List.of("-cp", Compiler.join(classpath), mainClass)).flatMap(List::stream).toList();
     }
 
     /** The jars and class files, which change when the program is built again. */

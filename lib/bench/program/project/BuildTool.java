@@ -6,6 +6,7 @@ import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
+import bench.base.text.Printable;
 import bench.program.ExecDiagnostics;
 import bench.program.discover.ProgramFinder.Found;
 
@@ -52,7 +53,6 @@ public enum BuildTool {
     private static final Pattern ALWAYS_RUN = Pattern.compile("(?m)^\\t[@-]*\\+.*|.*\\$[({]MAKE[)}].*");
     private static final String OTHER_WORK = "make may do more than compile (%s), so build it yourself";
     private static final int MANIFEST_BYTES = 1 << 20;
-    private static final Pattern COLOUR = Pattern.compile("\\e\\[[\\d;]*m");
     private static final Pattern HAS_DEPENDENCIES = Pattern.compile(
             "\"dependencies\"\\s*:\\s*\\{\\s*\"|\"(typescript|ts-node|tsx)\"\\s*:");
 
@@ -177,7 +177,7 @@ public enum BuildTool {
             String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8).replace("\\\n", " ");
             text = MULTILINE_ERROR.matcher(text)
                     .replaceAll(error -> Matcher.quoteReplacement(error.group().replaceAll("\n\\s*", " ")));
-            return new Output(status, COLOUR.matcher(text).replaceAll("").lines().map(String::strip)
+            return new Output(status, Printable.colourless(text).lines().map(String::strip)
                     .filter(line -> !line.isEmpty()).toList());
         }
     }
