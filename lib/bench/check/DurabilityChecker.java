@@ -33,7 +33,7 @@ public final class DurabilityChecker {
                 return;
             }
             Op before = begun.remove(history.invocationOf(op));
-            if (before != null && foundNothing(history, op)) {
+            if (before != null && foundNothing(op)) {
                 gone.putIfAbsent(key, List.of(before, op));
             } else if (op.isOk() && !op.f().equals("read")) {
                 written.put(key, op);
@@ -50,7 +50,7 @@ public final class DurabilityChecker {
                 Violation.Others.after(List.copyOf(gone.keySet()), "key")));
     }
 
-    private static boolean foundNothing(History history, Op end) {
+    private static boolean foundNothing(Op end) {
         return end.error() instanceof OpError.Reply(int code, _) && code == RegisterCall.NO_SUCH_KEY
                 || end.isOk() && end.f().equals("read") && RegisterCall.of(end).found() == null;
     }

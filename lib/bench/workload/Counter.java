@@ -149,7 +149,15 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
         }
 
         Violation violatedBy(Op read) {
-            return violation(read, sum, undecided, acceptable);
+            return new Violation("wrong-total", List.of(number(read), sum), List.of(read), clients -> {
+                String known = "%s read %d, but the acknowledged additions add up to %d.".formatted(
+                        clients.at(read), number(read), sum);
+                return undecided.isEmpty() ? List.of(known) : List.of(known,
+                        "With any of the %d additions whose outcome is unknown, such as %d of %s, it can only be %s."
+                                .formatted(undecided.size(), number(undecided.getFirst()),
+                                        clients.at(undecided.getFirst()), acceptable.stream().map(Range::words)
+                                                .collect(Collectors.joining(" or "))));
+            });
         }
     }
 
@@ -218,17 +226,5 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
                     union.add(new Range(last.low, Math.max(last.high, next.high)));
                 });
         return union;
-    }
-
-    private static Violation violation(Op read, long sum, List<Op> undecided, List<Range> acceptable) {
-        return new Violation("wrong-total", List.of(number(read), sum), List.of(read), clients -> {
-            String known = "%s read %d, but the acknowledged additions add up to %d.".formatted(
-                    clients.at(read), number(read), sum);
-            return undecided.isEmpty() ? List.of(known) : List.of(known,
-                    "With any of the %d additions whose outcome is unknown, such as %d of %s, it can only be %s."
-                            .formatted(undecided.size(), number(undecided.getFirst()),
-                                    clients.at(undecided.getFirst()), acceptable.stream().map(Range::words)
-                                            .collect(Collectors.joining(" or "))));
-        });
     }
 }

@@ -22,22 +22,17 @@ public final class Nouns {
 
     /** Such as {@code n0}, {@code n0 and n1}, {@code n0, n1 and n3}; {@code n0, n1, n2 and 9 more} of many. */
     public static String list(List<String> names) {
-        return joined(names, " and ", MOST_NAMES, MOST_NAMES / 2);
+        return joined(names, MOST_NAMES, MOST_NAMES / 2);
     }
 
     /** The same with all of the first names, up to this number. */
     public static String list(List<String> names, int most) {
-        return joined(names, " and ", most, most);
+        return joined(names, most, most);
     }
 
-    /** Such as {@code n0}, {@code n0 or n1}, {@code n0, n1 or n3}; {@code n0, n1, n2 or 9 more} of many. */
-    public static String oneOf(List<String> names) {
-        return joined(names, " or ", MOST_NAMES, MOST_NAMES / 2);
-    }
-
-    private static String joined(List<String> names, String last, int most, int ofMany) {
+    private static String joined(List<String> names, int most, int ofMany) {
         int shown = names.size() > most ? ofMany : names.size() - 1;
         String rest = names.size() > most ? names.size() - shown + " more" : names.getLast();
-        return shown == 0 ? rest : String.join(", ", names.subList(0, shown)) + last + rest;
+        return shown == 0 ? rest : String.join(", ", names.subList(0, shown)) + " and " + rest;
     }
 }

@@ -54,7 +54,7 @@ public final class HelpCommand extends Subcommand {
         } else if (Service.NAMES.contains(topic)) {
             out.print(Resource.text("bench/cli/help/services.txt"));
         } else {
-            explainLevel(out, commands.keySet());
+            explainLevel(commands.keySet());
         }
         return ExitCode.OK;
     }
@@ -72,7 +72,7 @@ public final class HelpCommand extends Subcommand {
                 + String.join(" \\\n      ", page.test()));
     }
 
-    private void explainLevel(PrintStream out, Collection<String> commands) throws IOException {
+    private void explainLevel(Collection<String> commands) throws IOException {
         Optional<Catalogue.Challenge> level = Catalogue.named(topic);
         if (level.isPresent()) {
             new Levels(context()).print(level.get());
