@@ -5,6 +5,7 @@ import bench.net.EventLoop.Clock;
 import bench.net.Exit;
 import bench.net.Message;
 import bench.net.Node;
+import bench.net.StdoutLine;
 import bench.net.nemesis.WallClocks;
 import bench.run.TestOptions;
 import bench.run.TestRun;
@@ -75,13 +76,13 @@ final class FakeNode implements Node {
 
     /** Prints any line. */
     void print(String line) {
-        output.line(line);
+        output.hear(StdoutLine.parse(line));
     }
 
     /** Sends a body that is written with single quotes. */
     void send(String dest, String body) {
         ObjectNode message = JSON.createObjectNode().put("src", id).put("dest", dest);
-        output.line(message.set("body", JSON.readTree(body.replace('\'', '"'))).toString());
+        output.hear(StdoutLine.parse(message.set("body", JSON.readTree(body.replace('\'', '"'))).toString()));
     }
 
     /** Answers a request; the body is written with single quotes and without {@code in_reply_to}. */

@@ -77,10 +77,6 @@ public interface Node extends Network.Receiver {
     interface Output {
 
         void hear(StdoutLine line);
-
-        default void line(String line) {
-            hear(StdoutLine.parse(line));
-        }
     }
 
     /** Messages that wait somewhere: how many, and the length of their bodies. */

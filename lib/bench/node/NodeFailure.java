@@ -57,10 +57,6 @@ public record NodeFailure(Kind kind, String node, Mistake mistake, boolean isUnp
                 Optional.empty());
     }
 
-    public NodeFailure(String node, Mistake mistake) {
-        this(Kind.PROTOCOL, node, mistake);
-    }
-
     /** For people. It continues a sentence that begins with the node's name. */
     public String reason() {
         return mistake.toString();

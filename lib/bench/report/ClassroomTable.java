@@ -38,10 +38,6 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     public record Person(String name, Map<String, Status> endings, String failed, String story, Optional<Path> run,
                          Set<String> waiting, List<String> copies) {
 
-        public Person(String name, Map<String, Status> endings, String failed, String story, Optional<Path> run) {
-            this(name, endings, failed, story, run, Set.of(), List.of());
-        }
-
         /** What went wrong, and which files do not count. */
         public String why() {
             return copies.isEmpty() ? story : (story + " " + aboutCopies()).strip();

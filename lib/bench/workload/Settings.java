@@ -23,13 +23,6 @@ public record Settings(List<String> nodes, int concurrency, Latency latency, Str
                        int maxTxnLength, int maxWritesPerKey, List<String> consistencyModels, int addedClients,
                        Set<Rule> rules) {
 
-    /** Those of a test that upstream Maelstrom can run. */
-    public Settings(List<String> nodes, int concurrency, Latency latency, String topology, Integer keyCount,
-                    int maxTxnLength, int maxWritesPerKey, List<String> consistencyModels) {
-        this(nodes, concurrency, latency, topology, keyCount, maxTxnLength, maxWritesPerKey, consistencyModels, 0,
-                Set.of());
-    }
-
     /** How many clients {@code --concurrency} asks for. */
     public int ownClients() {
         return concurrency - addedClients;

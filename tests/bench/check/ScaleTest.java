@@ -37,7 +37,8 @@ class ScaleTest {
      */
     private static History transactions(boolean ofLists, int lag) {
         Workload workload = new Transactions(
-                new Settings(List.of("n0"), PROCESSES, Latency.NONE, "grid", null, 4, 16, List.of()), ofLists);
+                new Settings(List.of("n0"), PROCESSES, Latency.NONE, "grid", null, 4, 16, List.of(), 0, Set.of()),
+                ofLists);
         Generator generator = workload.generator(new SplittableRandom(1));
         HistoryBuilder history = new HistoryBuilder();
         Map<Object, Object> store = new HashMap<>();

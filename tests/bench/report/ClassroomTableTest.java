@@ -14,7 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
 class ClassroomTableTest {
 
     private static Person person(String name, String story) {
-        return new Person(name, Map.of("1", Status.INVALID), "1", story, Optional.empty());
+        return new Person(name, Map.of("1", Status.INVALID), "1", story, Optional.empty(), Set.of(), List.of());
     }
 
     private static ClassroomTable table(Person... people) {
@@ -23,7 +23,8 @@ class ClassroomTableTest {
 
     @Test
     void thoseWhoNeedHelpComeFirst() {
-        Person far = new Person("ada", Map.of("1", Status.VALID, "2", Status.VALID), "", "", Optional.empty());
+        Person far = new Person("ada", Map.of("1", Status.VALID, "2", Status.VALID), "", "", Optional.empty(),
+                Set.of(), List.of());
         List<String> rows = table(far, person("eve", "lost"), person("bob", "lost")).markdown().lines().toList();
         assertEquals(List.of("| bob | 0 of 2 |  | 1 | lost |", "| eve | 0 of 2 |  | 1 | lost |",
                 "| ada | 2 of 2 | 1 2 |  |  |"), rows.subList(2, rows.size()));

@@ -6,6 +6,7 @@ import bench.net.EventLoop;
 import bench.net.Exit;
 import bench.net.Message;
 import bench.net.Node;
+import bench.net.StdoutLine;
 import bench.net.nemesis.WallClocks;
 import bench.run.TestRun;
 import bench.run.Testbed;
@@ -20,8 +21,8 @@ class IntroductionTest {
 
         @Override
         public void receive(Message init) {
-            loop.after(TimeUnit.SECONDS.toNanos(seconds), () -> output.line("""
-                    {"src":"n0","dest":"%s","body":{"type":"init_ok","in_reply_to":1}}""".formatted(init.src())));
+            loop.after(TimeUnit.SECONDS.toNanos(seconds), () -> output.hear(StdoutLine.parse("""
+                    {"src":"n0","dest":"%s","body":{"type":"init_ok","in_reply_to":1}}""".formatted(init.src()))));
         }
 
         @Override

@@ -26,7 +26,7 @@ class TestRunTest {
                     }
                     return (_, _) -> { };
                 });
-        assertEquals(new NodeFailure("n0", Type.NOT_STARTED.with("Text file busy")),
+        assertEquals(new NodeFailure(NodeFailure.Kind.PROTOCOL, "n0", Type.NOT_STARTED.with("Text file busy")),
                 run.outcome().failure().orElseThrow());
     }
 
@@ -80,7 +80,7 @@ class TestRunTest {
                 changes.put(change.state(), nanos);
             }
         }, () -> (node, _) -> node.print("ready"));
-        assertEquals(new NodeFailure("n0", Type.DEAF_BEFORE_ANSWER.with("topology")),
+        assertEquals(new NodeFailure(NodeFailure.Kind.PROTOCOL, "n0", Type.DEAF_BEFORE_ANSWER.with("topology")),
                 run.outcome().failure().orElseThrow());
         assertTrue(changes.get(Event.State.KILLED) - changes.get(Event.State.DEAF) < 3_000_000_000L,
                 changes.toString());

@@ -122,7 +122,8 @@ class KafkaWorkloadTest {
     }
 
     private static Kafka workload() {
-        return new Kafka(new Settings(List.of("n0"), THREADS, Latency.NONE, "grid", null, 4, 16, List.of()));
+        return new Kafka(new Settings(List.of("n0"), THREADS, Latency.NONE, "grid", null, 4, 16, List.of(), 0,
+                Set.of()));
     }
 
     @Test

@@ -142,7 +142,7 @@ class ReplicaAuditTest {
     /** The audit of a history in which one transaction wrote x and another read x and y. */
     private static ReplicaAudit audit(String model, int maxTxnLength) {
         Settings settings = new Settings(List.of("n0", "n1"), 2, Latency.NONE, "grid", null, maxTxnLength, 16,
-                List.of(model));
+                List.of(model), 0, Set.of());
         History.Recorder recorder = new History.Recorder();
         List<List<Object>> write = List.of(Histories.step("w", "x", 1L));
         List<List<Object>> reads = List.of(Histories.step("r", "x", 1L), Histories.step("r", "y", null));

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 class RequestsTest {
 
     private static Client client(String workload) {
-        Settings settings = new Settings(List.of("n0"), 2, Latency.NONE, "grid", null, 4, 16, List.of());
+        Settings settings = new Settings(List.of("n0"), 2, Latency.NONE, "grid", null, 4, 16, List.of(), 0, Set.of());
         return Workloads.create(workload, settings).client();
     }
 

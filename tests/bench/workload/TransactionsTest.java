@@ -17,7 +17,8 @@ class TransactionsTest {
     private static final int TXNS = 20_000;
 
     private static Settings settings(Integer keyCount) {
-        return new Settings(List.of("n0", "n1"), 2, Latency.NONE, "grid", keyCount, 4, 16, List.of("read-committed"));
+        return new Settings(List.of("n0", "n1"), 2, Latency.NONE, "grid", keyCount, 4, 16, List.of("read-committed"),
+                0, Set.of());
     }
 
     private static List<List<?>> txns(Workload workload) {
@@ -63,7 +64,8 @@ class TransactionsTest {
     @Test
     void eachKeyIsTwiceAsPopularAsTheOneBeforeIt() {
         Settings longLived =
-                new Settings(List.of("n0"), 1, Latency.NONE, "grid", 4, 4, TXNS * 4, List.of("read-committed"));
+                new Settings(List.of("n0"), 1, Latency.NONE, "grid", 4, 4, TXNS * 4, List.of("read-committed"), 0,
+                        Set.of());
         Map<Object, Integer> counts = new TreeMap<>();
         List<List<?>> steps = steps(txns(new Transactions(longLived, false)));
         steps.forEach(step -> counts.merge(step.get(1), 1, Integer::sum));
@@ -76,7 +78,8 @@ class TransactionsTest {
     @Test
     void tenKeysAreInUseUnlessTheSettingsSayOtherwise() {
         Settings usual =
-                new Settings(List.of("n0"), 1, Latency.NONE, "grid", null, 4, TXNS * 4, List.of("read-committed"));
+                new Settings(List.of("n0"), 1, Latency.NONE, "grid", null, 4, TXNS * 4, List.of("read-committed"), 0,
+                        Set.of());
         Generator generator = new Transactions(usual, false).generator(new SplittableRandom(1));
         Set<Object> keys = new HashSet<>();
         IntStream.range(0, TXNS).forEach(i ->

@@ -28,7 +28,7 @@ class WorkloadsTest {
     }
 
     private static Settings settings(int nodes, int concurrency) {
-        return new Settings(nodes(nodes), concurrency, Latency.NONE, "grid", null, 4, 16, List.of());
+        return new Settings(nodes(nodes), concurrency, Latency.NONE, "grid", null, 4, 16, List.of(), 0, Set.of());
     }
 
     private static List<Invocation> first(int count, Generator generator) {

@@ -55,10 +55,6 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
      */
     public record Failure(long seed, Reason reason, String test, String cause) {
 
-        public Failure(long seed, Reason reason, String test) {
-            this(seed, reason, test, "");
-        }
-
         public Failure withTest(String command) {
             return new Failure(seed, reason, command, cause);
         }

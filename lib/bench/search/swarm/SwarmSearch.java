@@ -109,11 +109,6 @@ public final class SwarmSearch {
                 pool, (_, _) -> { });
     }
 
-    /** Goes on until this many runs have ended in all, whatever they cost, or until one has a wrong answer. */
-    public SwarmResult playUntil(int count, SimulationPool pool, SearchProgress progress) throws InterruptedException {
-        return play(OptionalInt.of(count), Until.WRONG_ANSWER, pool, progress);
-    }
-
     /**
      * Plays those of this many runs that come before the official run. It stops if the simulator gives up: each further
      * run would wait for a stuck node, too, and the official run finds out what to do about it.

@@ -39,7 +39,7 @@ class WorkloadPageTest {
         assertTrue(page.test().getFirst().startsWith("-w " + name + " "), page.test().toString());
         Map<String, Exchange> told = page.exchanges().stream().collect(Collectors.toMap(Exchange::type, each -> each));
         Workload workload = Workloads.create(name,
-                new Settings(List.of("n0"), 2, Latency.NONE, "grid", null, 4, 16, List.of()));
+                new Settings(List.of("n0"), 2, Latency.NONE, "grid", null, 4, 16, List.of(), 0, Set.of()));
         Map<String, ObjectNode> sent = new TreeMap<>();
         if (workload.setup() != null) {
             sent.put("topology", workload.setup());

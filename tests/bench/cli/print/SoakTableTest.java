@@ -32,9 +32,9 @@ class SoakTableTest {
     @Test
     void eachStricterCheckIsNamedEvenBesideOtherAnomalies() {
         List<String> lines = lines(table(List.of(
-                new Tally.Failure(1, Reason.parse("invalid: G1c, fractured-read, stale-read"), null),
-                new Tally.Failure(2, Reason.parse("invalid: forgotten-key"), null),
-                new Tally.Failure(3, Reason.parse("invalid: lost"), null))));
+                new Tally.Failure(1, Reason.parse("invalid: G1c, fractured-read, stale-read"), null, ""),
+                new Tally.Failure(2, Reason.parse("invalid: forgotten-key"), null, ""),
+                new Tally.Failure(3, Reason.parse("invalid: lost"), null, ""))));
         assertTrue(lines.getFirst().endsWith("| violations |"), lines::toString);
         assertEquals(List.of(
                 "  Note: upstream Maelstrom has a weaker check of causality for registers, so it would not report "

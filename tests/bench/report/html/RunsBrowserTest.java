@@ -139,7 +139,8 @@ class RunsBrowserTest {
         assertTrue(text("#levels").contains("20 messages per operation"), "a run that lost a value has no figure");
         new ClassroomTable(levels, List.of(new ClassroomTable.Person(HOSTILE, Map.of("1", Status.VALID, "2",
                 Status.INVALID),
-                "2", HOSTILE, Optional.of(folder.resolve("store/unique-ids/20260101T100000.000"))))).write(folder);
+                "2", HOSTILE, Optional.of(folder.resolve("store/unique-ids/20260101T100000.000")), Set.of(),
+                List.of()))).write(folder);
         waitFor("#people", HOSTILE);
         assertEquals("name passed 1 2 why the first one fails\n" + HOSTILE + " 1 ✓ ✗ 2: " + HOSTILE, text("#people"));
         assertEquals(List.of(), browser.findElements(By.tagName("img")), "names stay text");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SeedPoolTest {
 
     private static final String ANSWER = new Tally(List.of(), Seeds.only(1), 1,
-            List.of(new Tally.Failure(1, Reason.broken(), null)), Tally.Counts.NONE, new TreeMap<>()).toLine();
+            List.of(new Tally.Failure(1, Reason.broken(), null, "")), Tally.Counts.NONE, new TreeMap<>()).toLine();
 
     private static final String READY = new WorkerMessage.Ready().toLine();
 

@@ -38,7 +38,7 @@ class TallyTest {
     private static Tally tally(Stream<String> failures, Map<Long, String> warnings) {
         return new Tally(List.of("test", "--bin", "my file.java"), Seeds.parse("1..1000"), 1000, failures
                 .map(failure -> failure.split(" ", 2)).map(failure -> new Tally.Failure(Long.parseLong(failure[0]),
-                        Reason.parse(failure[1]), null)).toList(),
+                        Reason.parse(failure[1]), null, "")).toList(),
                 Tally.Counts.NONE, new TreeMap<>(warnings));
     }
 
@@ -60,7 +60,7 @@ class TallyTest {
     void whyARunBrokeAndWhatMaelstromAcceptsIsSaid() {
         Tally tally = new Tally(List.of("test"), Seeds.parse("1..3"), 3, List.of(
                 new Tally.Failure(1, Reason.broken(), null, "n0 did not answer init within 10 s"),
-                new Tally.Failure(2, Reason.parse("invalid: diverged-replicas"), null)),
+                new Tally.Failure(2, Reason.parse("invalid: diverged-replicas"), null, "")),
                 Tally.Counts.NONE, new TreeMap<>());
         assertEquals(tally, Tally.parse(tally.toLine()));
         ByteArrayOutputStream printed = new ByteArrayOutputStream();

@@ -29,7 +29,7 @@ class LedgerTest {
 
     private static Tally piece(Seeds runs) {
         Reason lost = Reason.parse("invalid: lost, stale");
-        return new Tally(ECHO, runs, runs.count(), List.of(new Tally.Failure(runs.first(), lost, "maelstrom test")),
+        return new Tally(ECHO, runs, runs.count(), List.of(new Tally.Failure(runs.first(), lost, "maelstrom test", "")),
                 new Counts(100 * runs.count(), 200 * runs.count(), 3 * runs.count()), new TreeMap<>());
     }
 

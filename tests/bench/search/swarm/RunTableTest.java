@@ -49,7 +49,7 @@ class RunTableTest {
                 "--rate", "0.01", "--concurrency", "2n", "--without", "cas"), 1);
         SwarmSearch search = Searches.of(official, CostModel.IN_JVM, harmless);
         try (SimulationPool pool = pool(cores, wrong)) {
-            SwarmResult result = search.playUntil(search.plan().size(), pool, (_, _) -> { });
+            SwarmResult result = playUntil(search, search.plan().size(), pool);
             assertEquals(official, result.failure().orElseThrow().run().test().withSeed(official.seed()));
         }
     }
@@ -78,7 +78,7 @@ class RunTableTest {
         SwarmSearch search = SwarmSearch.of(official, ordered.player("ordered"),
                 CostModel.IN_JVM);
         try (SimulationPool pool = new SimulationPool(1, () -> ordered.player("ordered"))) {
-            assertTrue(search.playUntil(search.plan().size(), pool, (_, _) -> { }).showsBug());
+            assertTrue(playUntil(search, search.plan().size(), pool).showsBug());
         }
     }
 
@@ -91,7 +91,7 @@ class RunTableTest {
                 "1000000", "--rate", "100", "--concurrency", "2n"), 1);
         SwarmSearch search = Searches.of(official, CostModel.MANAGED, official.stressed(100, 100, 1), endless);
         try (SimulationPool pool = pool(2, wrong)) {
-            assertEquals(1, search.playUntil(2, pool, (_, _) -> { }).failure().orElseThrow().number());
+            assertEquals(1, playUntil(search, 2, pool).failure().orElseThrow().number());
         }
     }
 
@@ -118,7 +118,12 @@ class RunTableTest {
         SwarmSearch search = SwarmSearch.of(official, scripts.player(wrong),
                 CostModel.IN_JVM);
         try (SimulationPool pool = pool(1, wrong)) {
-            assertTrue(search.playUntil(ENOUGH_RUNS, pool, (_, _) -> { }).showsBug(), wrong);
+            assertTrue(playUntil(search, ENOUGH_RUNS, pool).showsBug(), wrong);
         }
+    }
+
+    private static SwarmResult playUntil(SwarmSearch search, int runs, SimulationPool pool)
+            throws InterruptedException {
+        return search.play(OptionalInt.of(runs), SwarmSearch.Until.WRONG_ANSWER, pool, (_, _) -> { });
     }
 }

@@ -147,13 +147,13 @@ class SwarmSearchTest {
         TestOptions official = Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--time-limit", "2"), 1);
         SwarmSearch search = Searches.of(official, CostModel.IN_JVM, official);
         try (SimulationPool pool = new SimulationPool(1, () -> scripts.player("plain"))) {
-            search.playUntil(2, pool, (_, _) -> { });
+            playUntil(search, 2, pool);
             pool.submit(_ -> assertThrows(InterruptedException.class, new CountDownLatch(1)::await)); // blocks the pool
             Thread.currentThread().interrupt();
-            assertThrows(InterruptedException.class, () -> search.playUntil(5, pool, (_, _) -> { }));
+            assertThrows(InterruptedException.class, () -> playUntil(search, 5, pool));
         }
         try (SimulationPool pool = new SimulationPool(2, () -> scripts.player("plain"))) {
-            assertEquals(5, search.playUntil(5, pool, (_, _) -> { }).played());
+            assertEquals(5, playUntil(search, 5, pool).played());
         }
     }
 
@@ -174,5 +174,10 @@ class SwarmSearchTest {
             assertEquals(0, result.status(), result.out());
             assertFalse(result.out().contains("also in"), result.out());
         }
+    }
+
+    private static SwarmResult playUntil(SwarmSearch search, int runs, SimulationPool pool)
+            throws InterruptedException {
+        return search.play(OptionalInt.of(runs), SwarmSearch.Until.WRONG_ANSWER, pool, (_, _) -> { });
     }
 }
