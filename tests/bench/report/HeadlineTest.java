@@ -87,4 +87,17 @@ class HeadlineTest {
         screen = LostValue.run(folder, "node.sleep(60_000);", "node.every(900, () -> { " + print + " });").out();
         assertTrue(screen.contains("Also: n0 and 1 more logged: "), screen);
     }
+
+    @Tag("slow")
+    @Test
+    void anExceptionThatAServedRequestHasPrintedDoesNotLead() throws IOException {
+        LostValue.run(folder, "node.sleep(60_000);", "node.on(Read.class, _ -> { new Error().printStackTrace(); "
+                + "return new ReadOk(seen); });");
+        Path script = folder.resolve("node.java");
+        Files.writeString(script, Files.readString(script).replace("node.on(Read.class, _ -> new ReadOk(seen));", ""));
+        Path scenario = folder.resolve("run.scenario");
+        Files.writeString(scenario, Files.readString(scenario).replace("11 s  n1 read nil :final?", "1 s n1 read nil"));
+        String screen = MaelstromCommand.run(folder, "test", "--scenario", "run.scenario", "--bin", "node.java").out();
+        assertTrue(screen.contains("Also: n1 logged: "), screen);
+    }
 }
