@@ -234,7 +234,7 @@ class DocsTest {
     }
 
     private static Shell.Result challenge(Path folder, String level) {
-        return MaelstromCommand.run(folder, "challenge", level, "my_broadcast.java", "--seed", "1");
+        return MaelstromCommand.run(folder, "challenge", level, "my_broadcast.java", "--seed", "1v3");
     }
 
     private static List<Path> pages() throws IOException {
