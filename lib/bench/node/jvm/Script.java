@@ -6,6 +6,7 @@ import bench.node.NodeFactory;
 import bench.node.SimulatedNode;
 import bench.node.jvm.rewrite.ClassRewriter;
 import bench.node.jvm.rewrite.Machine;
+import bench.node.jvm.rewrite.Redirector;
 import bench.program.java.HelperClasses;
 import java.sql.Driver;
 import tools.jackson.databind.ObjectMapper;
@@ -36,7 +37,7 @@ public final class Script implements NodeFactory {
     /** @param classpath the script's own jar, followed by its dependencies */
     public Script(List<Path> classpath, String mainClass, List<String> args, JavaOptions options) {
         this.classpath = classpath.stream().map(Script::url).toArray(URL[]::new);
-        this.classes = new RewrittenClasses(this.classpath, rewriter(ClassRewriter::ofScript));
+        this.classes = new RewrittenClasses(this.classpath, rewriter(false));
         this.mainClass = mainClass;
         this.args = args;
         this.options = options;
@@ -54,7 +55,7 @@ public final class Script implements NodeFactory {
 
     private Script(Script plain) {
         this.classpath = plain.classpath;
-        this.classes = new RewrittenClasses(classpath, rewriter(ClassRewriter::withProbes));
+        this.classes = new RewrittenClasses(classpath, rewriter(true));
         this.mainClass = plain.mainClass;
         this.args = plain.args;
         this.options = plain.options;
@@ -62,8 +63,9 @@ public final class Script implements NodeFactory {
         this.shared = plain.sharesClasses() ? scriptLoader() : null;
     }
 
-    private static RewrittenClasses.Rewriter rewriter(UnaryOperator<byte[]> ofScript) {
-        return (_, bytes, entry) -> entry == 0 ? ofScript.apply(bytes) : ClassRewriter.ofLibrary(bytes);
+    private static RewrittenClasses.Rewriter rewriter(boolean hasProbes) {
+        return (_, bytes, entry) -> entry == 0 ? ClassRewriter.with(Redirector.OF_MACHINE, bytes, hasProbes)
+                : ClassRewriter.ofLibrary(bytes);
     }
 
     /** Loads the classes again, with probes. Other runs keep the plain ones. */

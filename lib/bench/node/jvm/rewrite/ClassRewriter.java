@@ -34,17 +34,11 @@ public final class ClassRewriter implements ClassTransform {
                                 MethodTypeDesc.ofDescriptor(call.type().stringValue()), _ -> { }).isPresent());
     }
 
-    /** Redirects calls, counts loops, and makes the default hash code depend on the seed. */
-    public static byte[] ofScript(byte[] classFile) {
-        return new ClassRewriter(classFile, Redirector.OF_MACHINE, true, false).rewrite();
-    }
-
-    /** Does what {@link #ofScript} does, and adds {@link LineProbes} and an {@link InitializerProbe}. */
-    public static byte[] withProbes(byte[] classFile) {
-        return new ClassRewriter(classFile, Redirector.OF_MACHINE, true, true).rewrite();
-    }
-
-    /** Rewrites a class as that of a script, but with further redirects. */
+    /**
+     * Redirects calls, counts loops, and makes the default hash code depend on the seed.
+     *
+     * @param hasProbes whether to add {@link LineProbes} and an {@link InitializerProbe}
+     */
     public static byte[] with(Redirector redirector, byte[] classFile, boolean hasProbes) {
         return new ClassRewriter(classFile, redirector, true, hasProbes).rewrite();
     }
@@ -74,7 +68,7 @@ public final class ClassRewriter implements ClassTransform {
             method.with(element);
             return;
         }
-        boolean countsLoops = isScript && LoopCounter.hasLoop(code);
+        boolean countsLoops = isScript && !LineProbes.loopHeads(code).isEmpty();
         Optional<CodeTransform> probes = hasProbes ? probesFor(code) : Optional.empty();
         if (!countsLoops && !hasRedirects && probes.isEmpty()) {
             method.with(element);

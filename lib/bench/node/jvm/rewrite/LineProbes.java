@@ -62,7 +62,7 @@ public final class LineProbes implements CodeTransform {
     }
 
     /** The lines that backward jumps lead to. */
-    private static Set<Integer> loopHeads(CodeAttribute code) {
+    static Set<Integer> loopHeads(CodeAttribute code) {
         Map<Label, Integer> lines = new HashMap<>();
         List<Label> labels = new ArrayList<>();
         Set<Integer> heads = new HashSet<>();

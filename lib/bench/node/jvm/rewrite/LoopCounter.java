@@ -32,18 +32,6 @@ public final class LoopCounter implements CodeTransform {
         return count + 1;
     }
 
-    static boolean hasLoop(CodeAttribute code) {
-        Set<Label> passed = new HashSet<>();
-        for (CodeElement element : code) {
-            if (element instanceof LabelTarget target) {
-                passed.add(target.label());
-            } else if (element instanceof BranchInstruction jump && passed.contains(jump.target())) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     @Override
     public void atStart(CodeBuilder code) {
         slot = code.allocateLocal(TypeKind.INT);
