@@ -7,6 +7,7 @@ import bench.base.io.TemporaryFolder;
 import bench.check.Status;
 import bench.cli.DebugLauncher;
 import bench.cli.Subcommand;
+import bench.node.jvm.Script;
 import bench.program.java.TestScript;
 import bench.testkit.ReportOnFailure;
 import org.junit.jupiter.api.extension.Extension;
@@ -46,12 +47,9 @@ public final class JUnitCommand extends Subcommand {
         return (printer.hasFailures() ? Status.INVALID : Status.VALID).status();
     }
 
-    private static URLClassLoader loader(List<Path> classpath) throws IOException {
-        List<URL> urls = new ArrayList<>();
-        for (Path entry : classpath) {
-            urls.add(entry.toUri().toURL());
-        }
-        URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new), JUnitCommand.class.getClassLoader());
+    private static URLClassLoader loader(List<Path> classpath) {
+        URL[] urls = classpath.stream().map(Script::url).toArray(URL[]::new);
+        URLClassLoader loader = new URLClassLoader(urls, JUnitCommand.class.getClassLoader());
         loader.setDefaultAssertionStatus(true);
         return loader;
     }

@@ -22,13 +22,6 @@ public final class ByteQueue extends InputStream {
         end += size;
     }
 
-    /** Removes up to this many bytes, and returns them. */
-    byte[] take(int most) {
-        byte[] taken = new byte[Math.min(most, available())];
-        read(taken, 0, taken.length);
-        return taken;
-    }
-
     @Override
     public int available() {
         return end - begin;

@@ -40,7 +40,7 @@ public final class StdinBuffer extends OutputStream {
     public void refill() {
         if (room > 0 && heldBytes() > 0) {
             try {
-                pipe.write(held.take(room));
+                pipe.write(held.readNBytes(Math.min(room, heldBytes())));
                 pipe.flush();
             } catch (IOException e) {
                 // The program has closed its stdin, or has ended.

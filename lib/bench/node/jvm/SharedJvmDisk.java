@@ -33,16 +33,12 @@ public final class SharedJvmDisk {
     /** The names of each regular file. With hard links, it has several. */
     private static Collection<List<Path>> files(Path disk) throws IOException {
         Map<Object, List<Path>> names = new LinkedHashMap<>();
-        Files.walkFileTree(disk, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path name, BasicFileAttributes file) {
-                if (file.isRegularFile()) {
-                    Object key = Objects.requireNonNullElse(file.fileKey(), name); // Windows has no keys
-                    names.computeIfAbsent(key, _ -> new ArrayList<>()).add(name);
-                }
-                return FileVisitResult.CONTINUE;
+        try (Stream<Path> all = Files.walk(disk)) {
+            for (Path name : all.filter(each -> Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS)).toList()) {
+                Object key = Files.readAttributes(name, BasicFileAttributes.class).fileKey(); // Windows has none
+                names.computeIfAbsent(Objects.requireNonNullElse(key, name), _ -> new ArrayList<>()).add(name);
             }
-        });
+        }
         return names.values();
     }
 

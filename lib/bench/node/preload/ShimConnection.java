@@ -124,7 +124,7 @@ final class ShimConnection {
         close(answers);
     }
 
-    private static void close(Channel channel) {
+    static void close(Channel channel) {
         try {
             channel.close();
         } catch (IOException e) {

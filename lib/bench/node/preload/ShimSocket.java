@@ -1,6 +1,7 @@
 package bench.node.preload;
 
 import module java.base;
+import bench.base.os.Platform;
 
 /**
  * The socket on which programs in virtual time report, one for all simulations of this JVM. The other side is {@code
@@ -8,7 +9,6 @@ import module java.base;
  */
 final class ShimSocket {
 
-    private static final Set<PosixFilePermission> ONLY_OURS = PosixFilePermissions.fromString("rwx------");
     private static final ShimSocket INSTANCE = new ShimSocket();
 
     private final Path path;
@@ -24,7 +24,8 @@ final class ShimSocket {
         try {
             // The name always has the same length: it is in the programs' memory, and addresses follow it.
             Path folder = Path.of(System.getProperty("java.io.tmpdir"), UUID.randomUUID().toString());
-            path = Files.createDirectory(folder, PosixFilePermissions.asFileAttribute(ONLY_OURS)).resolve("time");
+            Platform.createPrivateFolder(folder);
+            path = folder.resolve("time");
             server = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(path));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -50,11 +51,7 @@ final class ShimSocket {
 
     /** The JVM would wait 0.3 s at its end for a thread that still accepts. */
     private void close() {
-        try {
-            server.close();
-        } catch (IOException e) {
-            // Then it waits.
-        }
+        ShimConnection.close(server);
         path.toFile().delete();
         path.getParent().toFile().delete();
     }

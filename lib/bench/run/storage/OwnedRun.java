@@ -61,11 +61,8 @@ public final class OwnedRun {
     private static String entry(Path folder, Path file) throws IOException {
         CRC32 checksum = new CRC32();
         if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(file)) {
-            try (InputStream in = Files.newInputStream(file)) {
-                byte[] buffer = new byte[1 << 16];
-                for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                    checksum.update(buffer, 0, count);
-                }
+            try (InputStream in = new CheckedInputStream(Files.newInputStream(file), checksum)) {
+                in.transferTo(OutputStream.nullOutputStream());
             }
         }
         return "%08x %s".formatted(checksum.getValue(), Platform.relative(folder, file));

@@ -116,7 +116,7 @@ public final class Store {
 
     /** Lets {@code maelstrom watch} delete this run. The mark names the folder, so a renamed copy does not have it. */
     public void markDisposable() {
-        write(DISPOSABLE + folder.getFileName(), Stream.empty());
+        write(DISPOSABLE + folder.getFileName(), "");
     }
 
     public static boolean isDisposable(Path run) {
@@ -156,29 +156,29 @@ public final class Store {
 
     /** Writes {@code test.edn}. Its version is that of all files in the folder. */
     public void writeTest(StoredCommand test) {
-        write(StoredCommand.FILE, Stream.of(Edn.write(Keyword.map(Version.FIELD, (long) Version.FILES,
-                "engine", test.engine(), "command", test.command())), "\n"));
+        write(StoredCommand.FILE, Edn.write(Keyword.map(Version.FIELD, (long) Version.FILES,
+                "engine", test.engine(), "command", test.command())) + "\n");
     }
 
     /** Writes the scenario that was played, and returns its file. */
     public Path writeScenario(String scenario) {
-        write(SCENARIO, Stream.of(scenario));
+        write(SCENARIO, scenario);
         return folder.resolve(SCENARIO);
     }
 
     /** Writes {@code results.edn}, the same as JSON, and as much of {@code jepsen.log} as people's scripts read. */
     public void writeResults(EdnMap results, String verdict) {
         String printed = Edn.print(results.map());
-        write(RESULTS, Stream.of(printed, "\n"));
+        write(RESULTS, printed + "\n");
         writeJson(results);
         String begin = LocalDateTime.now().format(LOGGED) + "{GMT}\tINFO\t[jepsen test runner] jepsen.";
-        write("jepsen.log", Stream.of(begin, "store: Wrote " + folder.resolve(RESULTS), "\n",
-                begin, "core: ", printed, "\n\n\n", verdict, "\n"));
+        write("jepsen.log", begin + "store: Wrote " + folder.resolve(RESULTS) + "\n"
+                + begin + "core: " + printed + "\n\n\n" + verdict + "\n");
     }
 
     /** Writes {@code results.json}, which has the same for programs that do not know EDN. */
     private void writeJson(EdnMap results) {
-        write("results.json", Stream.of(Json.print(results.map()), "\n"));
+        write("results.json", Json.print(results.map()) + "\n");
     }
 
     /** Does so for the {@code results.edn} of the real Maelstrom, if there is one. */
@@ -198,19 +198,13 @@ public final class Store {
         }
     }
 
-    private void write(String name, Stream<String> parts) {
-        try (Writer out = writer(folder.resolve(name))) {
-            for (String part : (Iterable<String>) parts::iterator) {
-                out.write(part);
-            }
+    /** Unlike {@link Files#writeString}, accepts a lone surrogate, which a node may print. */
+    private void write(String name, String text) {
+        try {
+            Files.write(folder.resolve(name), text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             note(e);
         }
-    }
-
-    /** Unlike {@link Files#newBufferedWriter}, accepts a lone surrogate, which a node may print. */
-    private static Writer writer(Path file) throws IOException {
-        return new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(file), StandardCharsets.UTF_8));
     }
 
     /** What a file such as {@code results.edn} says, unless it was not written whole, or changed. */
