@@ -54,10 +54,7 @@ public final class ClojureSets {
     }
 
     private static int hash(Map<?, ?> map) {
-        int sum = 0;
-        for (var entry : map.entrySet()) {
-            sum += finish(mix(0, 31 * (31 + hash(entry.getKey())) + hash(entry.getValue())), 2);
-        }
+        int sum = map.entrySet().stream().mapToInt(each -> hash(Arrays.asList(each.getKey(), each.getValue()))).sum();
         return finish(mix(0, sum), map.size());
     }
 

@@ -113,12 +113,7 @@ public record SetFull(String add) implements Checker {
                 elements.values().forEach(element -> element.read(begin, op));
             }
         }
-        return elements.values().stream().sorted((a, b) -> compare(a.value, b.value)).toList();
-    }
-
-    @SuppressWarnings("unchecked") // a set's elements are of one type, because the workload chose them
-    private static int compare(Object a, Object b) {
-        return ((Comparable<Object>) a).compareTo(b);
+        return elements.keySet().stream().sorted().map(elements::get).toList();
     }
 
     /** The fate of an element, in Jepsen's words. */

@@ -76,9 +76,7 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
         if (hasSides) {
             return (String.join(" ", left) + " | " + String.join(" ", right)).strip();
         }
-        Map<String, List<String>> lists = new LinkedHashMap<>();
-        drops.forEach((node, others) -> lists.put(node, List.copyOf(others)));
-        return Edn.write(lists);
+        return Edn.write(drops);
     }
 
     /** The same for a cluster that lacks a node. */

@@ -39,9 +39,7 @@ final class Findings {
 
     /** Notes one case. Its explanation is computed only if the case is among the first. */
     void add(String anomaly, Supplier<Example> example) {
-        int before = counts.getOrDefault(anomaly, 0);
-        counts.put(anomaly, before + 1);
-        if (before < MAX_EXAMPLES) {
+        if (counts.merge(anomaly, 1, Integer::sum) <= MAX_EXAMPLES) {
             examples.computeIfAbsent(anomaly, _ -> new ArrayList<>()).add(example.get());
         }
     }

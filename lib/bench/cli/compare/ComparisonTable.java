@@ -110,9 +110,7 @@ public final class ComparisonTable {
     }
 
     private static String row(Stream<String> cells) {
-        StringBuilder row = new StringBuilder("|");
-        cells.forEach(cell -> row.append(' ').append(cell).append(cell.isEmpty() ? "|" : " |"));
-        return row.toString();
+        return "|" + cells.map(cell -> cell.isEmpty() ? " |" : " " + cell + " |").collect(Collectors.joining());
     }
 
     private String summary(int disputed) {
