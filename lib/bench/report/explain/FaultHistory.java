@@ -13,10 +13,10 @@ import bench.history.format.Keyword;
 /** The faults of a run with their times: partitions, outages of nodes, and everything else that the nemesis did. */
 public final class FaultHistory {
 
-    public final List<PastCut> cuts = new ArrayList<>();
+    private final List<PastCut> cuts = new ArrayList<>();
     private final List<Event.Fault> beginnings = new ArrayList<>();
     private final List<Outage> outages = new ArrayList<>();
-    private final List<PastClockStep> clockSteps = new ArrayList<>();
+    private final List<String> clockSteps = new ArrayList<>();
     private final List<String> others = new ArrayList<>();
     /** By the name of the fault; kills and pauses by that and the node, as in {@code kill n0}. */
     private final Map<String, Begun> begun = new LinkedHashMap<>();
@@ -25,33 +25,12 @@ public final class FaultHistory {
     private record Begun(long nanos, FaultTarget target) {
     }
 
-    /** A node was killed or paused, until it worked again; {@link Long#MAX_VALUE} if it never did. */
-    public record Outage(String node, boolean isKill, long fromNanos, long toNanos) {
-
-        private String what() {
-            return isKill ? "killed" : "paused";
-        }
-
-        private String line() {
-            return "%s: %s, %s".formatted(what(), node, toNanos == Long.MAX_VALUE
-                    ? "from " + Times.seconds(fromNanos) + " on" : Times.span(fromNanos, toNanos));
-        }
+    /** A node was killed or paused. */
+    private record Outage(long fromNanos, String line) {
     }
 
     /** A partition of the network, with its times. */
-    public record PastCut(long fromNanos, long toNanos, Partition cut) {
-
-        public String span() {
-            return Times.span(fromNanos, toNanos);
-        }
-    }
-
-    /** A node's wall clock was behind between these times. */
-    record PastClockStep(long fromNanos, long toNanos, ClockStep step) {
-
-        private String line() {
-            return "%s: %s, %s".formatted(ClockStep.FAULT, words(step), Times.span(fromNanos, toNanos));
-        }
+    private record PastCut(Partition cut, String span) {
     }
 
     private static String words(ClockStep step) {
@@ -88,14 +67,15 @@ public final class FaultHistory {
         if (since == null) {
             return;
         }
+        String span = nanos == Long.MAX_VALUE ? "from " + Times.seconds(since.nanos()) + " on"
+                : Times.span(since.nanos(), nanos);
         switch (since.target()) {
-            case Partition cut -> cuts.add(new PastCut(since.nanos(), nanos, cut));
-            case Skew skew -> others.add(fault + ": " + skew.describe() + ", " + Times.span(since.nanos(), nanos));
-            case ClockStep step -> clockSteps.add(new PastClockStep(since.nanos(), nanos, step));
-            case FaultTarget.Nodes(List<String> nodes) when nodes.isEmpty() ->
-                    others.add(fault + ": " + Times.span(since.nanos(), nanos));
-            case FaultTarget.Nodes(List<String> nodes) ->
-                    outages.add(new Outage(nodes.getFirst(), fault.startsWith("kill "), since.nanos(), nanos));
+            case Partition cut -> cuts.add(new PastCut(cut, span));
+            case Skew skew -> others.add(fault + ": " + skew.describe() + ", " + span);
+            case ClockStep step -> clockSteps.add(fault + ": " + words(step) + ", " + span);
+            case FaultTarget.Nodes(List<String> nodes) when nodes.isEmpty() -> others.add(fault + ": " + span);
+            case FaultTarget.Nodes(List<String> nodes) -> outages.add(new Outage(since.nanos(),
+                    (fault.startsWith("kill ") ? "killed: " : "paused: ") + nodes.getFirst() + ", " + span));
         }
     }
 
@@ -135,7 +115,7 @@ public final class FaultHistory {
     List<String> lines(List<String> nodes) {
         return Stream.of(cuts.stream().filter(past -> !past.cut().isEmpty())
                         .map(past -> "partition: " + past.cut().describe(nodes) + ", " + past.span()),
-                outages.stream().map(Outage::line), others.stream(), clockSteps.stream().map(PastClockStep::line))
+                outages.stream().map(Outage::line), others.stream(), clockSteps.stream())
                 .flatMap(lines -> lines).toList();
     }
 }

@@ -253,6 +253,10 @@ public final class Run {
                 : Optional.of("The nodes never sent each other a message.");
     }
 
+    public boolean wentDeaf(String node) {
+        return deafness.containsKey(node);
+    }
+
     /** Why the node of an operation was deaf before the operation ended; empty if it was not. */
     Optional<String> deafness(Op op) {
         return Optional.ofNullable(deafness.get(nodeOf(op))).filter(deaf -> deaf.nanos <= op.time())

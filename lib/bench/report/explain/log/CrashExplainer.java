@@ -48,9 +48,9 @@ public final class CrashExplainer implements Journal {
                 : new CrashExplainer(broken, run).tell(log);
     }
 
-    /** The stack trace at the end of a crashed node's log, innermost first; empty if the node did not crash. */
-    public static List<Frame> loggedStack(Explanation story, NodeFailure broken) {
-        return hasExited(broken) ? SourceLocation.stackIn(String.join("\n", story.log())) : List.of();
+    /** The stack trace at the end of a crashed node's log, innermost first. */
+    public static List<Frame> loggedStack(Explanation story) {
+        return SourceLocation.stackIn(String.join("\n", story.log()));
     }
 
     /** Shows the code at which a node has crashed, in place of the hint that names it. */

@@ -1,7 +1,6 @@
 package bench.report.explain.source;
 
 import module java.base;
-import bench.base.Context;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
 import bench.engine.replay.RecordedStacks;
@@ -13,7 +12,6 @@ import bench.engine.sim.NodeRuntime.Preloaded;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.finding.Finding.Kind;
-import bench.history.Event;
 import bench.history.Journal;
 import bench.node.NodeFailure;
 import bench.report.explain.Explanation;
@@ -98,11 +96,10 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
      */
     private Located locateBroken(Explanation story, NodeFailure broken, Consumer<Journal> events) {
         List<Explanation> stories = List.of(story);
-        List<SourceExcerpt> crash = SourceAnnotator.ofLoggedStack(CrashExplainer.loggedStack(story, broken),
-                SourceFiles.of(request.program(), context()));
-        if (!crash.isEmpty() || CrashExplainer.hasExited(broken)) {
-            Explanation withCrash = CrashExplainer.withCode(story, crash);
-            return broken.exit().isEmpty() && broken.kind() != NodeFailure.Kind.PROTOCOL
+        if (CrashExplainer.hasExited(broken)) {
+            Explanation withCrash = CrashExplainer.withCode(story, SourceAnnotator.ofLoggedStack(
+                    CrashExplainer.loggedStack(story), SourceFiles.of(request.program(), engine.context())));
+            return broken.exit().isEmpty()
                     ? Located.unchanged(List.of(withCrash)) : annotated(withCrash, events, Optional.empty());
         } else if (broken.kind().isRunaway() || broken.kind() == NodeFailure.Kind.OVERLOAD) {
             return locate(stories, events, Optional.of(broken), annotator -> {
@@ -113,7 +110,7 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         }
         NodeRuntime runtime = engine.runtime(request);
         if (broken.loopingTurn().isPresent() ? runtime instanceof Preloaded
-                : !(runtime instanceof NodeRuntime.SharedJvm) && deafNodes(events).contains(broken.node())) {
+                : !(runtime instanceof NodeRuntime.SharedJvm) && explainer.run.wentDeaf(broken.node())) {
             return annotated(story, events, Optional.of(broken));
         }
         return broken.kind() == NodeFailure.Kind.PROTOCOL ? annotated(story, events, Optional.empty())
@@ -124,20 +121,10 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         return locate(List.of(story), events, broken, annotator -> List.of(annotator.annotate(story)));
     }
 
-    private static Set<String> deafNodes(Consumer<Journal> events) {
-        Set<String> deaf = new HashSet<>();
-        events.accept((_, event) -> {
-            if (event instanceof Event.NodeChange change && change.state() == Event.State.DEAF) {
-                deaf.add(change.node());
-            }
-        });
-        return deaf;
-    }
-
     private Located locate(List<Explanation> stories, Consumer<Journal> events, Optional<NodeFailure> broken,
                            Function<SourceAnnotator, List<Explanation>> annotation) {
         Replayer replayer = new Replayer(engine, request);
-        if (context().isDebugged()) {
+        if (engine.context().isDebugged()) {
             return Located.unchanged(stories);
         } else if (replayer.refusal().orElse(null) instanceof String reason) {
             return without(stories, reason);
@@ -181,9 +168,5 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
 
     private static Located without(List<Explanation> stories, String reason) {
         return new Located(stories, Optional.of(Finding.of(Code.NO_SOURCE_LINES).with("reason", reason)));
-    }
-
-    private Context context() {
-        return engine.context();
     }
 }
