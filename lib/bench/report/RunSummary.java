@@ -88,11 +88,6 @@ public final class RunSummary {
         this.subject = read("test.edn", () -> command.map(Subject::of), Optional.empty());
     }
 
-    /** What a run comes to, by the names of its parts. */
-    public static Map<Keyword, Object> of(StoredRun run, Path store, List<Level> levels) {
-        return new RunSummary(run).toMap(store, levels);
-    }
-
     /** The options of a command for a list of runs, without those that differ between runs of the same test. */
     private static String describe(StoredCommand stored) {
         return new Arguments(stored.command()).without("--seed", "--sim-version", "--require", "--bin").options()

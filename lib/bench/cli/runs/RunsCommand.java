@@ -35,7 +35,7 @@ public final class RunsCommand extends Subcommand {
         Path store = context().absoluteFolder().resolve("store");
         List<RunSummary.Level> levels = ServeCommand.levels();
         List<Map<Keyword, Object>> runs = StoredRun.allIn(store).stream()
-                .map(run -> RunSummary.of(run, store, levels)).toList();
+                .map(run -> new RunSummary(run).toMap(store, levels)).toList();
         if (json) {
             context().out().println(Json.print(runs));
             return ExitCode.OK;

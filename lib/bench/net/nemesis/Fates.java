@@ -37,7 +37,7 @@ public final class Fates {
     }
 
     /** The random numbers of one link, the number of its messages so far, and what happens to single ones. */
-    private static final class Stream {
+    private final class Stream {
 
         private final Link link;
         private SplittableRandom random;
@@ -46,6 +46,7 @@ public final class Fates {
 
         private Stream(Link link) {
             this.link = link;
+            this.random = random(link);
         }
     }
 
@@ -117,13 +118,7 @@ public final class Fates {
     }
 
     private Stream stream(Link link) {
-        Stream stream = streams.get(link);
-        if (stream == null) {
-            stream = new Stream(link);
-            stream.random = random(link);
-            streams.put(link, stream);
-        }
-        return stream;
+        return streams.computeIfAbsent(link, Stream::new);
     }
 
     private SplittableRandom random(Link link) {

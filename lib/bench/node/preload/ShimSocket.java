@@ -9,16 +9,12 @@ import bench.base.os.Platform;
  */
 final class ShimSocket {
 
-    private static final ShimSocket INSTANCE = new ShimSocket();
+    static final ShimSocket INSTANCE = new ShimSocket();
 
     private final Path path;
     private final ServerSocketChannel server;
     private final Map<Long, Consumer<ShimConnection>> nodes = new ConcurrentHashMap<>();
     private final AtomicLong lastNode = new AtomicLong();
-
-    static ShimSocket instance() {
-        return INSTANCE;
-    }
 
     private ShimSocket() {
         try {

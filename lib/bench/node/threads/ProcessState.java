@@ -12,6 +12,7 @@ final class ProcessState {
     private static final int MAX_PID = 1 << 22;
 
     final ClassLoader loader;
+    final SharedLibraries libraries;
     final Path folder;
     final long pid;
     final Supplier<Map<String, String>> environment;
@@ -23,7 +24,6 @@ final class ProcessState {
 
     private final Map<Object, Object> ownCopies = new IdentityHashMap<>();
     private final Map<String, String> givenEnvironment;
-    private final SharedLibraries libraries;
     private int namedThreads;
 
     ProcessState(ThreadedProgram program, NodeContext around) {
@@ -42,10 +42,6 @@ final class ProcessState {
     /** Null if it is not set. Only a node that asks for its disk gets one. */
     String variable(String name) {
         return (name.equals(LaunchSpec.DISK) ? environment.get() : givenEnvironment).get(name);
-    }
-
-    void end() {
-        libraries.clearCaches();
     }
 
     String nextThreadName() {

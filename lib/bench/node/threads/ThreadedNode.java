@@ -76,7 +76,7 @@ final class ThreadedNode extends SimulatedNode {
     public void kill() {
         super.kill();
         cancel();
-        process.end();
+        process.libraries.clearCaches();
         if (scheduler.running() == null) {
             observer.end();
         }

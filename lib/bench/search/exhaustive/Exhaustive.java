@@ -189,11 +189,11 @@ public record Exhaustive(SimulationPool pool, TestOptions options, BooleanSuppli
         /** When the last operation ended. */
         long endNanos;
 
-        /** A message that arrived, with its number in the network, which grows with time, and that on its link. */
-        record Arrival(long id, String src, String dest, long number, long sentNanos, long arrivedNanos) {
+        /** A message that arrived, with its number in the network, which grows with time, and how to lose it. */
+        record Arrival(long id, Mishap.Loss loss, long sentNanos, long arrivedNanos) {
 
             private Arrival at(long nanos) {
-                return new Arrival(id, src, dest, number, sentNanos, nanos);
+                return new Arrival(id, loss, sentNanos, nanos);
             }
         }
 
@@ -204,7 +204,7 @@ public record Exhaustive(SimulationPool pool, TestOptions options, BooleanSuppli
                     step(src, nanos);
                     if (Message.isBetweenServers(src, dest)) {
                         long number = counts.merge(src + " " + dest, 1L, Long::sum);
-                        underWay.put(id, new Arrival(id, src, dest, number, nanos, nanos));
+                        underWay.put(id, new Arrival(id, new Mishap.Loss(src, dest, number), nanos, nanos));
                     }
                 }
                 case Event.Recv(long id, _, String dest) -> {
@@ -239,7 +239,7 @@ public record Exhaustive(SimulationPool pool, TestOptions options, BooleanSuppli
 
         /** The moments just after each step that its receiver did later than this message could arrive. */
         List<Long> returns(Arrival lost, long fromNanos, long toNanos) {
-            return steps.getOrDefault(lost.dest, new TreeSet<>()).stream()
+            return steps.getOrDefault(lost.loss.dest(), new TreeSet<>()).stream()
                     .filter(nanos -> nanos > lost.arrivedNanos && nanos >= fromNanos && nanos <= toNanos)
                     .map(nanos -> nanos + AFTERWARDS_NANOS).toList();
         }
@@ -255,17 +255,14 @@ public record Exhaustive(SimulationPool pool, TestOptions options, BooleanSuppli
 
             /** The same, and then a message is taken away. */
             Branch losing(Arrival message) {
-                return new Branch(with(mishaps, loss(message)), message.sentNanos(), message.id(), with(lost, message));
+                return new Branch(with(mishaps, message.loss), message.sentNanos(), message.id(), with(lost, message));
             }
 
             /** The same, and then a lost message is given back. */
             Branch delaying(Arrival message, long untilNanos) {
-                Mishap delay = new Mishap.Delay(message.src(), message.dest(), message.number(), untilNanos);
-                return new Branch(with(without(mishaps, loss(message)), delay), untilNanos, id, without(lost, message));
-            }
-
-            private static Mishap loss(Arrival message) {
-                return new Mishap.Loss(message.src(), message.dest(), message.number());
+                Mishap loss = message.loss;
+                Mishap delay = new Mishap.Delay(loss.src(), loss.dest(), loss.number(), untilNanos);
+                return new Branch(with(without(mishaps, loss), delay), untilNanos, id, without(lost, message));
             }
 
             private static <T> List<T> with(List<T> list, T element) {

@@ -46,16 +46,12 @@ final class MessageIndex implements Journal {
         }
 
         boolean isToNode() {
-            return isNode(dest);
+            return !Message.isClient(dest) && !Service.NAMES.contains(dest);
         }
 
         private Stream<Call> calls() {
             return IntStream.range(0, stack.size())
                     .mapToObj(i -> new Call(stack.get(i), i == 0 ? Optional.empty() : Optional.of(stack.get(i - 1))));
-        }
-
-        private static boolean isNode(String name) {
-            return !Message.isClient(name) && !Service.NAMES.contains(name);
         }
     }
 

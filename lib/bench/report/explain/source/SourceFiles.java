@@ -54,7 +54,7 @@ public final class SourceFiles {
     List<Line> own(List<Frame> stack) {
         List<Line> lines = new ArrayList<>();
         for (Frame frame : stack) {
-            resolve(frame.file()).filter(file -> frame.line() >= 1 && frame.line() <= text(file).size())
+            resolve(frame.file()).filter(file -> frame.line() >= 1 && frame.line() <= texts.get(file).size())
                     .ifPresent(file -> lines.add(new Line(file, frame.line())));
         }
         return lines;
@@ -124,13 +124,9 @@ public final class SourceFiles {
         }
     }
 
-    private List<String> text(Path file) {
-        return texts.get(file);
-    }
-
     /** The text of a line as it is shown. */
     String printable(Line line) {
-        return printable(text(line.file).get(line.number - 1).replace("\t", TAB).stripTrailing());
+        return printable(texts.get(line.file).get(line.number - 1).replace("\t", TAB).stripTrailing());
     }
 
     private static String printable(String text) {
@@ -140,8 +136,9 @@ public final class SourceFiles {
     /** A line with as many before and after it as a listing may show. */
     Stream<Line> around(Line line) {
         int count = CodeExcerpts.LINES_AROUND_A_SEND;
-        return IntStream.rangeClosed(Math.max(1, line.number - count),
-                Math.min(text(line.file).size(), line.number + count)).mapToObj(number -> new Line(line.file, number));
+        int last = Math.min(texts.get(line.file).size(), line.number + count);
+        return IntStream.rangeClosed(Math.max(1, line.number - count), last)
+                .mapToObj(number -> new Line(line.file, number));
     }
 
     /** The line with the name under which its file is shown. */
@@ -160,7 +157,7 @@ public final class SourceFiles {
 
     /** Quotes a line with the two before it and the one after it, without their common indentation. */
     SourceExcerpt quote(String sentence, Line line, List<Long> messages) {
-        List<String> all = text(line.file);
+        List<String> all = texts.get(line.file);
         int first = Math.max(1, line.number - 2);
         int last = Math.min(all.size(), line.number + 1);
         while (first < line.number && all.get(first - 1).isBlank()) {
