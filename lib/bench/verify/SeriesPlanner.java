@@ -23,17 +23,9 @@ import bench.search.swarm.SwarmSearch;
 import bench.workload.UniqueIds;
 
 /** Continues a {@link TestPlan} in a {@link Series}. What the plan's quiet or official run fails, the series fails. */
-public final class SeriesPlanner {
+public record SeriesPlanner(SimEngine sim, TestPlan plan) {
 
     private static final Reason TOO_SHORT = new Reason(Status.INVALID, List.of(Finding.nameOf(Code.SHORT_IDS)));
-
-    private final SimEngine sim;
-    private final TestPlan plan;
-
-    SeriesPlanner(SimEngine sim, TestPlan plan) {
-        this.sim = sim;
-        this.plan = plan;
-    }
 
     /** The official run on each seed, or a scenario with another message lost or late for each. */
     public Series seeds(long firstSeed) {

@@ -3,18 +3,12 @@ package bench.base.os;
 import module java.base;
 
 /** Work on a thread of its own, whose result or exception reaches the caller as if it had done the work itself. */
-public final class BackgroundTask<T> {
-
-    private final FutureTask<T> task;
-
-    private BackgroundTask(Callable<T> work) {
-        task = new FutureTask<>(work);
-    }
+public record BackgroundTask<T>(Future<T> task) {
 
     public static <T> BackgroundTask<T> start(Callable<T> work) {
-        BackgroundTask<T> started = new BackgroundTask<>(work);
-        Thread.ofPlatform().daemon().name("background").start(started.task);
-        return started;
+        FutureTask<T> task = new FutureTask<>(work);
+        Thread.ofPlatform().daemon().name("background").start(task);
+        return new BackgroundTask<>(task);
     }
 
     /** Waits until the work has ended. An interrupt stays pending. */

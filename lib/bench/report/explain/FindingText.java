@@ -12,7 +12,7 @@ import bench.run.result.Figures;
 import bench.run.storage.Store;
 
 /** Renders a finding with the sentences that {@code findings.txt} has for its code. */
-public final class FindingText {
+public record FindingText(Finding finding) {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([\\w-]+)\\|?(\\w*)}");
     private static final String ADVICE = "> ";
@@ -33,12 +33,6 @@ public final class FindingText {
     }
 
     private record Template(List<String> label, List<String> lines) { }
-
-    private final Finding finding;
-
-    private FindingText(Finding finding) {
-        this.finding = finding;
-    }
 
     public static Explanation of(Finding finding) {
         return new FindingText(finding).render(TEMPLATES.get(finding.code()));

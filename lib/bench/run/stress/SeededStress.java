@@ -19,7 +19,7 @@ import bench.workload.Workload;
  * What {@code --stress} changes in a run. It asks nothing of a node that Maelstrom does not ask, but makes rare
  * interleavings common. Every choice follows from the test's seed.
  */
-final class SeededStress implements Stress {
+record SeededStress(TestOptions test) implements Stress {
 
     /** The work of all rounds together. */
     private static final long WORK_SECONDS = 8;
@@ -32,12 +32,6 @@ final class SeededStress implements Stress {
 
     private static final long SETUP_STEP_NANOS = 100_000_000;
     private static final int MAX_SETUP_STEPS = 3;
-
-    private final TestOptions test;
-
-    SeededStress(TestOptions test) {
-        this.test = test;
-    }
 
     /** In half of the runs: stalls cost time, and separate events that would otherwise happen at the same moment. */
     @Override

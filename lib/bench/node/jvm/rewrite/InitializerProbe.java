@@ -7,18 +7,12 @@ import java.lang.classfile.Attributes;
  * Makes a class tell its loader that it has been initialized. Reflection cannot ask for that, and reading a static
  * field any earlier would run the initializer, which is code of the script.
  */
-public final class InitializerProbe implements CodeTransform {
+public record InitializerProbe(ClassModel type) implements CodeTransform {
     private static final MethodTypeDesc OF_CLASS = MethodTypeDesc.ofDescriptor("(Ljava/lang/Class;)V");
 
     /** A class loader that takes these reports. */
     public interface Listener {
         void initialized(Class<?> type);
-    }
-
-    private final ClassModel type;
-
-    InitializerProbe(ClassModel type) {
-        this.type = type;
     }
 
     public static void initialized(Class<?> type) {
