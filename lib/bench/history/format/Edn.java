@@ -43,7 +43,12 @@ public final class Edn {
         }
     }
 
-    /** Appends one operation as a line of {@code history.edn}. */
+    /** One operation as a line of {@code history.edn}. */
+    public static String write(Op op) {
+        return append(op, new StringBuilder()).toString();
+    }
+
+    /** Appends one operation as {@link #write(Op)} writes it. */
     public static StringBuilder append(Op op, StringBuilder out) {
         out.append("{:index ").append(op.index()).append(", :time ").append(op.time())
                 .append(", :type :").append(op.type().label()).append(", :process ");
@@ -189,7 +194,14 @@ public final class Edn {
         }
 
         private static String unescaped(String letter) {
-            return "nrtbf".contains(letter) ? ("\\" + letter).translateEscapes() : letter;
+            return switch (letter) {
+                case "n" -> "\n";
+                case "r" -> "\r";
+                case "t" -> "\t";
+                case "b" -> "\b";
+                case "f" -> "\f";
+                default -> letter;
+            };
         }
 
         private static Object atom(String word) {

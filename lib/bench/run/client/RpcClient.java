@@ -115,15 +115,14 @@ public final class RpcClient {
 
     private void receive(Message message) {
         ObjectNode body = message.body().json();
-        String type = message.body().type();
         Code offence = offence(body);
         if (offence == null) {
             answered.set(lastMsgId);
-            answer(type.equals("error") ? new Failure(code(body.path("code")), body.path("text").asString(""))
+            answer(type(body).equals("error") ? new Failure(code(body.path("code")), body.path("text").asString(""))
                     : new Reply(body));
         } else {
             heardSinceRequest = true;
-            conduct.note(message.src(), offence, type, loop.now(), body.toString());
+            conduct.note(message.src(), offence, type(body), loop.now(), body.toString());
         }
     }
 
@@ -151,14 +150,20 @@ public final class RpcClient {
         };
     }
 
+    private static String type(ObjectNode body) {
+        return body.path("type").asString("");
+    }
+
     /** The error code. One that is not an integer is unknown to Maelstrom, so the error is indefinite. */
     private static int code(JsonNode code) {
         return code.isIntegralNumber() ? code.intValue(OpError.UNKNOWN_CODE) : OpError.UNKNOWN_CODE;
     }
 
     private void answer(Answer answer) {
-        Consumer<Answer> onAnswer = waiting;
-        waiting = null;
-        onAnswer.accept(answer);
+        if (waiting != null) {
+            Consumer<Answer> onAnswer = waiting;
+            waiting = null;
+            onAnswer.accept(answer);
+        }
     }
 }

@@ -61,10 +61,10 @@ public final class Judge {
             DurabilityChecker.forgotten(history).ifPresent(found ->
                     verdicts.put("memory", Verdict.of(Map.of(), List.of(found))));
         }
-        Figures figures = Figures.of(results(verdicts, Map.of()));
+        Map<?, ?> latencies = stableLatencies(verdicts.get("workload"));
         TestOptions.Limits limits = options.isQuietRun() ? TestOptions.Limits.NONE : options.limits();
         verdicts.put(LIMITS, limits(limits, traffic.serverMessagesPerOp(operations),
-                figures.medianMillis(), figures.maxMillis()));
+                millis(latencies.get(0.5)), millis(latencies.get(1))));
         if (options.hasPlan() && Reason.of(verdicts).anomalies().equals(List.of(Violation.NOTHING_TO_JUDGE))) {
             verdicts.put("workload", Verdict.of(Map.of(), List.of())); // a scenario may be a single transaction
         }
@@ -146,6 +146,10 @@ public final class Judge {
         compare("max-latency", "The largest stable latency is %s ms; the limit is %s ms.",
                 limits.maxLatencyMillis(), maxMillis, details, violations);
         return Verdict.of(details, violations);
+    }
+
+    private static Double millis(Object latency) {
+        return latency instanceof Number number ? number.doubleValue() : null;
     }
 
     private static void compare(String name, String sentence, Double limit, Double reached,
