@@ -61,7 +61,8 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
         String more = furtherFaults().isEmpty() ? "" : ", with " + String.join(", ", furtherFaults());
         return level.level() + " " + level.name() + bin.map(", "::concat).orElse("")
                 + (faults.isEmpty() ? ", with all faults" : more)
-                + searchSeed.filter(seed -> !seed.equals(DEFAULT_SEED)).map(", seed "::concat).orElse("");
+                + searchSeed.filter(seed -> !seed.equals(DEFAULT_SEED)).map(seed -> ", seed " + seed + "v" + simVersion)
+                        .orElse("");
     }
 
     /** The test of the level, as every other command has it. */

@@ -10,6 +10,7 @@ public enum SimVersion {
     V1,
     V2(Rule.STAGGER_STARTS, Rule.THREADS_IN_JVM, Rule.CHECK_CONCURRENT_MODIFICATION, Rule.CHECK_HIGHEST_OFFSET,
             Rule.CAP_RUNS, Rule.FEW_OFFICIAL_REPEATS, Rule.LARGER_RUNS),
+    /** Not released yet, so it takes the new rules. */
     V3;
 
     /** The version of a run that no seed or scenario names. */

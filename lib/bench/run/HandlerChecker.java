@@ -59,7 +59,8 @@ final class HandlerChecker implements Journal {
     private boolean hasHadFault;
     private boolean hasHadOutage;
 
-    private record Suspect(Occurrence at, Thrown thrown) {
+    /** @param followsArrival if so, it has no excuse, but counts only against the request that has just arrived */
+    private record Suspect(Occurrence at, Thrown thrown, boolean followsArrival) {
         boolean isAccidental() {
             return ACCIDENTAL.matcher(thrown.text()).find();
         }
@@ -114,7 +115,9 @@ final class HandlerChecker implements Journal {
 
     private void noteException(long nanos, Event.Log log, Thrown thrown) {
         Attribution by = replies.complete(nanos, log.node(), log.attribution());
-        Suspect suspect = new Suspect(new Occurrence(log.node(), nanos, by, Occurrence.Effect.PRINTED), thrown);
+        Occurrence at = new Occurrence(log.node(), nanos, by,
+                thrown.fate() == Thrown.Fate.PRINTED ? Occurrence.Effect.PRINTED : Occurrence.Effect.ENDED_TASK);
+        Suspect suspect = new Suspect(at, thrown, replies.followsArrival(at));
         if (checksRaces && thrown.fate().isHidden() && thrown.type().equals(RACE)
                 && replies.isWaiting(log.attribution().task())) {
             races.put(by.task(), suspect);
@@ -127,7 +130,7 @@ final class HandlerChecker implements Journal {
         long sinceNanos = replies.waitingSinceNanos(nanos);
         boolean mayHaveGivenUp = hasHadFault || lastErrorNanos.getOrDefault(log.node(), -1L) >= sinceNanos
                 || !suspect.isAccidental() && nanos - sinceNanos >= SHORT_TIMEOUT_NANOS;
-        if (!mayHaveGivenUp || replies.followsArrival(suspect.at)) {
+        if (!mayHaveGivenUp || suspect.followsArrival) {
             suspects.add(suspect);
         } else if (!suspect.soundsExpected()) { // an earlier exception may have come from a timer, as a request arrived
             suspects.removeIf(each -> each.at.node().equals(log.node()));
@@ -144,7 +147,8 @@ final class HandlerChecker implements Journal {
         }
         boolean mayHaveRetried = hasHadOutage || nodesWithLosses.contains(node);
         races.forEach((task, race) -> {
-            if (!mayHaveRetried && replies.hasCost(race.at, race.thrown.text(), end)) {
+            if (!mayHaveRetried && replies.hasCost(race.at, race.thrown.text(), end)
+                    && replies.belongsTo(race.at, end)) {
                 lostToRaces.put(task, failureOf(end, ", because %s threw a %s at %s".formatted(race.at.node(), RACE,
                         Phrases.plain(race.thrown.place()))));
             }
@@ -157,7 +161,8 @@ final class HandlerChecker implements Journal {
         String text = suspect.thrown.text();
         boolean soundsExpected = suspect.soundsExpected() || end.error() instanceof OpError.Reply(_, String why)
                 && !why.contains(text) && EXPECTED.matcher(why).find();
-        return replies.hasCost(suspect.at, text, end) && (!soundsExpected || replies.cameAtOnce(suspect.at, text, end));
+        return replies.hasCost(suspect.at, text, end) && (!suspect.followsArrival || replies.belongsTo(suspect.at, end))
+                && (!soundsExpected || replies.cameAtOnce(suspect.at, text, end));
     }
 
     private static Violation failureOf(Op end, String because) {

@@ -12,7 +12,7 @@ public final class SeedText {
 
     private static final String VERSION = TestOption.SIM_VERSION.flag;
     private static final List<String> OPTIONS = List.of("--seeds", "--seed", "--search-seed");
-    private static final Pattern VERSIONED = Pattern.compile("(?i)((?:--[a-z-]+=)?-?[\\d.]+)v(\\d+)");
+    private static final Pattern VERSIONED = Pattern.compile("(?i)((?:--[a-z-]+=)?-?[\\d.]+)v(.*)");
     /** In a command of {@link CommandWriter}, before any text of the user. */
     private static final Pattern WRITTEN = Pattern.compile(" --sim-version (\\d+)( --seed -?\\d+)(?= --bin )");
 
@@ -24,10 +24,9 @@ public final class SeedText {
         return run.seed() + (run.has(TestOption.SIM_VERSION) ? "v" + run.get(TestOption.SIM_VERSION) : "");
     }
 
-    /** The seed of a search. Without a version, that means the latest one. */
+    /** The seed of a search always names its version. Without one, it would mean whichever is the latest. */
     public static String ofSearch(long seed, TestOptions test) {
-        int version = test.get(TestOption.SIM_VERSION);
-        return seed + (version == SimVersion.LATEST ? "" : "v" + version);
+        return seed + "v" + test.get(TestOption.SIM_VERSION);
     }
 
     /** What follows each seed of a command: nothing unless it names a version. */
@@ -43,9 +42,14 @@ public final class SeedText {
             Matcher seed = VERSIONED.matcher(command.get(i));
             int flag = command.get(i).startsWith("--") ? i : i - 1;
             if (seed.matches() && flag >= 0 && OPTIONS.contains(command.get(flag).replaceFirst("=.*", ""))) {
+                String given = String.join(" ", command.subList(flag, i + 1));
+                boolean exists = IntStream.rangeClosed(1, SimVersion.LATEST).mapToObj(Integer::toString)
+                        .anyMatch(seed.group(2)::equals);
+                UsageException.require(exists, "%s: end it with one version from 1 to %d, as in 17v2 or 1..9v2"
+                        .formatted(given, SimVersion.LATEST));
                 String named = typed.value(VERSION).orElse(seed.group(2));
-                UsageException.require(named.equals(seed.group(2)), "%s and %s %s name different versions"
-                        .formatted(String.join(" ", command.subList(flag, i + 1)), VERSION, named));
+                UsageException.require(named.equals(seed.group(2)),
+                        "%s and %s %s name different versions".formatted(given, VERSION, named));
                 all.set(i, seed.group(1));
                 all.addAll(flag, List.of(VERSION, named));
             }

@@ -92,8 +92,10 @@ class AllowSlowTest {
     @CsvSource(delimiter = '|', textBlock = """
             node.sleep(6_000) | node.sleep(1); gaveUp.printStackTrace() | valid
             node.waitUntil(() -> adds > 50, 99); all.get(-1) | ''       | invalid: failed-handler
+            return null | node.sleep(1); node.after(0, () -> all.get(-1))   | invalid: failed-handler
+            return null | node.sleep(1); node.after(0, gaveUp::printStackTrace) | invalid: failed-handler
             """)
-    void anExceptionCountsOnlyAgainstItsOwnRequest(String first, String second, String expected) throws IOException {
+    void anExceptionCountsUnlessItsTaskRecovers(String first, String second, String expected) throws IOException {
         String statement = "if (adds == 50) { %s; } else if (adds == 51) { %s; }".formatted(first, second);
         assertEquals(expected, verdict(SET.formatted(statement, "all"), "-w g-set --node-count 1 --added-clients 3"));
     }

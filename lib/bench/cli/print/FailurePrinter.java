@@ -12,7 +12,6 @@ import bench.finding.Finding;
 import bench.program.ShellWords;
 import bench.report.explain.Explanation;
 import bench.report.explain.FindingText;
-import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.scenario.CommandWriter;
@@ -143,7 +142,7 @@ final class FailurePrinter {
     /** It needs no stored file, so it also repeats a failure from the log of a pipeline. */
     private List<String> command() throws IOException {
         if (hasFound(Code.MAP_RACE)) { // only a search runs the race detector
-            String seed = runs.finder().orElseThrow().seed() + "v" + spec.options().get(TestOption.SIM_VERSION);
+            String seed = SeedText.ofSearch(runs.finder().orElseThrow().seed(), spec.options());
             return command(spec.options(), List.of("--search-seed", seed));
         }
         TestOptions test = original().test();

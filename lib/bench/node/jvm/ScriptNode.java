@@ -239,7 +239,7 @@ final class ScriptNode extends SimulatedNode {
             case "fails" -> {
                 Throwable failure = (Throwable) args[1];
                 announce(new Thrown(Thrown.Fate.ENDED_WORK, failure.getClass().getSimpleName(), failure.toString(),
-                        ScriptStacks.of(failure), (String) args[0],
+                        ScriptStacks.of(failure), "%.200s".formatted(args[0]),
                         Optional.ofNullable((Integer) args[2]).map(code -> new Thrown.RpcError(code, (long) args[3]))));
                 yield null;
             }

@@ -11,8 +11,8 @@ import bench.net.DeliveryCost;
 import bench.net.Header;
 
 /**
- * Decides whether an exception has cost a client its reply. It belongs to the request that its recorded task or cause
- * names. Only if they name none, as for a timer or in real time, may it have cost any request that was waiting.
+ * Decides whether an exception has cost a client its reply. A handler or a timer may work for many clients, as in a
+ * batch, so it may have cost any request that was waiting, unless its recorded task shows that the node has recovered.
  */
 public final class LostReplies implements Journal {
 
@@ -28,8 +28,7 @@ public final class LostReplies implements Journal {
     /** By the index of their ends in the history. */
     private final Map<Integer, Request> failed = new LinkedHashMap<>();
     private final Map<String, Arrival> lastArrivals = new HashMap<>();
-    /** The messages whose arrival has led to an error reply, and those that it has answered with the error crash. */
-    private final Set<Cause> causesOfErrors = new HashSet<>();
+    /** The requests that got the error crash as soon as they had arrived. */
     private final Set<Cause> crashedAtOnce = new HashSet<>();
 
     private record Arrival(long nanos, Cause cause) { }
@@ -42,6 +41,9 @@ public final class LostReplies implements Journal {
         private long endNanos = Long.MAX_VALUE;
         /** Null unless it has failed. */
         private OpError error;
+        private boolean isServedByItsTask;
+        /** Whether its task has replied to another client, or has logged something after its own reply. */
+        private boolean hasFurtherWork;
 
         Request(String node, long beginNanos) {
             this.node = node;
@@ -70,20 +72,25 @@ public final class LostReplies implements Journal {
                 waiting.get(send.src()).lastMessage = send;
                 byArrival.put(new Cause.Arrival(send.id()), waiting.get(send.src()));
             }
-            case Event.Send send when Header.isError(send.body()) -> noteError(nanos, send);
+            case Event.Send send -> noteSend(nanos, send);
+            case Event.Log log when byArrival.get(log.attribution().task()) instanceof Request own ->
+                    own.hasFurtherWork |= own.isServedByItsTask;
             case Event.Recv(long id, _, String dest) ->
                     lastArrivals.put(dest, new Arrival(nanos, new Cause.Arrival(id)));
             default -> { }
         }
     }
 
-    private void noteError(long nanos, Event.Send reply) {
-        if (complete(nanos, reply.src(), reply.attribution()).cause() instanceof Cause.Arrival cause) {
-            causesOfErrors.add(cause);
-            if (reply.request().equals(OptionalLong.of(cause.message()))
-                    && Header.of(reply.body()).code().equals(Integer.toString(CRASH))) {
-                crashedAtOnce.add(cause);
-            }
+    private void noteSend(long nanos, Event.Send send) {
+        boolean isError = Header.isError(send.body());
+        if (waiting.containsKey(send.dest()) && byArrival.get(send.attribution().task()) instanceof Request own) {
+            own.isServedByItsTask |= own == waiting.get(send.dest()) && !isError;
+            own.hasFurtherWork |= own != waiting.get(send.dest());
+        }
+        if (isError && complete(nanos, send.src(), send.attribution()).cause() instanceof Cause.Arrival cause
+                && send.request().equals(OptionalLong.of(cause.message()))
+                && Header.of(send.body()).code().equals(Integer.toString(CRASH))) {
+            crashedAtOnce.add(cause);
         }
     }
 
@@ -101,6 +108,18 @@ public final class LostReplies implements Journal {
     private Optional<Request> ownerOf(Occurrence exception) {
         return Stream.of(exception.by().task(), exception.by().cause()).map(byArrival::get)
                 .filter(request -> request != null && request.spans(exception, 0)).findFirst();
+    }
+
+    /** Whether the task that has printed it went on to serve its request, and did nothing else for clients. */
+    private boolean hasRecovered(Occurrence exception) {
+        return exception.effect() == Occurrence.Effect.PRINTED
+                && byArrival.get(exception.by().task()) instanceof Request own && own.isServedByItsTask
+                && !own.hasFurtherWork;
+    }
+
+    /** Whether its task or its cause is the request of this failed operation. */
+    public boolean belongsTo(Occurrence exception, Op end) {
+        return ownerOf(exception).filter(owner -> owner == failed.get(end.index())).isPresent();
     }
 
     /** Whether the exception of this moment belongs to a client's request that has only just arrived. */
@@ -129,7 +148,7 @@ public final class LostReplies implements Journal {
     /** Whether it has left this operation without a reply, or with the error crash. A peer's text must be quoted. */
     public boolean hasCost(Occurrence exception, String text, Op end) {
         Request request = failed.get(end.index());
-        if (request == null || !request.spans(exception, 0) || ownerOf(exception).orElse(request) != request) {
+        if (request == null || !request.spans(exception, 0) || hasRecovered(exception)) {
             return false;
         }
         boolean isOwn = request.node.equals(exception.node());
@@ -152,14 +171,13 @@ public final class LostReplies implements Journal {
                 .noneMatch(it -> it.spans(exception, 0) || it.error instanceof OpError.Timeout);
     }
 
-    /** Whether it came while this operation was failing, on any node, and no other request has absorbed it. */
+    /** Whether it came while this operation was failing, on any node, and the node has not recovered from it. */
     public boolean mayHaveCost(Occurrence mistake, Op end) {
         return failed.get(end.index()) instanceof Request request && mayHaveCost(mistake, request);
     }
 
     private boolean mayHaveCost(Occurrence mistake, Request request) {
-        return request.spans(mistake, LOG_LAG_NANOS) && (causesOfErrors.contains(mistake.by().cause())
-                || ownerOf(mistake).filter(owner -> owner.error == null).isEmpty());
+        return request.spans(mistake, LOG_LAG_NANOS) && !hasRecovered(mistake);
     }
 
     /** Whether each of these has a failed request of its own. If not, the nodes can recover from the exception. */

@@ -81,8 +81,9 @@ class SimVersionTest {
     @ParameterizedTest
     @CsvSource(textBlock = """
             --seed 3v2 --sim-version 1,  --seed 3v2 and --sim-version 1 name different versions
-            --seed 3v99,                 --sim-version 99
-            --seed 3v,                   not a whole number
+            --seed 3v99,                 --seed 3v99: end it with one version
+            --seed 3v,                   as in 17v2
+            --seeds 1v2..3v2,            or 1..9v2
             --seeds 3v2,                 Must be a range
             """)
     void aWrongVersionIsRefusedInOneLine(String options, String reason) {

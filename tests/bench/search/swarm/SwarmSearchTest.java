@@ -84,7 +84,7 @@ class SwarmSearchTest {
                             "42", "--other-runs", "200", "--json", "result.json"), CALM.stream())
                             .toArray(String[]::new));
             assertEquals(1, result.status(), result.out());
-            assertTrue(result.out().contains("--search-seed 42;"), result.out());
+            assertTrue(result.out().contains("--search-seed 42v3;"), result.out());
             assertTrue(Files.readString(own.resolve("result.json")).contains("\"search-seed\" : 42,"));
             outputs.add(result.out().replaceAll("\\d{8}T[\\d.]+|" + Shell.Result.PROGRESS_LINE, ""));
         }
