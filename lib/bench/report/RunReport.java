@@ -102,6 +102,9 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
     /** Adds the trace to a finding that has become the leading one. */
     public RunReport withTrace() {
         List<Explanation> rendered = new ArrayList<>(findings.ranked());
+        if (rendered.getFirst().finding().detail() instanceof ViolationDetail) {
+            rendered.set(0, explainer.explain(rendered.getFirst().finding(), true));
+        }
         traceFirst(rendered, explainer);
         return with(new Explanations(rendered));
     }
@@ -137,6 +140,12 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
 
     public RunReport with(Explanations other) {
         return new RunReport(run, explainer, other, level, profile);
+    }
+
+    /** Takes its findings as a replay has completed them. */
+    public RunReport withReplayed(Explanations located) {
+        return with(new Explanations(located.ranked().stream()
+                .map(each -> explainer.withNamesOfTrace(each, findings.trace())).toList()));
     }
 
     public RunReport withProfile(Supplier<Profile> better) {

@@ -289,7 +289,7 @@ final class TestRuns {
 
     private RunReport locate(RunReport report, Request request) {
         try (var _ = context.activities().begin("replaying the run for its source lines")) {
-            return report.with(new SourceLocator(engines.sim(), request, report.explainer())
+            return report.withReplayed(new SourceLocator(engines.sim(), request, report.explainer())
                     .locate(report.findings(), report.run()));
         }
     }

@@ -2,7 +2,6 @@ package bench.base.term;
 
 import module java.base;
 import bench.base.text.LineWrapper;
-import bench.base.text.Printable;
 
 /** An output stream that knows whether it leads to a terminal, and only then colours text and wraps lines. */
 public final class TerminalStream extends PrintStream {
@@ -57,12 +56,6 @@ public final class TerminalStream extends PrintStream {
     /** The height of the window; that of a usual one if this is no terminal. */
     public int rows() {
         return window.get().map(Tty.Size::rows).filter(rows -> rows > 0).orElse(USUAL_ROWS);
-    }
-
-    /** How many rows the text takes. A word that is longer than a row is broken by the terminal. */
-    public int height(String text) {
-        return Stream.of(Printable.colourless(padded(text)).split("\n"))
-                .mapToInt(line -> Math.max(1, Math.ceilDiv(Printable.width(line), columns()))).sum();
     }
 
     /** A terminal breaks a long line wherever its row ends, so this makes each row end between words. */

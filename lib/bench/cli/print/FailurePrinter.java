@@ -83,7 +83,7 @@ final class FailurePrinter {
                 new RacePrinter(context).printHarmful(runs.finder().orElseThrow().races().orElseThrow());
             }
             runs.deciding().filter(it -> it.run().ending().isFailure() || runs.shrunk().isPresent()).ifPresentOrElse(
-                    report -> new RunFailurePrinter(out, isWatched).print(report.with(result.findings())),
+                    report -> new FindingPrinter(out).print(report.with(result.findings())),
                     () -> new FindingPrinter(out).print(result.findings()));
         }
         if (!isWatched) {

@@ -7,6 +7,7 @@ import bench.finding.Code;
 import bench.finding.Finding;
 import bench.finding.Finding.Kind;
 import bench.finding.Finding.Severity;
+import bench.report.RunReport;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
@@ -18,8 +19,6 @@ import bench.report.explain.trace.TraceTable;
 /** Prints errors and warnings: the first with its trace, and a line for each further one. */
 public record FindingPrinter(TerminalStream out) {
 
-    /** For what follows: the next step or the keys of a watch session, and the prompt. */
-    static final int RESERVED_ROWS = 5;
     private static final int MAX_TITLES = 3;
     /** A wider table is hard to follow from a step to its source line. */
     private static final int MAX_COLUMNS = 120;
@@ -27,48 +26,35 @@ public record FindingPrinter(TerminalStream out) {
     private static final int NOTE_INDENT = 8;
 
     public void print(Explanations findings) {
-        print(findings, false);
+        print(findings.problems(), TraceTable::bounded);
     }
 
-    /** @param fitsWindow whether even a small run may lose steps for that, because a key shows them */
-    void print(Explanations findings, boolean fitsWindow) {
-        List<Explanation> problems = findings.problems();
+    /** Prints the errors of a run with their trace, or with its profile if it has failed by its cost. */
+    public void print(RunReport report) {
+        if (report.failsByCost()) {
+            new ProfilePrinter(out, report.profile().get()).printFailure(report.findings());
+        } else {
+            print(report.findings());
+        }
+    }
+
+    /** Prints the first finding with all of its steps, however large its run is. */
+    public void printAllSteps(Explanations findings) {
+        print(findings.problems().stream().limit(1).toList(), TraceTable::all);
+    }
+
+    private void print(List<Explanation> problems, Function<TraceTable, List<String>> layout) {
         if (problems.isEmpty()) {
             return;
         }
         Explanation first = problems.getFirst();
-        List<String> titles = titles(problems.subList(1, problems.size()));
-        int room = out.rows() - RESERVED_ROWS - titles.size() - printTitle(first);
-        boolean isWhole = first.trace().extent() == Trace.Extent.WHOLE && first.finding().severity() == Severity.ERROR;
-        if (isWhole && fitsWindow && !titles.isEmpty()) {
-            room--; // the blank line above them
-        }
-        int traceRows = isWhole && !fitsWindow ? 0 : Math.min(table(first).within(room).size(), room / 2);
-        for (String line : details(first)) {
-            if (height(line) >= room - traceRows) {
-                break;
-            }
-            out.println(fitted(line));
-            room -= height(line);
-        }
-        if (isWhole) {
-            printTrace(fitsWindow ? table(first).forWindow(room - 1) : table(first).forScreen(room));
-        } else {
-            printTrace(table(first).within(first.finding().severity() == Severity.ERROR ? room - 1 : traceRows));
-        }
-        if (isWhole && !titles.isEmpty()) {
+        printTitle(first);
+        details(first).forEach(line -> out.println(fitted(line)));
+        printTrace(layout.apply(table(first)));
+        if (problems.size() > 1 && !first.trace().steps().isEmpty()) {
             out.println();
         }
-        titles.forEach(out::println);
-    }
-
-    /** Prints the first finding with all of its steps, however many rows that takes. */
-    public void printAllSteps(Explanations findings) {
-        findings.problems().stream().findFirst().ifPresent(first -> {
-            printTitle(first);
-            details(first).forEach(line -> out.println(fitted(line)));
-            printTrace(table(first).all());
-        });
+        titles(problems.subList(1, problems.size())).forEach(out::println);
     }
 
     /** Prints the findings without a trace. */
@@ -99,18 +85,16 @@ public record FindingPrinter(TerminalStream out) {
         findings.forEach(finding -> printAlone(FindingText.of(finding)));
     }
 
-    /** Returns how many rows it takes. */
-    private int printTitle(Explanation explanation) {
+    private void printTitle(Explanation explanation) {
         boolean isError = explanation.finding().severity() == Severity.ERROR;
         String title = (isError ? "✗ " : "  Warning: ") + Printable.lines(explanation.title());
         out.println("\n" + (isError ? out.bad(fitted(title)) : out.doubtful(fitted(title))));
-        return height(title);
     }
 
-    /** The most important lines first. Beside a trace, the rule that a violation breaks is left to the report. */
+    /** Beside a trace, the rule that a violation breaks is left to the report. */
     private static List<String> details(Explanation explanation) {
         List<String> lines = new ArrayList<>(explanation.lines());
-        if (explanation.trace().steps().isEmpty() || !(explanation.finding().detail() instanceof ViolationDetail)) {
+        if (explanation.trace().steps().isEmpty() || explanation.finding().operations().isEmpty()) {
             lines.addAll(explanation.hint());
         }
         for (SourceExcerpt excerpt : explanation.sourceBesideTrace()) {
@@ -139,8 +123,7 @@ public record FindingPrinter(TerminalStream out) {
 
     private List<String> titles(List<Explanation> rest) {
         List<String> lines = new ArrayList<>(rest.stream().limit(MAX_TITLES)
-                .map(each -> "  Also: " + Printable.text(each.title()))
-                .map(line -> out.isTerminal() ? Printable.fitted(line, out.columns()) : line).toList());
+                .map(each -> fitted("  Also: " + Printable.text(each.title()))).toList());
         if (rest.size() > MAX_TITLES) {
             lines.set(MAX_TITLES - 1, "  The report has %d more findings.".formatted(rest.size() - MAX_TITLES + 1));
         }
@@ -149,9 +132,5 @@ public record FindingPrinter(TerminalStream out) {
 
     private String fitted(String line) {
         return out.fitted(line, 4);
-    }
-
-    private int height(String line) {
-        return out.height(fitted(line));
     }
 }

@@ -32,7 +32,7 @@ public final class Summary {
     private static final double FAR_TOO_MANY = 100;
 
     /** The names of figures and their blanks. */
-    private static final int LABEL = 12;
+    public static final int LABEL = 12;
 
     private final Context context;
     private final TerminalStream out;
@@ -119,7 +119,7 @@ public final class Summary {
     }
 
     /** Prints in one line what a pass says nothing about. */
-    void unchecked(Explanations findings) {
+    public void unchecked(Explanations findings) {
         figure("Unchecked", findings.with(Finding.Kind.UNCHECKED).stream().map(Explanation::label)
                 .collect(Collectors.joining("; ")).lines().toList());
     }

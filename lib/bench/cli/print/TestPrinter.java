@@ -203,7 +203,7 @@ public final class TestPrinter implements TestListener {
     /** Prints the errors of the last run with their trace or its profile, if it has any. */
     public void printFailure() {
         pending.filter(report -> !report.findings().errors().isEmpty())
-                .ifPresent(new RunFailurePrinter(out, isWatched)::print);
+                .ifPresent(new FindingPrinter(out)::print);
         pending = Optional.empty();
     }
 

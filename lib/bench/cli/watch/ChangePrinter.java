@@ -2,15 +2,12 @@ package bench.cli.watch;
 
 import module java.base;
 import bench.base.term.TerminalStream;
-import bench.base.text.Printable;
+import bench.cli.print.Summary;
 import bench.run.result.Figures;
 import bench.verify.TestResult;
 
 /** Prints how the anomalies and metrics of a test differ from those of the test before it. */
 final class ChangePrinter {
-
-    /** More would push its headline out of the window. */
-    private static final int MAX_ROWS_BELOW_FAILURE = 2;
 
     private ChangePrinter() {
     }
@@ -20,7 +17,7 @@ final class ChangePrinter {
         if (before.ending().isJudged() && after.ending().isJudged()) {
             List<String> changes = new ArrayList<>(anomalies(before, after));
             changes.addAll(metrics(before, after));
-            print(out, changes.isEmpty() ? List.of("nothing") : changes, after);
+            print(out, changes.isEmpty() ? List.of("nothing") : changes);
         }
     }
 
@@ -28,16 +25,12 @@ final class ChangePrinter {
     static void printMetrics(TerminalStream out, TestResult before, TestResult after) {
         List<String> changes = metrics(before, after);
         if (!changes.isEmpty()) {
-            print(out, changes, after);
+            print(out, changes);
         }
     }
 
-    private static void print(TerminalStream out, List<String> changes, TestResult after) {
-        String line = "Changed     " + String.join("; ", changes);
-        while (out.isTerminal() && !after.isValid() && out.height(line) > MAX_ROWS_BELOW_FAILURE) {
-            line = Printable.truncated(line, line.length() - 1);
-        }
-        out.println(line);
+    private static void print(TerminalStream out, List<String> changes) {
+        out.println(out.fitted("Changed     " + String.join("; ", changes), Summary.LABEL));
     }
 
     /** Such as {@code lost: 36 → 0}. */

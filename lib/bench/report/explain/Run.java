@@ -226,7 +226,8 @@ public final class Run {
                 .flatMap(last -> log.droppedReply(last.client(), history.invocationOf(end).time(), end.time()));
     }
 
-    Clients clients(boolean areTraced) {
+    /** @param names what a trace calls the client of each invocation, by its index */
+    Clients clients(boolean areTraced, Map<Integer, String> names) {
         return new Clients() {
             @Override
             public boolean areTraced() {
@@ -235,7 +236,9 @@ public final class Run {
 
             @Override
             public String of(Op op) {
-                return nodeOf(op) == null ? Clients.BY_PROCESS.of(op) : nodeOf(op) + "'s client";
+                String client = nodeOf(op) == null ? Clients.BY_PROCESS.of(op) : nodeOf(op) + "'s client";
+                String name = names.isEmpty() ? null : names.get(history.invocationOf(op).index());
+                return name == null ? client : name + " (" + client + ")";
             }
 
             /** An end is dated when the node replied. A node does not notice a timeout, so that has its start. */

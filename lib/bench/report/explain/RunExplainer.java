@@ -96,7 +96,7 @@ public final class RunExplainer {
         Violation violation = detail.violation();
         Anomaly anomaly = Anomaly.named(violation.anomaly());
         Explanation proof = new Explanation(finding, anomaly.noun(),
-                violation.proof().lines(run.clients(getsTrace && run.isKnown)), anomaly.hint());
+                violation.proof().lines(run.clients(getsTrace && run.isKnown, Map.of())), anomaly.hint());
         return UnsupportedOpNote.in(run.isKnown ? withFacts(proof, detail) : proof, detail, run.history)
                 .and(violation.others().lines());
     }
@@ -112,7 +112,7 @@ public final class RunExplainer {
         if (detail.failed().isEmpty() && !finding.operations().isEmpty()) {
             run.silence().filter(_ -> detail.needsOthers()).ifPresent(facts::add);
             run.leftOver().filter(_ -> !violation.anomaly().equals("left-over"))
-                    .ifPresent(value -> facts.add(value.proof().lines(run.clients(false)).getFirst()));
+                    .ifPresent(value -> facts.add(value.proof().lines(run.clients(false, Map.of())).getFirst()));
         }
         Explanation explained = proof.and(facts);
         if (detail.isSlowest()) {
@@ -151,10 +151,22 @@ public final class RunExplainer {
     /** Adds the steps that led to a finding of any kind. */
     public Explanation trace(Explanation explanation) {
         Finding finding = explanation.finding();
-        Explanation traced = explanation.with(trace(finding, Replay.NONE));
+        Explanation traced = withNamesOfTrace(explanation.with(trace(finding, Replay.NONE)), explanation.trace());
         return finding.detail() instanceof ViolationDetail detail && detail.isStaleRead()
                 ? traced.and(List.of("The store answered with stale data, which accounts for the difference."))
                 : traced;
+    }
+
+    /** Lets the sentences of a proof call clients what its trace calls them, and no longer what an earlier one did. */
+    public Explanation withNamesOfTrace(Explanation traced, Trace earlier) {
+        if (!(traced.finding().detail() instanceof ViolationDetail detail) || traced.trace().steps().isEmpty()) {
+            return traced;
+        }
+        List<String> before = detail.violation().proof().lines(run.clients(true, earlier.clients()));
+        List<String> after = detail.violation().proof().lines(run.clients(true, traced.trace().clients()));
+        return traced.withText(IntStream.range(0, traced.text().size()).mapToObj(i ->
+                i < before.size() && before.get(i).equals(traced.text().get(i)) ? after.get(i) : traced.text().get(i))
+                .toList());
     }
 
     /** The steps that led to a finding, with what a replay of the run has recorded. */

@@ -50,52 +50,48 @@ class TraceTableTest {
                   a.py (steps on the left)
                     1   1 | v1 = f(v1)
                           ⋮
+                       19 | v19 = f(v1)
                   2,3  20 | v20 = f(v1)
                        21 | v21 = f(v1)
-                  > 2  22 | v22 = f(v1)""", text(table(Coverage.EXECUTED, thrown).forScreen(10)));
+                  > 2  22 | v22 = f(v1)
+                       23 | v23 = f(v1)""", text(table(Coverage.EXECUTED, thrown).bounded()));
     }
 
     @Test
     void aMessageWithoutAHandlerShowsTheSetup() {
         add(Kind.SETUP, Role.CONTEXT, "init", 5);
         add(Kind.MESSAGE, Role.FAILURE, "read");
-        assertTrue(text(table(Coverage.EXECUTED).forScreen(3)).contains("v5 = "));
+        assertTrue(text(table(Coverage.EXECUTED).bounded()).contains("v5 = "));
     }
 
     @Test
     void aSendHasThreeLinesOnEitherSide() {
         add(Kind.MESSAGE, Role.FAILURE, "read", 20);
-        List<String> rows = table(Coverage.SENDS).forScreen(3);
+        List<String> rows = table(Coverage.SENDS).bounded();
         assertEquals(List.of("     17 | v17 = f(v1)", "     23 | v23 = f(v1)"), List.of(rows.get(3), rows.getLast()));
     }
 
     @Test
-    void theListingCountsTheExecutedLinesThatItOmits() {
-        add(Kind.MESSAGE, Role.FAILURE, "read", 20, 21, 22, 23, 24);
-        assertTrue(text(table(Coverage.EXECUTED).forWindow(5)).contains("3 more executed lines"));
+    void aSmallRunHasEveryStepAndEveryLineAndItsTextIsWrapped() {
+        add(Kind.SETUP, Role.CONTEXT, "init", 1, 2);
+        IntStream.range(1, 79).forEach(line -> add(Kind.LOG, Role.CONTEXT, "logs", line));
+        add(Kind.MESSAGE, Role.FAILURE, "does not exist ".repeat(40), 99);
+        List<String> rows = table(Coverage.WITH_READ_LOOP).bounded();
+        assertTrue(rows.stream().allMatch(row -> row.length() <= 80), text(rows));
+        assertEquals(80, rows.stream().filter(row -> row.contains(" 0.000 ")).count());
+        assertTrue(IntStream.range(1, 79).allMatch(line -> text(rows).contains("v" + line + " = ")), text(rows));
+        assertEquals(40, Pattern.compile("not").matcher(text(rows)).results().count());
+        assertFalse(text(rows).contains("the rest"));
     }
 
     @Test
-    void aWindowOfAnyHeightHasTheFailingStepAndSaysThatOthersAreLeftOut() {
-        IntStream.range(1, 30).forEach(line -> add(Kind.MESSAGE, Role.PROOF, "write", 3 * line));
-        add(Kind.MESSAGE, Role.FAILURE, "read ".repeat(40), 2);
-        for (int height = 1; height <= 30; height++) {
-            List<String> rows = table(Coverage.EXECUTED).forWindow(height);
-            assertTrue(rows.size() <= height && rows.stream().allMatch(row -> row.length() <= 80), text(rows));
-            assertTrue(text(rows).contains("✗ 30"), text(rows));
-            assertEquals(height > 1, text(rows).contains("of 30 steps left out"), text(rows));
-        }
-    }
-
-    @Test
-    void logLinesYieldToAllOtherSteps() {
-        add(Kind.MESSAGE, Role.CONTEXT, "gossip");
-        IntStream.range(0, 20).forEach(_ -> add(Kind.LOG, Role.CAUSE, "logs"));
+    void aLargeTraceKeepsItsFailingStepAndSaysWhereTheRestIs() {
         add(Kind.MESSAGE, Role.FAILURE, "read");
-        String narrow = text(table(Coverage.SENDS).within(3));
-        assertTrue(narrow.contains("gossip"), narrow);
-        assertFalse(narrow.contains("logs"), narrow);
-        assertEquals("  (18 of 22 steps left out: only log lines)", table(Coverage.SENDS).forScreen(10).getLast());
+        IntStream.range(0, 100).forEach(_ -> add(Kind.MESSAGE, Role.PROOF, "write"));
+        List<String> rows = table(Coverage.EXECUTED).bounded();
+        assertTrue(rows.getFirst().startsWith("✗"), text(rows));
+        assertEquals("  (80 steps of a run with 9 messages; the report has the rest)", rows.getLast());
+        assertEquals(101, table(Coverage.EXECUTED).all().size());
     }
 
     @Test

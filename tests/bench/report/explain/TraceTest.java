@@ -3,9 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.base.term.TerminalStream;
 import bench.check.Status;
-import bench.cli.print.FindingPrinter;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
@@ -14,7 +12,6 @@ import bench.history.format.Edn;
 import bench.net.ReplyLinker;
 import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
-import bench.report.explain.Explanations;
 import bench.report.explain.ViolationDetail;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.TraceTable;
@@ -28,7 +25,6 @@ class TraceTest {
 
     /** A terminal of 100 by 30, without the rows for the keys of a watch session. */
     private static final int COLUMNS = 100;
-    private static final int ROWS = 25;
 
     /** A journal can have millions of events. */
     private static final int MAX_REPLAYS = 4;
@@ -85,14 +81,9 @@ class TraceTest {
     }
 
     private static void assertFits(Explanation explanation) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        new FindingPrinter(TerminalStream.of(out, false, Map.of())).print(new Explanations(List.of(explanation)));
-        String screen = out.toString(StandardCharsets.UTF_8).strip();
-        int rows = screen.lines().mapToInt(line -> Math.max(1, Math.ceilDiv(line.length(), COLUMNS))).sum();
-        assertTrue(rows <= ROWS || explanation.trace().extent() == Trace.Extent.WHOLE, screen);
         for (int columns : List.of(80, COLUMNS)) {
-            List<String> table = new TraceTable(explanation.trace(), columns).within(10);
-            assertTrue(table.size() <= 10 && table.stream().allMatch(row -> row.length() <= columns), table::toString);
+            List<String> table = new TraceTable(explanation.trace(), columns).bounded();
+            assertTrue(table.stream().allMatch(row -> row.length() <= columns), table::toString);
         }
     }
 
@@ -110,7 +101,7 @@ class TraceTest {
             txn_last_to_arrive              | T1: writes
             """)
     void theScreenHasTheDecisiveStep(String script, String step) {
-        String screen = String.join("\n", new TraceTable(explain(script).trace(), 200).within(20));
+        String screen = String.join("\n", new TraceTable(explain(script).trace(), 200).bounded());
         assertTrue(screen.contains(step), screen);
     }
 

@@ -10,7 +10,7 @@ public final class CodeExcerpts {
     /** The condition or the loop that decides about a send is rarely further from it. */
     public static final int LINES_AROUND_A_SEND = 3;
     /** So few lines take hardly more room than the mark of a gap. */
-    static final int MAX_BRIDGED_LINES = 2;
+    private static final int MAX_BRIDGED_LINES = 2;
     /** In a narrower window, the terminal has to break the rows. */
     private static final int MIN_CODE_COLUMNS = 20;
     private static final Pattern ONLY_BRACKETS = Pattern.compile("[\\s{}()\\[\\];,]*");
@@ -35,13 +35,9 @@ public final class CodeExcerpts {
      * @param caption stands behind the path of the first file; may be empty
      */
     public List<String> rows(Collection<Frame> wanted, int context, String caption) {
-        return rows(bridged(around(wanted, context), MAX_BRIDGED_LINES), caption);
-    }
-
-    /** Exactly these lines. */
-    List<String> rows(SortedSet<Frame> shown, String caption) {
         List<String> rows = new ArrayList<>();
-        shown.stream().collect(Collectors.groupingBy(Frame::file, TreeMap::new, Collectors.toList()))
+        bridged(around(wanted, context)).stream()
+                .collect(Collectors.groupingBy(Frame::file, TreeMap::new, Collectors.toList()))
                 .forEach((file, lines) -> {
                     String heading = "  " + Printable.text(file)
                             + (rows.isEmpty() && !caption.isEmpty() ? " (" + caption + ")" : "");
@@ -63,13 +59,13 @@ public final class CodeExcerpts {
                 .filter(near -> near.equals(line) || hasStatement(near))).toList();
     }
 
-    /** These lines, and those in gaps of at most {@code maxGap} lines, as far as their text is known. */
-    SortedSet<Frame> bridged(Collection<Frame> wanted, int maxGap) {
+    /** These lines, and those in small gaps between them, as far as their text is known. */
+    private SortedSet<Frame> bridged(Collection<Frame> wanted) {
         NavigableSet<Frame> lines = new TreeSet<>(Comparator.comparing(Frame::file).thenComparingInt(Frame::line));
         wanted.stream().filter(code::containsKey).forEach(lines::add);
         for (Frame line : List.copyOf(lines)) {
             if (lines.higher(line) instanceof Frame next && next.file().equals(line.file())
-                    && next.line() - line.line() - 1 <= maxGap) {
+                    && next.line() - line.line() - 1 <= MAX_BRIDGED_LINES) {
                 range(line.file(), line.line(), next.line()).filter(code::containsKey).forEach(lines::add);
             }
         }

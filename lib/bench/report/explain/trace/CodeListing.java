@@ -1,14 +1,13 @@
 package bench.report.explain.trace;
 
 import module java.base;
-import bench.base.text.Nouns;
 import bench.finding.Frame;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.Trace.Code;
 import bench.report.explain.trace.Trace.Coverage;
 import bench.report.explain.trace.Trace.Step;
 
-/** Chooses the source lines that stand below a trace, and labels each with the steps that have executed it. */
+/** Lists the source lines below a trace, and labels each with the steps that have executed it. */
 final class CodeListing {
     /** If the steps have executed no more lines, a handler or a timer may be missing from the set-up. */
     private static final int FEW_LINES = 4;
@@ -23,13 +22,13 @@ final class CodeListing {
     private final List<Frame> marked;
     private final Map<Frame, Code> code = new HashMap<>();
     private final CodeExcerpts excerpts;
-    /** The most important first: those of the finding, those that the steps name, and then by the rank of the step. */
+    /** Those of the finding, and all that the steps have executed after the set-up. */
     private final List<Frame> wanted;
 
     /** @param ofFinding the lines that the finding itself points to */
     CodeListing(Trace trace, Set<Step> shown, List<SourceExcerpt> ofFinding, int columns) {
         this.trace = trace;
-        this.shown = trace.byRank().stream().filter(shown::contains).toList();
+        this.shown = List.copyOf(shown);
         this.marked = ofFinding.stream().map(SourceExcerpt::frame).toList();
         trace.listing().forEach(line -> code.put(new Frame(line.file(), line.line()), line));
         ofFinding.forEach(this::addCode);
@@ -39,16 +38,8 @@ final class CodeListing {
                 && shown.stream().anyMatch(CodeListing::failsWithoutALine);
         List<Step> work = Stream.concat(this.shown.stream().filter(CodeListing::isWork),
                 lacksHandler ? setupSteps() : Stream.empty()).toList();
-        this.wanted = Stream.concat(marked.stream(), Stream.concat(work.stream().flatMap(Step::namedLines),
-                work.stream().flatMap(this::withoutMainLoop)).filter(excerpts::hasStatement)).distinct().toList();
-    }
-
-    /** Without the helper, a program takes each message as it has taken init. A process's steps have no fields. */
-    private Stream<Frame> withoutMainLoop(Step step) {
-        Step first = trace.steps().getFirst();
-        boolean showsMainLoop = first.kind() == Trace.Kind.SETUP && (trace.coverage() == Coverage.WITH_READ_LOOP
-                || first.fields().isEmpty() && trace.coverage() == Coverage.EXECUTED);
-        return linesOf(step).filter(line -> !showsMainLoop || step == first || !first.lines().contains(line));
+        this.wanted = Stream.concat(marked.stream(),
+                work.stream().flatMap(CodeListing::linesOf).filter(excerpts::hasStatement)).distinct().toList();
     }
 
     private static boolean failsWithoutALine(Step step) {
@@ -76,34 +67,11 @@ final class CodeListing {
                 code.putIfAbsent(line, new Code(line.file(), line.line(), " ".repeat(indent) + text)));
     }
 
-    /**
-     * The lines that the steps have executed may take {@code maxRows}. The set-up and the neighbours of executed lines
-     * are only added within {@code preferredRows}.
-     */
-    List<String> rows(int preferredRows, int maxRows) {
-        List<Frame> withSetup = Stream.concat(wanted.stream(), decidingSetup()).distinct().toList();
+    List<String> rows() {
         boolean hasOnlySends = trace.coverage() == Coverage.SENDS;
-        for (int context = hasOnlySends ? CodeExcerpts.LINES_AROUND_A_SEND : 1; context >= 0; context--) {
-            List<Frame> lines = Stream.concat(excerpts.around(wanted, context).stream(), withSetup.stream()).toList();
-            List<String> rows = layOut(excerpts.bridged(lines, CodeExcerpts.MAX_BRIDGED_LINES));
-            if (rows.size() <= (hasOnlySends ? maxRows : preferredRows)) {
-                return rows;
-            }
-        }
-        for (int count = Math.min(withSetup.size(), maxRows); count > 0; count--) {
-            List<String> rows = layOut(excerpts.bridged(withSetup.subList(0, count), 1));
-            if (rows.size() <= (count <= wanted.size() ? maxRows : preferredRows)) {
-                return rows;
-            }
-        }
-        return List.of();
-    }
-
-    private List<String> layOut(SortedSet<Frame> lines) {
-        long omitted = wanted.stream().filter(line -> !lines.contains(line)).count();
-        String caption = omitted > 0 ? "; the report has " + Nouns.count(omitted, "more executed line")
-                : trace.coverage() == Coverage.SENDS ? "; other lines may have run, too" : "";
-        return excerpts.rows(lines, "steps on the left" + caption);
+        List<Frame> lines = excerpts.around(wanted, hasOnlySends ? CodeExcerpts.LINES_AROUND_A_SEND : 1);
+        return excerpts.rows(Stream.concat(lines.stream(), decidingSetup()).toList(), 0,
+                "steps on the left" + (hasOnlySends ? "; other lines may have run, too" : ""));
     }
 
     /** The set-up decides through the variables that later steps use, or through what it lacks. */

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.text.Printable;
 import bench.engine.replay.Turn;
 import bench.finding.Frame;
+import bench.net.Message;
 import bench.node.stack.Stall;
 import bench.report.explain.SourceExcerpt;
 
@@ -33,12 +34,13 @@ record StepLines(Replay replay, TurnEntries turns) {
             return quote(ofOtherEvent(fold), fold.first().dest + " was", messages);
         }
         String type = entry.type().isEmpty() ? "the message" : "\"" + Printable.brief(entry.type()) + "\"";
+        String receiver = Message.isClient(entry.dest) ? "its client" : entry.dest;
         boolean endsThere = turns.turnAt(entry).filter(turn -> turn.sent().isEmpty() && turn.fields().isEmpty())
                 .isPresent() && fold.reply().isEmpty();
         return Stream.of(quote(changedAt(fold), "This step made its first change", messages),
                         quote(ignoredAt(fold), entry.dest + " ignored " + type, messages),
                         quote(handledAt(entry).filter(_ -> endsThere), entry.dest + " handled " + type, messages),
-                        quote(sentAt(entry), entry.src + " sent " + type + " to " + entry.dest, messages),
+                        quote(sentAt(entry), entry.src + " sent " + type + " to " + receiver, messages),
                         quote(fold.reply().flatMap(this::sentAt), entry.dest + " answered " + type, messages),
                         quote(handledAt(entry), entry.dest + " handled " + type, messages),
                         quote(entry.request.flatMap(this::sentAt), entry.dest + " asked for this", messages))

@@ -41,28 +41,23 @@ final class StepRows {
     }
 
     /** A change has a row of its own, with its line. A step's only change shares its row, if there is room. */
-    List<String> of(Step step, int maxTextRows, int maxChanges) {
+    List<String> of(Step step) {
         Optional<Frame> source = step.source().map(SourceExcerpt::frame);
-        List<String> changes = step.changes().stream().limit(maxChanges).toList();
+        List<String> changes = step.changes();
         List<Optional<Frame>> changedAt = changes.stream()
                 .map(change -> Optional.ofNullable(step.changedAt().get(change))).toList();
         String start = head.formatted(step.role() == Trace.Role.FAILURE ? "✗" : " ", trace.steps().indexOf(step) + 1,
                 Times.exact(step.nanos()), step.actors());
-        String text = text(step, Integer.MAX_VALUE);
+        String text = step.text() + (step.reply().isEmpty() ? "" : " ⇒ " + step.reply())
+                + (step.outcome().isEmpty() ? "" : " (" + step.outcome() + ")");
         if (step.changes().size() == 1 && changedAt.equals(List.of(source))
                 && Printable.width(text + CHANGE + changes.getFirst()) <= room(source)) {
             return cell(start, text + CHANGE + changes.getFirst(), source);
         }
         Optional<Frame> own = source.filter(_ -> !changedAt.contains(source));
-        for (int length = text.length(); wrap(text, room(own)).size() > maxTextRows && length > 1;) {
-            text = text(step, --length);
-        }
         List<String> rows = new ArrayList<>(cell(start, text, own));
         for (int i = 0; i < changes.size(); i++) {
-            boolean hidesMore = i == maxChanges - 1 && i < step.changes().size() - 1;
-            String change = CHANGE + changes.get(i) + (hidesMore ? "; …" : "");
-            rows.addAll(cell(" ".repeat(indent), maxChanges == Integer.MAX_VALUE ? change
-                    : Printable.fitted(change, room(changedAt.get(i))), changedAt.get(i)));
+            rows.addAll(cell(" ".repeat(indent), CHANGE + changes.get(i), changedAt.get(i)));
         }
         return rows;
     }
@@ -90,12 +85,6 @@ final class StepRows {
             }
         });
         return rows;
-    }
-
-    private static String text(Step step, int maxLengthOfPart) {
-        return Printable.truncated(step.text(), maxLengthOfPart)
-                + (step.reply().isEmpty() ? "" : " ⇒ " + Printable.shortened(step.reply(), maxLengthOfPart))
-                + (step.outcome().isEmpty() ? "" : " (" + step.outcome() + ")");
     }
 
     private List<String> wrap(String text, int firstColumns) {

@@ -217,7 +217,7 @@ final class StepText {
         JsonNode body = message.body();
         if (message.isError()) {
             return ("error " + brief(body.path("code")) + " "
-                    + Printable.shortened(body.path("text").asString(""), MAX_VALUE_LENGTH)).strip();
+                    + Printable.brief(body.path("text").asString(""))).strip();
         }
         List<String> fields = fields(body).limit(MAX_FIELDS + 1)
                 .map(name -> " " + (message.type().replace("_ok", "").equals(name) ? ""

@@ -20,7 +20,7 @@ public final class Tracer {
     /** More than anybody reads. It bounds the work of the replay, and the size of the stored trace. */
     private static final int MAX_STEPS = 200;
     /** Enough for a few operations of a quorum protocol. */
-    private static final int MAX_WHOLE_STEPS = 80;
+    static final int MAX_WHOLE_STEPS = 80;
     /** Of a longer proof, the first steps yield to the causes of the last ones. */
     private static final int MAX_PROOF_STEPS = 12;
     /** A longer proof lists all operations on a key, and not only those that contradict each other. */
