@@ -6,6 +6,7 @@
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //DEPS org.fressian:fressian:0.6.6
 //DEPS io.github.java-diff-utils:java-diff-utils:4.18
+//DEPS org.jline:jline-terminal-ffm:4.6.0
 //DEPS org.webjars:d3js:6.6.0
 //DEPS org.webjars.npm:uplot:1.6.30
 //COMPILE_OPTIONS -J-XX:TieredStopAtLevel=1

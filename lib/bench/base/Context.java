@@ -103,6 +103,11 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
         return new Context(folder, environment, in, other, err, installation, processors, limits, activities);
     }
 
+    /** The same context, with both stdout and stderr going to this stream. */
+    public Context printingAllTo(TerminalStream other) {
+        return new Context(folder, environment, in, other, other, installation, processors, limits, activities);
+    }
+
     public Path home() {
         return installation.home;
     }

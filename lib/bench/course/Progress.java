@@ -4,6 +4,8 @@ import module java.base;
 import bench.base.Version;
 import bench.run.result.Figures;
 import bench.verify.TestResult;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 
 /**
  * What somebody has done in a folder so far: the last run that passed each level, how many of its hints were shown,
@@ -15,14 +17,28 @@ public record Progress(Map<String, Pass> passed, Map<String, Integer> hints, Str
 
     /**
      * A run that passed a level, with its local time, with figures as {@link Figures} has them, and with what it leaves
-     * open, mostly null.
+     * open, mostly null. Earlier releases did not store whether it had a search.
      */
     public record Pass(String file, String at, String engine, Double msgsPerOp, Double medianMillis, Double maxMillis,
-                       String warning) {
+                       String warning, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean searched) {
 
         public Pass {
             Objects.requireNonNull(file, "a pass needs a file");
             LocalDateTime.parse(at);
+        }
+
+        public boolean lacksSearch() {
+            return Boolean.FALSE.equals(searched);
+        }
+
+        @JsonIgnore
+        public boolean isClean() {
+            return warning == null && !lacksSearch();
+        }
+
+        /** What stands before its level in a list. */
+        public String sign() {
+            return warning != null ? "!" : lacksSearch() ? "~" : "✓";
         }
     }
 
@@ -50,7 +66,7 @@ public record Progress(Map<String, Pass> passed, Map<String, Integer> hints, Str
             progress.passed.put(level, new Pass(script.toString(),
                     LocalDateTime.now().truncatedTo(ChronoUnit.SECONDS).toString(), result.engine(),
                     figures.msgsPerOp(), figures.medianMillis(), figures.maxMillis(),
-                    warnings.isEmpty() ? null : warnings));
+                    warnings.isEmpty() ? null : warnings, result.search().filter(it -> it.runs() > 0).isPresent()));
         }
         return progress;
     }

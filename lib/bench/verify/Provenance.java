@@ -28,4 +28,9 @@ public record Provenance(Optional<RunReport> deciding, Optional<TestEvent.Shrunk
     Provenance endingWith(TestState last) {
         return new Provenance(deciding, shrunk, finder, last.official(), Optional.of(last.search()));
     }
+
+    /** Of the messages between servers in the official run; 0 without one. */
+    public double bytesPerOperation() {
+        return official.map(report -> report.explainer().run.bytesPerOperation()).orElse(0.0);
+    }
 }

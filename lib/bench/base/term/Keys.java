@@ -1,21 +1,91 @@
 package bench.base.term;
 
 import module java.base;
-import bench.base.os.ShutdownHook;
+import bench.base.os.Platform;
+import org.jline.terminal.Attributes;
+import org.jline.terminal.Attributes.ControlChar;
+import org.jline.terminal.Attributes.LocalFlag;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.TerminalBuilder;
+import org.jline.utils.NonBlockingReader;
+import org.jline.utils.Signals;
 
 /**
- * Keys as they are pressed, without Enter. While this is open, the terminal hands over each key and does not show
- * it; afterwards it is as it was before, however the process ends. Where the input is no terminal, its bytes are
- * the keys.
+ * Keys as they are pressed, without Enter and without an echo. JLine sets the terminal up for that, and restores it
+ * however the process ends. Where the input is no terminal, its bytes are the keys.
  */
 public final class Keys implements AutoCloseable {
 
-    private final Runnable restore = Tty.OF_PROCESS.takeKeys();
-    private final ShutdownHook restorer = ShutdownHook.of(restore);
+    // The keys that have no character get one of Unicode's private ones.
+    public static final char UP = 0xE000;
+    public static final char DOWN = 0xE001;
+    public static final char PAGE_UP = 0xE002;
+    public static final char PAGE_DOWN = 0xE003;
+    public static final char HOME = 0xE004;
+    public static final char END = 0xE005;
+    public static final char ESCAPE = 27;
+
+    private static final char UNKNOWN = 0xE006;
+    private static final char CTRL_Z = 26;
+    /** No terminal sends this byte in UTF-8. */
+    private static final int NO_CHARACTER = 0xFF;
+    /** The rest of an escape sequence follows at once, whereas the key Esc comes alone. */
+    private static final long SEQUENCE_MILLIS = 100;
+    private static final Map<String, Character> SEQUENCES = Map.of("A", UP, "B", DOWN, "5~", PAGE_UP, "6~", PAGE_DOWN,
+            "H", HOME, "1~", HOME, "F", END, "4~", END);
+
     private final InputStream in;
+    /** Null if the input is no terminal, and so are the next two. */
+    private final Terminal terminal;
+    private Attributes original;
+    private Attributes raw;
+    private volatile Consumer<Runnable> aroundSuspension = Runnable::run;
 
     public Keys(InputStream in) {
         this.in = in;
+        this.terminal = openTerminal();
+        if (terminal != null) {
+            original = terminal.getAttributes();
+            raw = new Attributes(original);
+            raw.setLocalFlags(EnumSet.of(LocalFlag.ICANON, LocalFlag.ECHO), false);
+            raw.setControlChar(ControlChar.VMIN, 1);
+            raw.setControlChar(ControlChar.VTIME, 0);
+            raw.setControlChar(ControlChar.VSUSP, NO_CHARACTER); // Ctrl-Z becomes a key; see suspend
+            terminal.setAttributes(raw);
+        }
+    }
+
+    /** Ctrl-C stays with the JVM, whose shutdown hooks stop the nodes. */
+    private static Terminal openTerminal() {
+        try {
+            return TerminalBuilder.builder().system(true).dumb(false).jni(false).type("xterm").nativeSignals(false)
+                    .systemOutput(TerminalBuilder.SystemOutput.ForcedSysOut).graphemeCluster(false).build();
+        } catch (IOException | IllegalStateException e) {
+            return null;
+        }
+    }
+
+    public boolean areOfTerminal() {
+        return terminal != null;
+    }
+
+    /** Empty if the terminal does not know it. */
+    Optional<Tty.Size> windowSize() {
+        return Optional.of(terminal.getSize()).map(size -> new Tty.Size(size.getRows(), size.getColumns()))
+                .filter(size -> size.rows() > 0 && size.columns() > 0);
+    }
+
+    void onResize(Runnable listener) {
+        if (Platform.IS_WINDOWS) {
+            terminal.handle(Terminal.Signal.WINCH, _ -> listener.run());
+        } else {
+            Signals.register("WINCH", listener); // this terminal takes no signals by itself
+        }
+    }
+
+    /** @param wrapper gets what stops the process after Ctrl-Z, and returns when it goes on */
+    void aroundSuspension(Consumer<Runnable> wrapper) {
+        aroundSuspension = wrapper;
     }
 
     /** Tells the listener each key up to the last one, on a thread of its own. Later keys are left to the shell. */
@@ -30,15 +100,58 @@ public final class Keys implements AutoCloseable {
     /** Waits for a key. Returns -1 if the input has ended, or the terminal is gone. */
     int read() {
         try {
-            return in.read();
-        } catch (IOException e) {
+            return terminal == null ? in.read() : readFromTerminal();
+        } catch (IOException | IOError | IllegalStateException e) {
             return -1;
         }
     }
 
+    private int readFromTerminal() throws IOException {
+        int key = awaitCharacter();
+        while (key == CTRL_Z && !Platform.IS_WINDOWS) {
+            aroundSuspension.accept(this::suspend);
+            key = awaitCharacter();
+        }
+        if (key != ESCAPE || "[O".indexOf(terminal.reader().peek(SEQUENCE_MILLIS)) < 0) {
+            return key;
+        }
+        terminal.reader().read();
+        StringBuilder sequence = new StringBuilder();
+        do {
+            key = terminal.reader().read(SEQUENCE_MILLIS);
+            sequence.append((char) key);
+        } while (key >= ' ' && key < '@'); // parameters, up to the final letter
+        return SEQUENCES.getOrDefault(sequence.toString(), UNKNOWN);
+    }
+
+    /** A read without a timeout would hold a lock that JLine needs to restore the terminal after Ctrl-C. */
+    private int awaitCharacter() throws IOException {
+        int next;
+        do {
+            next = terminal.reader().read(SEQUENCE_MILLIS);
+        } while (next == NonBlockingReader.READ_EXPIRED);
+        return next;
+    }
+
+    /** Stops the whole job, as the terminal would, but only once the shell can use the terminal. */
+    private void suspend() {
+        terminal.setAttributes(original);
+        try {
+            new ProcessBuilder("sh", "-c", "kill -s TSTP 0").start().onExit().join();
+        } catch (IOException e) {
+            // Without a shell, there is nothing to return to.
+        }
+        terminal.setAttributes(raw);
+    }
+
     @Override
     public void close() {
-        restore.run();
-        restorer.close();
+        try {
+            if (terminal != null) {
+                terminal.close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -1,7 +1,6 @@
 package bench.base.term;
 
 import module java.base;
-import bench.base.text.LineWrapper;
 import bench.base.text.Nouns;
 
 /** Shows a long text from its top, one window at a time. A pipe gets all of it at once. */
@@ -19,7 +18,7 @@ public final class Pager {
     /** Pages through a text until its end, or until the key q. */
     public static void read(String text, TerminalStream out, InputStream in) {
         Pager pager = new Pager(out);
-        pager.show(text, 0);
+        pager.show(page -> page.println(page.reflowed(text)), 0);
         if (pager.hasMore()) {
             try (Keys keys = new Keys(in)) {
                 while (pager.hasMore() && keys.read() != 'q') {
@@ -30,9 +29,11 @@ public final class Pager {
     }
 
     /** Prints the first page, and leaves this many rows for what follows it. */
-    public void show(String text, int reservedRows) {
+    public void show(Screen.Page text, int reservedRows) {
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        text.print(out.redirectedTo(printed));
         rest.clear();
-        (out.isTerminal() ? LineWrapper.reflow(text, out.columns()) : text).lines().forEach(rest::add);
+        printed.toString(StandardCharsets.UTF_8).lines().forEach(rest::add);
         print(reservedRows);
     }
 

@@ -106,4 +106,9 @@ public final class TerminalStream extends PrintStream {
     public String paragraph(String text, int indent) {
         return isTerminal ? fitted(text.replaceAll("(?<![.!?:])\n\\s*", " "), indent) : text;
     }
+
+    /** Fits a text that was written for a wider window. A pipe gets it as it is. */
+    public String reflowed(String text) {
+        return isTerminal ? LineWrapper.reflow(text, columns()) : text;
+    }
 }

@@ -14,7 +14,4 @@ public interface Tty {
     boolean prepareOutput();
 
     Optional<Size> size();
-
-    /** Lets it hand over each key at once, without showing it. Returns what undoes that. */
-    Runnable takeKeys();
 }

@@ -6,9 +6,7 @@ import bench.base.os.ShutdownHook;
 /** The console of Windows, through Kernel32. */
 final class WindowsConsole implements Tty {
 
-    private static final long STD_INPUT_HANDLE = -10;
     private static final long STD_OUTPUT_HANDLE = -11;
-    private static final int LINE_AND_ECHO_INPUT = 0x2 | 0x4;
     private static final int VIRTUAL_TERMINAL_PROCESSING = 0x4;
     private static final long UTF_8_CODE_PAGE = 65_001;
 
@@ -21,14 +19,18 @@ final class WindowsConsole implements Tty {
         long codePage = call("GetConsoleOutputCP");
         call("SetConsoleOutputCP", UTF_8_CODE_PAGE);
         ShutdownHook.of(() -> call("SetConsoleOutputCP", codePage));
-        return changeMode(STD_OUTPUT_HANDLE, mode -> mode | VIRTUAL_TERMINAL_PROCESSING).isPresent();
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment mode = arena.allocate(ValueLayout.JAVA_INT);
+            return succeeds("GetConsoleMode", mode.address())
+                    && succeeds("SetConsoleMode", mode.get(ValueLayout.JAVA_INT, 0) | VIRTUAL_TERMINAL_PROCESSING);
+        }
     }
 
     @Override
     public Optional<Size> size() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment info = arena.allocate(ValueLayout.JAVA_SHORT, INFO_SHORTS);
-            if (!succeeds("GetConsoleScreenBufferInfo", STD_OUTPUT_HANDLE, info.address())) {
+            if (!succeeds("GetConsoleScreenBufferInfo", info.address())) {
                 return Optional.empty();
             }
             short[] window = Arrays.copyOfRange(info.toArray(ValueLayout.JAVA_SHORT), WINDOW, INFO_SHORTS);
@@ -36,24 +38,8 @@ final class WindowsConsole implements Tty {
         }
     }
 
-    @Override
-    public Runnable takeKeys() {
-        OptionalInt before = changeMode(STD_INPUT_HANDLE, mode -> mode & ~LINE_AND_ECHO_INPUT);
-        return () -> before.ifPresent(mode -> changeMode(STD_INPUT_HANDLE, _ -> mode));
-    }
-
-    /** Returns the mode before; empty if the stream is no console, or refuses the new mode. */
-    private static OptionalInt changeMode(long stream, IntUnaryOperator change) {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment mode = arena.allocate(ValueLayout.JAVA_INT);
-            boolean isChanged = succeeds("GetConsoleMode", stream, mode.address())
-                    && succeeds("SetConsoleMode", stream, change.applyAsInt(mode.get(ValueLayout.JAVA_INT, 0)));
-            return isChanged ? OptionalInt.of(mode.get(ValueLayout.JAVA_INT, 0)) : OptionalInt.empty();
-        }
-    }
-
-    private static boolean succeeds(String function, long stream, long argument) {
-        return (int) call(function, call("GetStdHandle", stream), argument) != 0;
+    private static boolean succeeds(String function, long argument) {
+        return (int) call(function, call("GetStdHandle", STD_OUTPUT_HANDLE), argument) != 0;
     }
 
     /** On 64-bit Windows, each integer, handle and pointer travels in a register of its own, like a long. */

@@ -34,6 +34,12 @@ public final class Printable {
         return UNPRINTABLE.matcher(colourless(text)).replaceAll(c -> "\\\\u%04x".formatted(c.group().codePointAt(0)));
     }
 
+    /** The text in one line, but with its colours. */
+    public static String withColours(String text) {
+        return Stream.of(COLOUR.splitWithDelimiters(text, 0))
+                .map(part -> COLOUR.matcher(part).matches() ? part : text(part)).collect(Collectors.joining());
+    }
+
     public static String colourless(String text) {
         return COLOUR.matcher(text).replaceAll("");
     }

@@ -105,16 +105,19 @@ public final class Levels {
     }
 
     private static String sign(Progress.Pass pass) {
-        return pass == null ? " " : pass.warning() == null ? "✓" : "!";
+        return pass == null ? " " : pass.sign();
     }
 
     private String styled(Progress.Pass pass, String line) {
-        return pass.warning() == null ? out.good(line) : out.doubtful(line);
+        return pass.isClean() ? out.good(line) : out.doubtful(line);
     }
 
     private String describe(Progress.Pass pass) {
         List<String> words = new ArrayList<>(List.of("%s passed on %s (%s)".formatted(
                 Path.of(pass.file()).getFileName(), pass.at().substring(0, 10), pass.engine())));
+        if (pass.lacksSearch()) {
+            words.add("without a search");
+        }
         Optional.ofNullable(pass.warning()).ifPresent(warning -> words.add("warning: " + warning));
         if (pass.msgsPerOp() != null && pass.msgsPerOp() > 0) {
             words.add(Figures.digits(pass.msgsPerOp()) + " server messages per operation");

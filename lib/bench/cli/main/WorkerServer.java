@@ -9,6 +9,7 @@ import bench.base.term.TerminalStream;
 import bench.base.term.Tty;
 import bench.check.Status;
 import bench.cli.print.ActivityPrinter;
+import bench.cli.watch.ScreenJob;
 import bench.cli.watch.WatchJob;
 import bench.engine.EngineKind;
 import bench.engine.SimEngine;
@@ -102,6 +103,7 @@ public final class WorkerServer {
     private String run(Job job) throws IOException, InterruptedException {
         return switch (job) {
             case WatchJob test -> test.run(jobContext(test.window())).toJson();
+            case ScreenJob test -> test.run(jobContext(Optional.empty()), this::send).toJson();
             case BatchTest test -> test.run(jobContext(Optional.empty()), BuildMemo.NONE, () -> { }).toJson();
             case SeedJob seed -> runSeed(seed);
             default -> throw new IllegalArgumentException("unknown job: " + job);

@@ -26,7 +26,7 @@ import bench.verify.TestSpec;
  * Prints the failure of a test of several runs on one screen: one verdict, one report, the explanation, and one
  * command. The runs that have passed on the way are left out.
  */
-final class FailurePrinter {
+public final class FailurePrinter {
 
     private final Context context;
     private final TerminalStream out;
@@ -35,7 +35,7 @@ final class FailurePrinter {
     private final TestResult result;
     private final Provenance runs;
 
-    FailurePrinter(Context context, TestSpec spec, TestResult result) {
+    public FailurePrinter(Context context, TestSpec spec, TestResult result) {
         this.context = context;
         this.out = context.out();
         this.summary = new Summary(context);
@@ -45,12 +45,12 @@ final class FailurePrinter {
     }
 
     /** Whether the test has failed with an error to show. Upstream Maelstrom may fail one and leave only its log. */
-    static boolean explains(TestResult result) {
+    public static boolean explains(TestResult result) {
         return result.ending().isFailure() && !result.findings().errors().isEmpty() && result.store().isPresent();
     }
 
-    /** Prints what stands above the explanation, and may scroll out of a small window. */
-    void printVerdict() {
+    /** Prints the verdict, the metrics, notes, and where the report is. */
+    public void printVerdict() {
         out.println(verdict());
         runs.search().stream().flatMap(each -> each.remembered().stream())
                 .filter(finding -> finding.is(Code.REMEMBERED_RUN_FAILS))
@@ -69,12 +69,17 @@ final class FailurePrinter {
         }
     }
 
-    /** Prints the explanation, and the command that repeats it. A watch session ends with its keys instead. */
-    void printExplanation(boolean isWatched) throws IOException {
-        String repeat = "Repeat      maelstrom " + ShellWords.join(command());
-        if (isWatched) {
-            out.println(repeat);
-        }
+    public void printCommand() throws IOException {
+        out.println("Repeat      maelstrom " + ShellWords.join(command()));
+    }
+
+    /** Whether the findings are the whole explanation, without a profile or a data race. */
+    public boolean needsOnlyFindings() {
+        return !hasFound(Code.MAP_RACE) && !hasFound(Code.HARMFUL_RACE)
+                && runs.deciding().filter(report -> report.with(result.findings()).failsByCost()).isEmpty();
+    }
+
+    public void printExplanation() {
         if (hasFound(Code.MAP_RACE)) {
             out.println("\n" + out.bad(out.fitted("✗ Go's race detector found " + foundBySearch() + ".", 4)));
             new RacePrinter(context).printFatal(runs.finder().orElseThrow().races().orElseThrow());
@@ -85,9 +90,6 @@ final class FailurePrinter {
             runs.deciding().filter(it -> it.run().ending().isFailure() || runs.shrunk().isPresent()).ifPresentOrElse(
                     report -> new FindingPrinter(out).print(report.with(result.findings())),
                     () -> new FindingPrinter(out).print(result.findings()));
-        }
-        if (!isWatched) {
-            out.println("\n" + repeat);
         }
     }
 

@@ -19,6 +19,7 @@ public final class ProgressPrinter implements TestListener {
     private final TerminalStream out;
     private final StatusLine line;
     private final BooleanSupplier isOutputHeld;
+    private Standing standing = Standing.BEFORE_OFFICIAL_RUN;
     private OptionalLong nextLineNanos = OptionalLong.empty();
     /** Stands in for the status line while no run ends, and in a pipe. */
     private Optional<WaitNotice> notice = Optional.empty();
@@ -37,6 +38,7 @@ public final class ProgressPrinter implements TestListener {
 
     @Override
     public void on(TestEvent event) {
+        standing = standing.after(event);
         switch (event) {
             case TestEvent.Running running -> running(running);
             case TestEvent.Searching(long runs) -> searching(Nouns.count(runs, "randomized run"));
@@ -49,7 +51,7 @@ public final class ProgressPrinter implements TestListener {
 
     /** There is no total, because a node that sends much gets fewer runs than were planned. */
     private void searching(String runs) {
-        show("Searching: " + runs + " done", "the search has made " + runs);
+        show(standing.and("searching: " + runs + " done"), standing.and("the search has made " + runs));
     }
 
     private void shrinking(String operations, int runs) {
@@ -76,6 +78,10 @@ public final class ProgressPrinter implements TestListener {
                 (isOutputHeld.getAsBoolean() ? context.err() : out).println(text);
             }
         }
+    }
+
+    Standing standing() {
+        return standing;
     }
 
     void clear() {

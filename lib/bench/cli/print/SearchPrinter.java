@@ -22,11 +22,6 @@ import bench.verify.TestSpec;
 /** Prints what the search of a test has found. */
 record SearchPrinter(Context context, TestSpec spec) {
 
-    /** What a test has shown when its search reports. */
-    enum Standing {
-        BEFORE_OFFICIAL_RUN, PASSED_OFFICIAL_RUN, OVER_LIMITS
-    }
-
     void print(SearchResult result, Standing standing) {
         TerminalStream out = context.out();
         boolean isOverLimits = standing == Standing.OVER_LIMITS;
@@ -38,6 +33,7 @@ record SearchPrinter(Context context, TestSpec spec) {
                 out.println(out.bad(switch (standing) {
                     case BEFORE_OFFICIAL_RUN -> "✗ Before the official run: ";
                     case PASSED_OFFICIAL_RUN -> "✗ Passed the official run, but not the search: ";
+                    case FAILED -> "✗ The search fails, too: ";
                     case OVER_LIMITS -> "✗ Fix this before the limits: ";
                 } + FindingText.of(result.error().get()).label()));
             } else if (!isOverLimits && !result.swarm().get().showsBug()) {

@@ -9,7 +9,6 @@ import bench.base.term.StatusLine;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.check.Status;
-import bench.cli.print.SearchPrinter.Standing;
 import bench.engine.Engine;
 import bench.engine.Engine.Request;
 import bench.engine.EngineKind;
@@ -60,7 +59,6 @@ public final class TestPrinter implements TestListener {
     private TestPlan test;
     private Journal journal = Journal.NOBODY;
     private int repetitions;
-    private Standing standing = Standing.BEFORE_OFFICIAL_RUN;
     /** Present if no official run has begun since the search. */
     private Optional<SearchResult> search = Optional.empty();
     /** Whether the run that is being shrunk has been printed with its verdict. */
@@ -154,8 +152,14 @@ public final class TestPrinter implements TestListener {
      * @param why the command that explains a run of this test, without a seed
      */
     public void printExplanation(TestResult result, Arguments why) throws IOException {
-        if (isOnOneScreen) {
-            new FailurePrinter(context.printingTo(console), test.spec(), result).printExplanation(isWatched);
+        FailurePrinter failure = new FailurePrinter(context.printingTo(console), test.spec(), result);
+        if (isOnOneScreen && isWatched) { // the session ends with its keys
+            failure.printCommand();
+            failure.printExplanation();
+        } else if (isOnOneScreen) {
+            failure.printExplanation();
+            console.println();
+            failure.printCommand();
         } else {
             printCommands(result, why);
             printFailure();
@@ -221,13 +225,13 @@ public final class TestPrinter implements TestListener {
             return;
         }
         interruption.on(event);
+        if (event instanceof TestEvent.Searching) {
+            printFailure(); // one that only exceeds a limit does not wait for the search
+        }
+        progress.on(event);
         switch (event) {
             case TestEvent.Recorded(long nanos, Event recorded) -> journal.record(nanos, recorded);
-            case TestEvent.Searching _ -> {
-                printFailure(); // one that only exceeds a limit does not wait for the search
-                progress.on(event);
-            }
-            case TestEvent.Progress _ -> progress.on(event);
+            case TestEvent.Progress _ -> { }
             case TestEvent.Built built -> built(built.plan());
             case TestEvent.RunBegan(Engine engine, Request request) -> runBegan(engine, request);
             case TestEvent.UpstreamOutput(byte[] bytes, boolean isError) ->
@@ -238,8 +242,8 @@ public final class TestPrinter implements TestListener {
                 }
                 new Summary(context).print(report, began, getsShrunk);
                 isVerdictPrinted = getsShrunk;
-                standing = standing == Standing.OVER_LIMITS ? standing : Standing.PASSED_OFFICIAL_RUN;
-                shown(report);
+                pending = Optional.of(report);
+                announceLimit(report);
             }
             case TestEvent.ModelMatched(long requests) ->
                     out.println("Quiet run: the replies to " + Nouns.count(requests, "request") + " match the model");
@@ -249,7 +253,7 @@ public final class TestPrinter implements TestListener {
                     printFailure(); // an exceeded limit, which this failure is about to replace
                 }
                 search = Optional.of(result);
-                new SearchPrinter(context, test.spec()).print(result, standing);
+                new SearchPrinter(context, test.spec()).print(result, progress.standing());
             }
             case TestEvent.ShrinkingBegan(RunResult original) -> {
                 if (!isVerdictPrinted) {
@@ -262,7 +266,7 @@ public final class TestPrinter implements TestListener {
                 new SearchPrinter(context, test.spec()).print(shrunk, isVerdictPrinted, began);
                 isVerdictPrinted = false;
                 isShrunk = true;
-                shown(shrunk.replay());
+                pending = Optional.of(shrunk.replay());
             }
             case TestEvent.Noticed(Finding finding) -> {
                 new FindingPrinter(out).printAlone(FindingText.of(finding));
@@ -274,17 +278,17 @@ public final class TestPrinter implements TestListener {
         }
     }
 
-    private void shown(RunReport report) {
-        pending = Optional.of(report);
-        if (report.run().cause().isOnlyLimits()) {
-            standing = Standing.OVER_LIMITS;
+    /** The verdict waits for the search, which can take long for a node that sends much. */
+    private void announceLimit(RunReport report) {
+        if (held.isHolding() && test.has(Step.Kind.SEARCH) && report.run().cause().isOnlyLimits()) {
+            report.findings().errors().stream().findFirst().ifPresent(limit ->
+                    context.err().println(limit.title() + " The search for wrong answers goes on."));
         }
     }
 
     private void built(TestPlan built) {
         console.print(test == null ? preface : "");
         test = built;
-        standing = Standing.BEFORE_OFFICIAL_RUN;
         Request request = built.request();
         if (request.isLogged()) {
             journal = new JournalPrinter(out, request.has(RunFlag.LOG_STDERR), request.has(RunFlag.LOG_NET_SEND),
@@ -299,7 +303,8 @@ public final class TestPrinter implements TestListener {
         printFailure();
         if (search.isPresent() && test.step(Step.Kind.SEARCH).filter(Step::decides).isPresent()) {
             out.println();
-        } else if (search.filter(result -> result.showsBug() || standing == Standing.OVER_LIMITS).isPresent()) {
+        } else if (search.filter(result -> result.showsBug() || progress.standing() == Standing.OVER_LIMITS)
+                .isPresent()) {
             out.println(out.doubtful(
                     "\n! Warning: the node fails in simulated runs. Upstream Maelstrom may still accept it.\n"));
         }

@@ -1,52 +1,35 @@
 package bench.cli.watch;
 
 import module java.base;
-import bench.base.term.Pager;
 import bench.base.term.TerminalStream;
 import bench.base.text.Printable;
 import bench.cli.print.FindingPrinter;
+import bench.cli.print.ProfilePrinter;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.Lesson;
 import bench.course.Progress;
 import bench.course.Solution;
-import bench.finding.Finding;
+import bench.report.cost.ProfileFile;
 import bench.run.result.Figures;
+import bench.run.result.Judge;
 import bench.verify.TestResult;
 
 /** Prints what {@code maelstrom watch} says between tests. */
-record CoursePrinter(TerminalStream out, Pager pager) {
+record CoursePrinter(TerminalStream out) {
 
     private static final String ROW = "%-32s %8s %8s%n";
 
     /** The lines that say how to build and test a script. They would fill its first page. */
     private static final Pattern DIRECTIVES = Pattern.compile("(?m)^//(?:/usr|[A-Z]| test:| maelstrom test).*\\R");
 
-    /** For what follows the first page of a statement or a solution: the result of a test, and the keys. */
-    private static final int RESERVED_ROWS = 10;
-
     void statement(Exercise exercise) {
         Lesson lesson = Lesson.of(exercise.level());
-        out.println();
-        pager.show(lesson.heading() + "\n\n" + lesson.statement(), RESERVED_ROWS);
-        out.println("Edit " + exercise.fileName() + ". Each save tests it.");
+        out.println(out.reflowed(lesson.heading() + "\n\n" + lesson.statement()));
     }
 
     void testing(String what) {
         out.println(out.dim("Testing " + what + " …"));
-    }
-
-    /** The short form of a test whose output was not shown. */
-    void summary(Exercise exercise, TestResult result) {
-        result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
-        if (!result.isValid()) {
-            out.println(out.fitted(Printable.truncated(Printable.text(result.story().getFirst()), out.columns())
-                    + " (Press r for the details.)", 2));
-            out.println(out.bad("✗ %s does not pass level %s yet.".formatted(exercise.fileName(), exercise.level())));
-        } else if (result.figures().msgsPerOp() != null) {
-            out.printf("%s server messages per operation. (Press r for the details.)%n",
-                    Figures.digits(result.figures().msgsPerOp()));
-        }
     }
 
     void passed(Exercise exercise, TestResult result) {
@@ -54,6 +37,23 @@ record CoursePrinter(TerminalStream out, Pager pager) {
         String warning = result.findings().warning();
         out.println(warning.isEmpty() ? out.good("✓ " + passed + ".")
                 : out.doubtful("! " + passed + ", with a warning: " + Printable.text(warning)));
+    }
+
+    /** @param ourBytes those of our solution; null until they are measured */
+    void cost(Figures figures, double bytes, Double ourBytes) {
+        if (figures.msgsPerOp() != null && figures.msgsPerOp() > 0) {
+            String size = bytes == 0 ? "" : " and " + Figures.digits(bytes) + " bytes";
+            String ours = ourBytes == null || bytes == 0 ? "" : " (ours: " + Figures.digits(ourBytes) + " bytes)";
+            out.println("Cost        " + Figures.digits(figures.msgsPerOp()) + " messages" + size + " per operation"
+                    + ours);
+        }
+        if (bytes > 0 && figures.maxMillis() != null) {
+            out.printf("Latency     median %s ms, at most %s ms%n", Figures.digits(figures.medianMillis()),
+                    Figures.digits(figures.maxMillis()));
+        }
+    }
+
+    void next(Exercise exercise) {
         if (exercise.level().equals(Catalogue.LAST_OF_FLY_IO)) {
             out.println("It was fly.io's last one.");
         }
@@ -74,7 +74,7 @@ record CoursePrinter(TerminalStream out, Pager pager) {
     }
 
     void fixErrorFirst(Exercise exercise) {
-        out.println(out.fitted(exercise.fileName() + " could not be tested. Fix the first error above, and save: the "
+        out.println(out.fitted(exercise.fileName() + " could not be tested. Fix the first error, and save: the "
                 + "others often follow from it. Press r to see it again, or t for the task.", 0));
     }
 
@@ -82,21 +82,46 @@ record CoursePrinter(TerminalStream out, Pager pager) {
         out.println("This run is of an earlier version: " + name + " could not be tested as it is now.");
     }
 
-    void keys(Exercise exercise, boolean isPassed) {
-        out.printf("Level %s, watching %s.%s%n", exercise.level(), exercise.fileName(),
-                isPassed ? " Passed: n next level, s our solution" : "");
-        out.println("Keys: h hint, w all steps, t task, l levels, p logs, o report, r rerun, q quit");
+    void keys() {
+        out.print("""
+                w        the result of the last save, with all of its steps
+                r        test again, and show all details
+                h        the next hint
+                t        the task of this level
+                p        what your nodes have printed
+                o        open the report in a browser
+                l        the list of levels
+                c        create the file of this level, if it is missing
+                Space    the next page; on a full screen also ↑, ↓, Page Up and Page Down
+                q        quit
+
+                After a pass:
+                n        the next level
+                s        our solution, and its cost beside yours
+                d        how that differs from the solution of the level before
+                f        the full solution, at 3e and 6c
+                """);
+    }
+
+    void allSteps(Optional<TestResult> last) {
+        if (!(last.orElse(null) instanceof TestResult result) || result.findings().problems().isEmpty()) {
+            out.println("There is no failure to show.");
+            return;
+        }
+        result.store().filter(_ -> Judge.exceedsOnlyLimits(result.results())).flatMap(ProfileFile::read)
+                .ifPresentOrElse(profile -> new ProfilePrinter(out, profile).printFailure(result.findings()),
+                        () -> new FindingPrinter(out).printAllSteps(result.findings()));
     }
 
     void levels(Exercise current, Progress progress) {
-        out.println();
-        for (Challenge each : Catalogue.levels()) {
-            String sign = Optional.ofNullable(progress.passed().get(each.level()))
-                    .map(pass -> pass.warning() == null ? out.good("✓") : out.doubtful("!")).orElse(" ");
-            out.printf("%s %s %-3s %s%s%n", each.equals(current.challenge()) ? ">" : " ", sign, each.level(),
-                    Lesson.of(each.level()).title(), each.isFlyIos() ? "" : out.dim(" (beyond fly.io)"));
-        }
         out.println("To go to a level, type its number, such as 3b.");
+        for (Challenge each : Catalogue.levels()) {
+            Progress.Pass pass = progress.passed().get(each.level());
+            String sign = pass == null ? " " : pass.isClean() ? out.good(pass.sign()) : out.doubtful(pass.sign());
+            out.printf("%s %s %-3s %s%s%s%n", each.equals(current.challenge()) ? ">" : " ", sign, each.level(),
+                    Lesson.of(each.level()).title(), each.isFlyIos() ? "" : out.dim(" (beyond fly.io)"),
+                    pass != null && pass.lacksSearch() ? " (passed without a search)" : "");
+        }
     }
 
     void parts(List<Challenge> levels) {
@@ -104,17 +129,18 @@ record CoursePrinter(TerminalStream out, Pager pager) {
     }
 
     void solution(Solution solution, String source) {
-        out.println("\nOur solution for level " + solution.level() + ", " + solution.script() + ":");
-        pager.show(DIRECTIVES.matcher(source).replaceAll("").strip(), RESERVED_ROWS + 1);
+        out.println("Our solution for level " + solution.level() + ", " + solution.script() + ":");
+        out.println(out.reflowed(DIRECTIVES.matcher(source).replaceAll("").strip()));
+    }
+
+    void otherSolutions(Solution solution) {
         solution.buildsOn().ifPresent(level -> out.println("Press d for what has changed since level " + level
                 + (solution.full().isPresent() ? ", or f for the full solution." : ".")));
-        testing("it");
     }
 
     void changes(String earlierLevel, List<String> diff) {
-        out.println();
-        pager.show(diff.isEmpty() ? "The solution of level " + earlierLevel + " passes this level, too."
-                : String.join("\n", diff), 2);
+        out.println(diff.isEmpty() ? "The solution of level " + earlierLevel + " passes this level, too."
+                : String.join("\n", diff));
     }
 
     void comparison(Progress.Pass own, TestResult ours) {

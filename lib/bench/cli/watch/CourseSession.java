@@ -5,7 +5,9 @@ import bench.base.Context;
 import bench.base.UsageException;
 import bench.check.Status;
 import bench.cli.course.HintPrinter;
+import bench.cli.course.Levels;
 import bench.cli.course.NewCommand;
+import bench.cli.watch.CourseView.Trigger;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.Progress;
@@ -22,7 +24,7 @@ final class CourseSession implements WatchLoop.Session {
 
     private final Context context;
     private final Set<RunFlag> flags;
-    private final WatchRunner runner;
+    private final CourseView view;
     private final WatchLoop loop;
     private final CoursePrinter printer;
     private final RunRetention retention;
@@ -33,25 +35,22 @@ final class CourseSession implements WatchLoop.Session {
     private Optional<TestResult> last = Optional.empty();
     /** Whether the file could not be tested at all, so that the last result is of an earlier version. */
     private boolean hasError;
-    /** Whether the test under way is the first of its level, which runs below the statement. */
-    private boolean isFirstTest;
+    private boolean isTesting;
     /** What has been typed of a level's number; empty unless the list of levels has asked for one. */
     private Optional<String> choice = Optional.empty();
 
-    CourseSession(Context context, ProgressFiles progress, Challenge first, Set<RunFlag> flags, WatchRunner runner) {
-        this.context = context;
-        this.progress = progress;
+    CourseSession(WatchLoop loop, CourseView view, Optional<Challenge> asked, Set<RunFlag> flags) {
+        this.loop = loop;
+        this.view = view;
+        this.context = view.context();
+        this.progress = Levels.progress(context);
         this.flags = flags;
-        this.runner = runner;
-        this.loop = new WatchLoop(context, this);
-        this.printer = new CoursePrinter(context.out(), loop.pager);
+        this.printer = new CoursePrinter(context.out());
+        Challenge first = asked.or(() -> Optional.ofNullable(progress.read().last()).flatMap(Catalogue::named))
+                .orElse(Catalogue.levels().getFirst());
         this.retention = new RunRetention(context.absoluteFolder().resolve("store"));
         this.seed = first.test().seed();
         this.exercise = Exercise.of(context, first);
-    }
-
-    void run() throws InterruptedException {
-        loop.run();
     }
 
     @Override
@@ -59,39 +58,42 @@ final class CourseSession implements WatchLoop.Session {
         enter(exercise.challenge());
     }
 
-    /** The first test at a level prints only its result, so that the statement stays on the screen. */
     private void enter(Challenge challenge) {
-        Exercise entered = Exercise.of(context, challenge);
-        exercise = entered;
+        exercise = Exercise.of(context, challenge);
         last = Optional.empty();
         hasError = false;
-        isFirstTest = true;
-        loop.cancelTasks();
-        loop.watch(entered::watchedFiles);
-        progress.update(before -> before.withLast(entered.level()));
-        printer.statement(entered);
-        printer.testing(entered.fileName());
-        loop.submit(() -> runner.run(entered.spec(seed, flags), Optional.empty(), Optional.empty()), result -> {
-            printer.summary(entered, result);
-            conclude(entered, result);
-        });
+        loop.watch(exercise::watchedFiles);
+        update(before -> before.withLast(challenge.level()));
+        showStatement();
+        test(Trigger.LEVEL);
+    }
+
+    private void update(UnaryOperator<Progress> change) {
+        progress.update(change);
+        view.setProgress(progress.read());
+    }
+
+    private void showStatement() {
+        Exercise shown = exercise;
+        view.show(out -> new CoursePrinter(out).statement(shown));
     }
 
     @Override
-    public void onRerun() {
+    public void onSave(String what) {
+        context.out().println("\n" + context.out().dim(what));
+        test(Trigger.SAVE);
+    }
+
+    private void test(Trigger trigger) {
         Exercise tested = exercise;
-        isFirstTest = false;
-        loop.pager.clear();
+        isTesting = true;
+        choice = Optional.empty();
         loop.cancelTasks();
-        loop.submit(() -> runner.run(tested.spec(seed, flags), Optional.of(tested.whyCommand()), Optional.empty()),
-                result -> conclude(tested, result));
+        loop.submit(view.begin(tested, () -> tested.spec(seed, flags), trigger), result -> conclude(tested, result));
     }
 
     private void conclude(Exercise tested, TestResult result) {
-        progress.update(before -> before.withResult(tested.level(), context.shown(tested.file()), result));
-        last.ifPresent(before -> ChangePrinter.printMetrics(context.out(), before, result));
-        last = Optional.of(result);
-        hasError = false;
+        update(before -> before.withResult(tested.level(), context.shown(tested.file()), result));
         if (result.isValid() && result.store().isPresent()) {
             try {
                 retention.markPassed(result.store().get(), tested.level());
@@ -99,39 +101,45 @@ final class CourseSession implements WatchLoop.Session {
                 context.out().println("Note        this run cannot be kept: " + Store.reason(e));
             }
         }
-        if (result.isValid()) {
-            printer.passed(tested, result);
-        }
+        view.end(result, last);
+        last = Optional.of(result);
+        hasError = false;
+        isTesting = false;
     }
 
     @Override
     public void onKey(char key) {
-        if (continueChoice(key)) {
+        if (view.takes(key) || continueChoice(key)) {
             return;
         }
         switch (key) {
+            case 'r' -> test(Trigger.KEY);
             case 'h' -> showHint();
             case 'w' -> showAllSteps();
             case 'p' -> showNodeLogs();
             case 't' -> {
-                printer.statement(exercise);
-                printKeys();
+                showStatement();
+                view.prompt();
             }
             case 'l' -> {
-                printer.levels(exercise, progress.read());
+                Progress now = progress.read();
+                view.show(out -> new CoursePrinter(out).levels(exercise, now));
                 choice = Optional.of("");
             }
             case 'c' -> createStarter();
             case 'o' -> {
                 noteEarlierVersion();
-                loop.openReport(last);
+                WatchLoop.openReport(context, last);
             }
             case 'n' -> ifPassed(_ -> exercise.next().ifPresentOrElse(this::enter, printer::noNextLevel));
             case 's' -> ifPassed(own -> showSolution(exercise.solution(), own));
             case 'f' -> ifPassed(own -> exercise.solution().full()
                     .ifPresentOrElse(full -> showSolution(full, own), printer::onlyOneSolution));
             case 'd' -> ifPassed(_ -> showChanges(exercise.solution()));
-            case '?' -> printKeys();
+            case '?' -> {
+                view.show(out -> new CoursePrinter(out).keys());
+                view.prompt();
+            }
             default -> { }
         }
     }
@@ -160,22 +168,21 @@ final class CourseSession implements WatchLoop.Session {
                     .flatMap(result -> result.findings().errors().stream().findFirst()).ifPresent(hints::advice);
             hints.next(exercise.level(), progress);
         }
-        printKeys();
+        view.prompt();
     }
 
     private void showAllSteps() {
-        noteEarlierVersion();
-        loop.showAllSteps(last);
-        printKeys();
+        view.showAllSteps();
+        view.prompt();
     }
 
     private void showNodeLogs() {
-        context.out().println();
         noteEarlierVersion();
         List<String> nodes = exercise.challenge().test().settings().nodes();
-        last.flatMap(TestResult::store).ifPresentOrElse(run -> new NodeLogPrinter(context).print(run, nodes),
+        last.flatMap(TestResult::store).ifPresentOrElse(
+                run -> view.show(out -> new NodeLogPrinter(context.printingTo(out)).print(run, nodes)),
                 () -> context.out().println("There is no run yet."));
-        printKeys();
+        view.prompt();
     }
 
     /** Returns false if the key is no part of a level's number. No number begins with another, so none needs Enter. */
@@ -201,24 +208,29 @@ final class CourseSession implements WatchLoop.Session {
     }
 
     private void showSolution(Solution solution, Progress.Pass own) {
-        loop.submit(() -> solution.source(context), source -> printer.solution(solution, source));
-        loop.submit(() -> ReferenceRun.of(context, solution, seed), ours -> printer.comparison(own, ours));
+        loop.submit(() -> solution.source(context), source -> {
+            view.show(out -> new CoursePrinter(out).solution(solution, source));
+            printer.otherSolutions(solution);
+            loop.submit(() -> ReferenceRun.of(context, solution, seed), ours -> printer.comparison(own, ours));
+        });
     }
 
     private void showChanges(Solution solution) {
         solution.buildsOn().ifPresentOrElse(level -> loop.submit(
-                () -> solution.changesSince(Solution.of(level), context), diff -> printer.changes(level, diff)),
-                printer::onlyOneSolution);
+                () -> solution.changesSince(Solution.of(level), context),
+                diff -> view.show(out -> new CoursePrinter(out).changes(level, diff))), printer::onlyOneSolution);
     }
 
+    /** Only the test's own error says something about the participant's file. */
     @Override
-    public void onError(Status status) {
-        hasError = true;
-    }
-
-    @Override
-    public boolean isBrief() {
-        return isFirstTest;
+    public void onError(Status status, String text) {
+        if (isTesting) {
+            hasError = true;
+            isTesting = false;
+            view.showError(text);
+        } else {
+            context.out().println(context.out().bad(text));
+        }
     }
 
     @Override
@@ -228,10 +240,6 @@ final class CourseSession implements WatchLoop.Session {
 
     @Override
     public void onIdle() {
-        printKeys();
-    }
-
-    private void printKeys() {
-        printer.keys(exercise, pass().isPresent());
+        view.prompt();
     }
 }

@@ -60,6 +60,11 @@ record Exercise(Context context, Challenge challenge, String fileName) {
         return Catalogue.levels().stream().dropWhile(each -> !each.equals(challenge)).skip(1).findFirst();
     }
 
+    /** Whether it is the first level with limits on cost, or a later one. */
+    boolean countsBytes() {
+        return Catalogue.levels().stream().dropWhile(each -> each.test().limits().none()).anyMatch(challenge::equals);
+    }
+
     /** The file, and those that it includes. */
     List<Path> watchedFiles() {
         try {

@@ -2,6 +2,8 @@ package bench.cli.watch;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.term.Keys;
+import bench.base.term.Pager;
 import bench.base.text.Nouns;
 import bench.check.Status;
 import bench.program.Program;
@@ -15,6 +17,7 @@ public final class RerunSession implements WatchLoop.Session {
     private final Program program;
     private final Attempt attempt;
     private final WatchLoop loop;
+    private final Pager pager;
     private long seed;
     private Status ending = Status.BROKEN;
     private Optional<TestResult> last = Optional.empty();
@@ -30,23 +33,31 @@ public final class RerunSession implements WatchLoop.Session {
         this.program = program;
         this.seed = seed;
         this.attempt = attempt;
-        this.loop = new WatchLoop(context, this);
+        this.loop = new WatchLoop(context);
+        this.pager = new Pager(context.out());
     }
 
     /** Returns the status of the last run when the user quits. */
     public Status run() throws InterruptedException {
-        loop.run();
+        try (Keys keys = new Keys(context.in())) {
+            loop.run(this, keys);
+        }
         return ending;
     }
 
     @Override
     public void onStart() {
         loop.watch(this::files);
-        onRerun();
+        rerun();
     }
 
     @Override
-    public void onRerun() {
+    public void onSave(String what) {
+        context.out().println("\n" + context.out().dim(what));
+        rerun();
+    }
+
+    private void rerun() {
         long current = seed;
         loop.cancelTasks();
         loop.submit(() -> attempt.run(current), this::conclude);
@@ -54,21 +65,26 @@ public final class RerunSession implements WatchLoop.Session {
 
     @Override
     public void onKey(char key) {
-        if (key == 'n') {
+        if (key == 'r') {
+            rerun();
+        } else if (key == ' ') {
+            pager.next();
+        } else if (key == 'n') {
             seed++;
-            onRerun();
+            rerun();
         } else if (key == 'w') {
-            loop.showAllSteps(last);
+            pager.show(out -> new CoursePrinter(out).allSteps(last), 2);
         } else if (key == 'o') {
             if (!ending.isJudged() && last.isPresent()) {
                 context.out().println("This report is of an earlier run: the last one had no verdict.");
             }
-            loop.openReport(last);
+            WatchLoop.openReport(context, last);
         }
     }
 
     @Override
-    public void onError(Status status) {
+    public void onError(Status status, String text) {
+        context.out().println(context.out().bad(text));
         ending = status;
     }
 

@@ -2,13 +2,11 @@ package bench.cli.watch;
 
 import module java.base;
 import bench.base.UsageException;
+import bench.base.term.Keys;
 import bench.cli.Subcommand;
-import bench.cli.course.Levels;
 import bench.cli.options.Completions;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
-import bench.course.Progress;
-import bench.course.ProgressFiles;
 import bench.engine.RunFlag;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -29,18 +27,23 @@ public final class WatchCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        ProgressFiles progress = Levels.progress(context());
-        Challenge first = level == null ? resumed(progress.read()) : Catalogue.require(level);
+        Optional<Challenge> first = Optional.ofNullable(level).map(Catalogue::require);
         UsageException.require(Exercise.isWorkshop(context()),
                 "This is not a workshop folder. Make one: maelstrom init my-glomers; then run maelstrom watch in it");
         Set<RunFlag> flags = logsStderr ? Set.of(RunFlag.DISPOSABLE, RunFlag.LOG_STDERR) : Set.of(RunFlag.DISPOSABLE);
-        try (WatchRunner runner = new WatchRunner(context(), cli.launcher)) {
-            new CourseSession(context(), progress, first, flags, runner).run();
+        WatchLoop loop = new WatchLoop(context());
+        try (Keys keys = new Keys(context().in()); CourseView view = open(keys, loop)) {
+            loop.run(new CourseSession(loop, view, first, flags), keys);
         }
         return ExitCode.OK;
     }
 
-    private static Challenge resumed(Progress progress) {
-        return Optional.ofNullable(progress.last()).flatMap(Catalogue::named).orElse(Catalogue.levels().getFirst());
+    private CourseView open(Keys keys, WatchLoop loop) {
+        if (context().out().isTerminal() && !keys.areOfTerminal()) {
+            context().err().println("Note: this terminal cannot hand over single keys, so press Enter after each.");
+        } else if (context().out().isTerminal() && !logsStderr) {
+            return new ScreenView(context(), cli.launcher, keys, loop);
+        }
+        return new AppendingView(context(), cli.launcher);
     }
 }

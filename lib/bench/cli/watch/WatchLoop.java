@@ -5,15 +5,7 @@ import bench.base.Context;
 import bench.base.os.Browser;
 import bench.base.os.ShutdownHook;
 import bench.base.term.Keys;
-import bench.base.term.Pager;
-import bench.base.term.TerminalStream;
-import bench.base.term.Tty;
 import bench.check.Status;
-import bench.cli.print.FindingPrinter;
-import bench.cli.print.ProfilePrinter;
-import bench.report.cost.Profile;
-import bench.report.cost.ProfileFile;
-import bench.run.result.Judge;
 import bench.verify.Breakdown;
 import bench.verify.TestResult;
 
@@ -28,15 +20,13 @@ final class WatchLoop {
     /** More keys than this can only come from a pipe, and are dropped. */
     private static final int MAX_PENDING = 100;
 
-    final Pager pager;
-
     private final Context context;
-    private final TerminalStream out;
-    private final Session session;
     private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private Optional<Thread> running = Optional.empty();
     private Optional<Thread> watcher = Optional.empty();
+    private Session session;
+    private Runnable afterEachEvent = () -> { };
     private boolean isCancelled;
     private boolean quits;
 
@@ -45,20 +35,14 @@ final class WatchLoop {
 
         void onStart();
 
-        /** A watched file was saved, or the key r was pressed. */
-        void onRerun();
+        /** @param what such as {@code echo.java saved} */
+        void onSave(String what);
 
-        /** Any key but r, q and Space. */
+        /** Any key but q. */
         void onKey(char key);
 
-        /** A task has thrown an exception, which the loop has printed. */
-        default void onError(Status status) {
-        }
-
-        /** Whether an error gets only one line, because the rest of the screen must stay. */
-        default boolean isBrief() {
-            return false;
-        }
+        /** A task has thrown an exception. */
+        void onError(Status status, String text);
 
         /** A task was cancelled. */
         default void onCancelled() {
@@ -72,19 +56,22 @@ final class WatchLoop {
         void onIdle();
     }
 
-    WatchLoop(Context context, Session session) {
+    WatchLoop(Context context) {
         this.context = context;
-        this.out = context.out();
-        this.session = session;
-        this.pager = new Pager(out);
+    }
+
+    void afterEachEvent(Runnable action) {
+        afterEachEvent = action;
     }
 
     /** Returns when the key q has been pressed, and no task runs any more. */
-    void run() throws InterruptedException {
-        try (Keys keys = new Keys(context.in())) {
+    void run(Session started, Keys keys) throws InterruptedException {
+        session = started;
+        try {
             keys.listen('q', this::press);
             session.onStart();
             while (!quits) {
+                afterEachEvent.run();
                 events.take().run();
             }
         } finally {
@@ -125,10 +112,13 @@ final class WatchLoop {
         }
     }
 
-    /** Opens the report of a test in the browser. */
-    void openReport(Optional<TestResult> result) {
-        result.flatMap(TestResult::report).ifPresentOrElse(report -> Browser.open(context, report.toUri().toString()),
-                () -> out.println("There is no report yet."));
+    /** Lets the running task do something on the loop's thread, unless it is cancelled before that. */
+    void report(Runnable action) {
+        events.add(() -> {
+            if (!isCancelled) {
+                action.run();
+            }
+        });
     }
 
     private void startNextTask() {
@@ -154,10 +144,7 @@ final class WatchLoop {
     private void reportError(Throwable error) {
         Breakdown breakdown = Breakdown.of(error, context)
                 .orElseGet(() -> new Breakdown(Status.BROKEN, "The bench itself failed: " + error));
-        String text = context.shown(breakdown.message());
-        out.println(out.bad(out.isTerminal() && session.isBrief()
-                ? text.replaceFirst("(?s)\n.+", " (Press r for the details.)") : text));
-        session.onError(breakdown.status());
+        session.onError(breakdown.status(), context.shown(breakdown.message()));
     }
 
     private void reportSaves(SavedFiles files) {
@@ -167,10 +154,7 @@ final class WatchLoop {
                 String names = changed.stream().map(file -> file.getFileName().toString())
                         .collect(Collectors.joining(", "));
                 String verb = changed.stream().anyMatch(Files::exists) ? " saved" : " deleted";
-                events.add(() -> {
-                    out.println("\n" + out.dim(names + verb));
-                    session.onRerun();
-                });
+                events.add(() -> session.onSave(names + verb));
             }
         } catch (InterruptedException e) {
             // These files are no longer watched.
@@ -178,29 +162,16 @@ final class WatchLoop {
     }
 
     private void press(char key) {
-        if (key == 'q' || events.size() < MAX_PENDING) {
-            events.add(() -> {
-                switch (key) {
-                    case 'r' -> session.onRerun();
-                    case ' ' -> pager.next();
-                    case 'q' -> quits = true;
-                    default -> session.onKey(key);
-                }
-            });
+        if (key == 'q') {
+            events.add(() -> quits = true);
+        } else if (events.size() < MAX_PENDING) {
+            events.add(() -> session.onKey(key));
         }
     }
 
-    void showAllSteps(Optional<TestResult> last) {
-        ByteArrayOutputStream text = new ByteArrayOutputStream();
-        TerminalStream plain = TerminalStream.of(text, false, Map.of()).in(new Tty.Size(out.rows(), out.columns()));
-        last.ifPresent(result -> profileOfFailure(result).ifPresentOrElse(
-                profile -> new ProfilePrinter(plain, profile).printFailure(result.findings()),
-                () -> new FindingPrinter(plain).printAllSteps(result.findings())));
-        pager.show(text.size() == 0 ? "There is no failure to show." : text.toString(StandardCharsets.UTF_8), 2);
-    }
-
-    /** Present if the test has only exceeded a limit. */
-    private static Optional<Profile> profileOfFailure(TestResult result) {
-        return result.store().filter(_ -> Judge.exceedsOnlyLimits(result.results())).flatMap(ProfileFile::read);
+    /** Opens the report of a test in the browser. */
+    static void openReport(Context context, Optional<TestResult> result) {
+        result.flatMap(TestResult::report).ifPresentOrElse(report -> Browser.open(context, report.toUri().toString()),
+                () -> context.out().println("There is no report yet."));
     }
 }

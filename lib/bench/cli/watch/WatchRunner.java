@@ -8,6 +8,7 @@ import bench.base.term.TerminalStream;
 import bench.base.term.Tty;
 import bench.search.pool.PortableOptions;
 import bench.search.pool.Worker;
+import bench.search.pool.WorkerMessage;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
 
@@ -31,6 +32,13 @@ public final class WatchRunner implements AutoCloseable {
                 Optional.of(context.out()).filter(TerminalStream::isTerminal)
                         .map(out -> new Tty.Size(out.rows(), out.columns())));
         return context.isDebugged() ? job.run(context) : TestResult.fromJson(worker.run(job, Worker.NO_TIMEOUT));
+    }
+
+    /** @param updates gets those of the job, on any thread */
+    TestResult run(ScreenJob job, Consumer<WorkerMessage.Update> updates) throws IOException, InterruptedException {
+        worker.onUpdate(updates);
+        return context.isDebugged() ? job.run(context, updates)
+                : TestResult.fromJson(worker.run(job, Worker.NO_TIMEOUT));
     }
 
     @Override

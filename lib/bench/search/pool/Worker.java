@@ -36,6 +36,7 @@ public final class Worker implements AutoCloseable {
     private final CommandLauncher launcher;
     private final Purpose purpose;
     private final Consumer<Output> listener;
+    private volatile Consumer<WorkerMessage.Update> onUpdate = _ -> { };
     private Connection connection; // null while there is no process
 
     public enum Purpose {
@@ -80,6 +81,11 @@ public final class Worker implements AutoCloseable {
         this.launcher = launcher;
         this.purpose = purpose;
         this.listener = listener;
+    }
+
+    /** Sets what gets the updates of the next jobs, on another thread. */
+    public void onUpdate(Consumer<WorkerMessage.Update> consumer) {
+        onUpdate = consumer;
     }
 
     /** Runs a job, and returns its result. An interrupt cancels it. */
@@ -177,6 +183,7 @@ public final class Worker implements AutoCloseable {
                     case Ready _ -> isReady = true;
                     case Spoiled _ -> isSpoiled = true;
                     case Output output -> listener.accept(output);
+                    case WorkerMessage.Update update -> onUpdate.accept(update);
                     case Done(String result) -> {
                         return result;
                     }

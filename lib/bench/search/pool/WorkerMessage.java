@@ -30,6 +30,10 @@ public interface WorkerMessage {
     record Output(byte[] bytes, boolean isStderr) implements WorkerMessage {
     }
 
+    /** What a job has to tell before it ends. */
+    interface Update extends WorkerMessage {
+    }
+
     /** Comes before the answer to a job that has left a thread running. The process must get no further job. */
     record Spoiled() implements WorkerMessage {
     }

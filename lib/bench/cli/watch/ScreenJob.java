@@ -1,0 +1,129 @@
+package bench.cli.watch;
+
+import module java.base;
+import bench.base.ActivityListener;
+import bench.base.Context;
+import bench.base.term.TerminalStream;
+import bench.base.term.Tty;
+import bench.base.text.Nouns;
+import bench.cli.print.FailurePrinter;
+import bench.cli.print.FindingPrinter;
+import bench.cli.print.Standing;
+import bench.cli.print.TestPrinter;
+import bench.finding.Finding;
+import bench.report.RunReport;
+import bench.report.explain.Explanations;
+import bench.search.pool.WorkerMessage;
+import bench.verify.TestEvent;
+import bench.verify.TestListener;
+import bench.verify.TestResult;
+import bench.verify.TestService;
+import bench.verify.TestSpec;
+
+/** The test of one saved version, for a {@link ScreenView}. It prints nothing, and sends what it knows at once. */
+public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage.Job {
+
+    /** What the test knows and does at the moment. */
+    public record Status(String text) implements WorkerMessage.Update { }
+
+    /** The explanation of an exceeded limit, while the search goes on. */
+    public record OverLimit(String text) implements WorkerMessage.Update { }
+
+    /**
+     * What there is to read of a test that has ended.
+     *
+     * @param findings those that the screen lays out for its width
+     * @param text     what follows them
+     */
+    public record Account(Explanations findings, String text, double bytesPerOperation)
+            implements WorkerMessage.Update { }
+
+    /** Runs the test in this JVM. */
+    public TestResult run(Context context, Consumer<WorkerMessage.Update> updates)
+            throws IOException, InterruptedException {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        Context printing = context.printingAllTo(plain(text));
+        TestPrinter details = new TestPrinter(printing, "", true);
+        Reporter reporter = new Reporter(updates);
+        TestResult result = new TestService(printing.with(reporter)).run(spec, event -> {
+            reporter.on(event);
+            if (!(event instanceof TestEvent.Progress)) {
+                details.on(event);
+            }
+        });
+        Explanations findings = Explanations.NONE;
+        if (FailurePrinter.explains(result)) {
+            text.reset();
+            findings = printFailure(printing, details.plan().spec(), result);
+        } else {
+            details.printVerdict(result);
+            details.printFailure();
+        }
+        updates.accept(new Account(findings, text.toString(StandardCharsets.UTF_8), result.runs().bytesPerOperation()));
+        return result;
+    }
+
+    /** Returns the findings that it has left to the screen. */
+    private static Explanations printFailure(Context context, TestSpec tested, TestResult result) throws IOException {
+        FailurePrinter failure = new FailurePrinter(context, tested, result);
+        if (!failure.needsOnlyFindings()) {
+            failure.printExplanation();
+        }
+        context.out().println();
+        failure.printVerdict();
+        failure.printCommand();
+        result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(context.out())::printAlone);
+        return failure.needsOnlyFindings() ? result.findings() : Explanations.NONE;
+    }
+
+    private TerminalStream plain(OutputStream text) {
+        return TerminalStream.of(text, false, Map.of()).in(window);
+    }
+
+    /** Turns the events of the test into updates. */
+    private final class Reporter implements TestListener, ActivityListener {
+        private final Consumer<WorkerMessage.Update> updates;
+        private Standing standing = Standing.BEFORE_OFFICIAL_RUN;
+        private String last = "";
+
+        Reporter(Consumer<WorkerMessage.Update> updates) {
+            this.updates = updates;
+        }
+
+        @Override
+        public synchronized void on(TestEvent event) {
+            standing = standing.after(event);
+            switch (event) {
+                case TestEvent.Built _, TestEvent.Restart _ -> tell("testing");
+                case TestEvent.Searching(long runs) -> tell("searching (" + Nouns.count(runs, "run") + ")");
+                case TestEvent.ShrinkingBegan _ -> tell("making it small");
+                case TestEvent.RunEnded(_, RunReport report, _) when report.run().cause().isOnlyLimits() -> {
+                    tell("counting the messages");
+                    sendProfile(report);
+                }
+                default -> { }
+            }
+        }
+
+        /** The headline does not wait for the profile, which needs a replay. */
+        private void sendProfile(RunReport report) {
+            report.findings().errors().stream().findFirst()
+                    .ifPresent(limit -> updates.accept(new OverLimit("✗ " + limit.title())));
+            ByteArrayOutputStream profile = new ByteArrayOutputStream();
+            new FindingPrinter(plain(profile)).print(report);
+            updates.accept(new OverLimit(profile.toString(StandardCharsets.UTF_8)));
+        }
+
+        @Override
+        public void note(String text) {
+            tell(text);
+        }
+
+        private synchronized void tell(String activity) {
+            if (!standing.and(activity).equals(last)) {
+                last = standing.and(activity);
+                updates.accept(new Status(last));
+            }
+        }
+    }
+}

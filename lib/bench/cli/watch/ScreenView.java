@@ -1,0 +1,211 @@
+package bench.cli.watch;
+
+import module java.base;
+import bench.base.ActivityListener;
+import bench.base.Context;
+import bench.base.os.CommandLauncher;
+import bench.base.term.Keys;
+import bench.base.term.Screen;
+import bench.base.term.TerminalStream;
+import bench.base.text.Printable;
+import bench.cli.print.FindingPrinter;
+import bench.cli.print.Summary;
+import bench.cli.watch.ScreenJob.Account;
+import bench.course.Catalogue;
+import bench.course.Catalogue.Challenge;
+import bench.course.Progress;
+import bench.course.ReferenceRun;
+import bench.finding.Finding;
+import bench.report.explain.trace.Trace;
+import bench.search.pool.WorkerMessage;
+import bench.verify.TestResult;
+import bench.verify.TestSpec;
+
+/** Shows a course on a {@link Screen}: the state of the last save, one page, and the keys that matter now. */
+final class ScreenView implements CourseView {
+
+    private final Screen screen;
+    private final WatchLoop loop;
+    private final Context context;
+    private final WatchRunner runner;
+    /** The bytes per operation of our solutions, by level. */
+    private final Map<String, Double> referenceBytes = new ConcurrentHashMap<>();
+    /** Short answers stand above the page until the next key or save. */
+    private final ByteArrayOutputStream answers = new ByteArrayOutputStream();
+
+    private Exercise exercise;
+    private Trigger trigger;
+    private Progress progress;
+    private State state = State.TESTING;
+    private String activity = "";
+    private Account account;
+    /** What the last save has given so far, and what the reader has put in its place. */
+    private Screen.Page ofSave = _ -> { };
+    private Optional<Screen.Page> chosen = Optional.empty();
+    private boolean showsAllSteps;
+
+    private enum State {
+        TESTING, PASSES, FAILS, NO_VERDICT, UNTESTABLE
+    }
+
+    ScreenView(Context terminal, CommandLauncher launcher, Keys keys, WatchLoop loop) {
+        this.loop = loop;
+        this.screen = new Screen(terminal.out(), keys);
+        this.context = terminal.printingAllTo(terminal.out().redirectedTo(answers)).with(ActivityListener.NONE);
+        this.runner = new WatchRunner(context, launcher);
+        loop.afterEachEvent(this::draw);
+    }
+
+    @Override
+    public Context context() {
+        return context;
+    }
+
+    @Override
+    public Callable<TestResult> begin(Exercise tested, Callable<TestSpec> spec, Trigger why) {
+        if (why != Trigger.LEVEL) {
+            answers.reset();
+            chosen = Optional.empty();
+        }
+        ofSave = why == Trigger.KEY && state == State.PASSES ? pageOf(account)
+                : out -> new CoursePrinter(out).testing(tested.fileName());
+        exercise = tested;
+        trigger = why;
+        state = State.TESTING;
+        activity = "building " + tested.fileName();
+        showsAllSteps = false;
+        return () -> runner.run(new ScreenJob(spec.call(), screen.size()), update -> loop.report(() -> take(update)));
+    }
+
+    private void take(WorkerMessage.Update update) {
+        if (update instanceof ScreenJob.Status(String text)) {
+            activity = text;
+        } else if (update instanceof ScreenJob.OverLimit(String text)) {
+            ofSave = out -> printLines(text, out);
+            screen.leaveBehind(ofSave);
+        } else if (update instanceof Account last) {
+            account = last;
+        }
+    }
+
+    private Screen.Page pageOf(Account shown) {
+        return out -> {
+            if (showsAllSteps && shown.findings().trace().extent() != Trace.Extent.WHOLE) {
+                new FindingPrinter(out).printAllSteps(shown.findings());
+            } else {
+                new FindingPrinter(out).print(shown.findings());
+            }
+            printLines(shown.text(), out);
+        };
+    }
+
+    private static void printLines(String text, TerminalStream out) {
+        text.lines().forEach(line -> out.println(line.startsWith("✗") ? out.bad(line) : line));
+    }
+
+    @Override
+    public void end(TestResult result, Optional<TestResult> before) {
+        Screen.Page whole = pageOf(account);
+        if (!result.isValid()) {
+            conclude(result.ending().isFailure() ? State.FAILS : State.NO_VERDICT,
+                    whole.then(out -> before.ifPresent(earlier -> ChangePrinter.printMetrics(out, earlier, result))));
+            return;
+        }
+        Exercise tested = exercise;
+        double bytes = tested.countsBytes() ? account.bytesPerOperation() : 0;
+        Screen.Page summary = out -> {
+            new CoursePrinter(out).passed(tested, result);
+            new CoursePrinter(out).cost(result.figures(), bytes, referenceBytes.get(tested.level()));
+            before.ifPresent(earlier -> ChangePrinter.printMetrics(out, earlier, result));
+            new Summary(context.printingTo(out)).unchecked(result.findings());
+            result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
+            new CoursePrinter(out).next(tested);
+            out.println();
+        };
+        conclude(State.PASSES, trigger == Trigger.KEY ? summary.then(whole) : summary);
+        if (trigger == Trigger.LEVEL && screen.isAtTop()) {
+            chosen = chosen.map(summary::then);
+        }
+        if (bytes > 0 && !referenceBytes.containsKey(tested.level())) {
+            loop.submit(() -> ReferenceRun.of(context, tested.solution(), 1),
+                    ours -> referenceBytes.put(tested.level(), ours.runs().bytesPerOperation()));
+        }
+    }
+
+    @Override
+    public void showError(String text) {
+        conclude(State.UNTESTABLE, out -> out.println(Printable.lines(text)));
+    }
+
+    private void conclude(State verdict, Screen.Page page) {
+        state = verdict;
+        ofSave = page;
+        String line = "Level " + exercise.level() + ": " + describeState();
+        screen.leaveBehind(page.then(out -> out.println("\n" + line)));
+    }
+
+    @Override
+    public void show(Screen.Page page) {
+        chosen = Optional.of(page);
+    }
+
+    @Override
+    public void showAllSteps() {
+        showsAllSteps = true;
+        chosen = Optional.empty();
+    }
+
+    @Override
+    public boolean takes(char key) {
+        if (screen.scroll(key)) {
+            return true;
+        }
+        answers.reset();
+        if (key == Keys.ESCAPE) {
+            chosen = Optional.empty();
+        }
+        return false;
+    }
+
+    @Override
+    public void setProgress(Progress now) {
+        progress = now;
+    }
+
+    private void draw() {
+        String answer = answers.toString(StandardCharsets.UTF_8).strip();
+        Screen.Page above = out -> out.println(answer + "\n");
+        screen.show(above.then(chosen.orElse(ofSave)));
+        List<Challenge> course = exercise.challenge().isFlyIos() ? Catalogue.challenges() : Catalogue.levels();
+        long done = course.stream().map(Challenge::level).filter(progress.passed()::containsKey).count();
+        screen.setBars("Level %s │ %d/%d done │ %s".formatted(exercise.level(), done, course.size(), describeState()),
+                keys() + "  q quit  ? keys");
+    }
+
+    private String describeState() {
+        String file = exercise.fileName();
+        boolean wasPassed = progress.passed().containsKey(exercise.level());
+        return switch (state) {
+            case TESTING -> activity;
+            case PASSES -> "✓ " + file + " passes";
+            case FAILS -> "✗ " + file + " fails" + (wasPassed ? " now; an earlier save passed"
+                    : trigger == Trigger.LEVEL ? "; edit it and save" : "");
+            case NO_VERDICT -> "? the test of " + file + " has no verdict";
+            case UNTESTABLE -> "✗ " + file + " cannot be tested";
+        };
+    }
+
+    private String keys() {
+        if (state == State.PASSES) {
+            return "n next  s solution  r details  " + (chosen.isPresent() ? "w result" : "l levels");
+        }
+        return (chosen.isPresent() ? "w result" : "o report") + "  h hint  t task  l levels";
+    }
+
+    @Override
+    public void close() {
+        try (runner) {
+            screen.close();
+        }
+    }
+}
