@@ -5,6 +5,7 @@
 // A broadcast or counter node that gossips all its values twice a second. A counter's delta is a value's last digit.
 // The argument adds more traffic. "correct" adds none; "chatty", "flood" and "retry" are wasteful, but correct;
 // "storm", "pingpong", "leak" and "append" are bugs. The nodes in Go and Python have "correct", "storm" and "leak".
+// With the bugs "self", "selfping" and "everyone", a node also sends to itself.
 
 record Topology() {}
 record TopologyOk() {}
@@ -51,6 +52,12 @@ void learn(long value) {
         node.peers().forEach(peer -> retry(peer, value));
     } else if (mode.equals("pingpong")) {
         node.peers().forEach(peer -> node.send(peer, new Ping(0)));
+    } else if (mode.equals("self")) {
+        node.send("n0", new Forward(value)); // delegates
+    } else if (mode.equals("selfping")) {
+        node.send(node.id(), new Ping(0));
+    } else if (mode.equals("everyone")) {
+        node.nodes().forEach(each -> node.send(each, new Forward(value))); // floods
     }
 }
 

@@ -53,6 +53,19 @@ class RunBudgetTest {
     }
 
     @Tag("slow")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            self     | n0 forwarded the same request to itself | A node receives what it | delegates
+            selfping | sent a message to itself                | A node receives what it | returns
+            everyone | the same                                | Forward only new values | floods
+            """)
+    void messagesToItselfAreBlamedOnlyIfTheyKeepTheStormGoing(String mode, String fact, String hint, String comment)
+            throws IOException {
+        assertFails(run("challenge 3b", "java", mode), hint, comment);
+        assertTrue(story().lines().getLast().contains(fact), story().toString());
+    }
+
+    @Tag("slow")
     @Tag("go")
     @ParameterizedTest
     @EnabledOnOs(OS.LINUX)

@@ -30,6 +30,10 @@ final class RunawayExplainer implements Journal {
     private final Map<Forward, Integer> forwards = new LinkedHashMap<>();
     /** Whether the node has passed each body back to where it came from. */
     private boolean onlyBounces = true;
+    /** The requests that the node sent to itself because of a message from itself. */
+    private int selfLoops;
+    /** The messages that it sent because of anything but a message from itself. */
+    private int causedByOthers;
     private int repliesToReplies;
     private int sent;
     private long endNanos;
@@ -78,6 +82,11 @@ final class RunawayExplainer implements Journal {
             onlyBounces &= cause.get().src().equals(send.dest());
             forwards.merge(new Forward(send.dest(), content), 1, Integer::sum);
         }
+        if (cause.isEmpty() || !cause.get().src().equals(send.src())) {
+            causedByOthers++;
+        } else if (send.dest().equals(send.src()) && !message.header().isReply()) {
+            selfLoops++;
+        }
         String type = Printable.brief(message.type());
         if (countsByType.merge(type, 1, Integer::sum) <= EXAMPLE_NUMBER) {
             examplesByType.put(type, send);
@@ -92,13 +101,31 @@ final class RunawayExplainer implements Journal {
         type.ifPresent(most -> lines.add(String.format(Locale.ROOT,
                 "%,d of the %,d server messages of %s have the type %s.", countsByType.get(most), sent,
                 failure.node(), most)));
-        circulating.ifPresent(each -> lines.add(String.format(Locale.ROOT,
-                onlyBounces ? "The same body went back and forth between %s and %s %,d times: %s"
-                        : "%s received the same body and passed it on to %s %,d times: %s",
-                failure.node(), each.dest, forwards.get(each), Printable.brief(each.body))));
+        if (circulating.isPresent()) {
+            lines.add(describe(circulating.get()));
+        } else if (feedsItself()) {
+            lines.add(String.format(Locale.ROOT, "%s sent a message to itself %,d times, each time because of an "
+                    + "earlier one from itself.", failure.node(), selfLoops));
+        }
         List<Long> example = type.map(examplesByType::get).map(Event.Send::id).stream().toList();
         return new Explanation(failure.toFinding(), lines.getFirst(), lines,
                 List.of(hint(circulating.isPresent()))).withMessages(example);
+    }
+
+    private String describe(Forward forward) {
+        String format = "%s received the same body and passed it on to %s %,d times: %s";
+        if (forward.dest.equals(failure.node())) {
+            format = "%1$s forwarded the same request to itself %3$,d times: %4$s";
+        } else if (onlyBounces) {
+            format = "The same body went back and forth between %s and %s %,d times: %s";
+        }
+        return String.format(Locale.ROOT, format, failure.node(), forward.dest, forwards.get(forward),
+                Printable.brief(forward.body));
+    }
+
+    /** Whether its own messages keep the node busy. In a flood to all nodes, they are only a part of the cause. */
+    private boolean feedsItself() {
+        return selfLoops > Math.max(MAX_FORWARDS, causedByOthers);
     }
 
     private static <T> Optional<T> mostFrequent(Map<T, Integer> counts) {
@@ -106,7 +133,9 @@ final class RunawayExplainer implements Journal {
     }
 
     private String hint(boolean circulates) {
-        if (circulates) {
+        if (feedsItself()) {
+            return "A node receives what it sends to itself. Check how it compares the destination with its own id.";
+        } else if (circulates) {
             return "Forward only new values and requests: if the node has seen one before, do not send it on.";
         } else if (repliesToReplies > sent / 2) {
             return "Do not answer a message that has in_reply_to: it is an answer itself.";
