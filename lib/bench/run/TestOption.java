@@ -26,8 +26,8 @@ public final class TestOption<T> {
     private static final List<TestOption<?>> ALL = new ArrayList<>();
 
     public static final TestOption<String> WORKLOAD = new TestOption<>("--workload", "NAME", TEXT, null,
-            "What workload to run. Without it, a script named like a challenge gets the options of that challenge, "
-                    + "and any other script those in its '// test:' line.");
+            "What clients ask for, such as broadcast. Without it, a script named like a challenge gets the options "
+                    + "of that challenge, and any other script those in its '// test:' line.");
 
     /** A short way to set {@link #NODES} to n0, n1, and so on. */
     public static final TestOption<Integer> NODE_COUNT = new TestOption<>("--node-count", "NUM", INT, null,
@@ -63,7 +63,7 @@ public final class TestOption<T> {
 
     public static final TestOption<Double> NEMESIS_INTERVAL = new TestOption<>("--nemesis-interval", "SECONDS",
             DOUBLE.where(seconds -> seconds >= 0.01 && seconds <= 1e6, "Must be from 0.01 to 1000000"), 10.0,
-            "How many seconds between nemesis operations, on average. Default: {}.");
+            "How many seconds until a fault begins or ends, on average. Default: {}.");
 
     public static final TestOption<Double> AVAILABILITY = new TestOption<>("--availability", "EXPECTED",
             OptionType.FRACTION, null, "The fraction of requests that must succeed: a number from 0 to 1, or total.");
@@ -86,24 +86,26 @@ public final class TestOption<T> {
             range(INT, 1, 1_000_000), 16, "The maximum number of writes to one key. Default: {}.");
 
     public static final TestOption<Double> MAX_MSGS_PER_OP = new TestOption<>("--max-msgs-per-op", "N", LIMIT, null,
-            "Extension: the test fails unless server messages per operation stay below this limit.");
+            "Extension: the test fails unless the messages among nodes and services, per request of a client, stay "
+                    + "below this limit.");
 
     public static final TestOption<Double> MAX_MEDIAN = new TestOption<>("--max-median", "MILLIS", LIMIT, null,
-            "Extension: the test fails unless the median stable latency (the time until all reads show a value) "
+            "Extension: the test fails unless the median time until all reads show a value (its stable latency) "
                     + "stays below this many ms.");
 
     public static final TestOption<Double> MAX_LATENCY = new TestOption<>("--max-latency", "MILLIS", LIMIT, null,
-            "Extension: the test fails unless the maximum stable latency stays below this many ms.");
+            "Extension: the test fails unless the longest time until all reads show a value stays below this many ms.");
 
     public static final TestOption<Set<Requirement>> REQUIRE = new TestOption<>("--require", "NAMES",
             OptionType.REQUIREMENTS, Set.of(),
-            "Extension: comma-separated requirements whose violation fails the test, as at a level: liveness, safety, "
-                    + "majority, no-services. Without this option, a violation is a warning.");
+            "Extension: comma-separated requirements whose violation fails the test, as at a level: liveness (nodes "
+                    + "answer), safety (no write is lost or invented), majority (it serves during a "
+                    + "partition), no-services. Without this option, a violation is a warning.");
 
     public static final TestOption<Boolean> STRESS = new TestOption<>("--stress", "", OptionType.SWITCH, false,
             "Extension: makes bugs more likely to show (sim). Clients send requests in bursts, often just after a "
                     + "node's timer fires; some messages are up to 20 ms late; the topology may arrive late; "
-                    + "goroutines may stall at a lock or a map; seq-kv often returns stale values; and every "
+                    + "goroutines may stall at a lock or a map; the store seq-kv often returns stale values; and every "
                     + "partition blocks at least one link.");
 
     public static final TestOption<Boolean> CHAOS = new TestOption<>("--chaos", "", OptionType.SWITCH, false,
@@ -132,7 +134,7 @@ public final class TestOption<T> {
 
     public static final TestOption<Boolean> QUIET_RUN = new TestOption<>("--quiet-run", "", OptionType.SWITCH, false,
             "Extension: makes only the quiet run, with which each level begins: no faults, one request at a time, and "
-                    + "each reply is compared with a model (sim, live).");
+                    + "each reply is compared with that of a correct server (sim, live).");
 
     public static final TestOption<List<String>> STALL_AT = new TestOption<>("--stall-at", "FILE:LINE",
             OptionType.REPEATED.checkedBy(OptionsChecker::checkSourceLines), List.of(),
@@ -151,8 +153,8 @@ public final class TestOption<T> {
                     + SimVersion.LATEST + ", but 1 for a seed or a scenario that names none, which keeps its run.");
 
     public static final TestOption<Long> SEED = new TestOption<>("--seed", "N", LONG, null,
-            "Extension: replays the run with this seed (sim). 17v2 is seed 17 of --sim-version 2. With "
-                    + "--test-count, each further run uses the next seed.");
+            "Extension: repeats a run: the same N gives the same requests and faults (sim). 17v2 is seed 17 of "
+                    + "--sim-version 2. With --test-count, each further run uses the next seed.");
 
     /** The options with which a search goes beyond the sizes of a test. Upstream Maelstrom has none of them. */
     public static final List<TestOption<?>> OF_LARGER_RUNS =

@@ -17,15 +17,15 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine;
 
 /** {@code maelstrom help}: commands, workloads, levels, and what else one must know to write a node. */
-@Command(name = "help", description = "Explains a command, a workload, a level, or one of protocol, services, "
-        + "journal, scenario.")
+@Command(name = "help", description = "Explains a command, a workload, a level, or one of terms, helper, "
+        + "protocol, services, journal, scenario.")
 public final class HelpCommand extends Subcommand {
 
-    private static final List<String> PAGES = List.of("protocol", "services", "journal", "scenario");
+    private static final List<String> PAGES = List.of("terms", "helper", "protocol", "services", "journal", "scenario");
 
     @Parameters(arity = "0..1", paramLabel = "TOPIC", completionCandidates = Topics.class,
-            description = "A command (test), a workload (broadcast), a level (3d), protocol, services, journal, "
-                    + "or scenario.")
+            description = "A command (test), a workload (broadcast), a level (3d), terms, helper, protocol, "
+                    + "services, journal, or scenario.")
     private String topic;
 
     static final class Topics extends ArrayList<String> {

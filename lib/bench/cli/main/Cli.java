@@ -19,6 +19,7 @@ import bench.cli.help.CapabilitiesPrinter;
 import bench.cli.help.CommandGroup;
 import bench.cli.help.CompletionCommand;
 import bench.cli.help.HelpCommand;
+import bench.cli.help.OptionGroup;
 import bench.cli.junit.JUnitCommand;
 import bench.cli.options.Validation;
 import bench.cli.release.BuildCommand;
@@ -66,6 +67,10 @@ public final class Cli extends RootCommand {
             In that folder, work through the levels:     maelstrom watch
             All commands:                                maelstrom help""";
 
+    /** Picocli refuses a narrower help, and a wider one is hard to read. */
+    private static final int MIN_HELP_COLUMNS = 55;
+    private static final int MAX_HELP_COLUMNS = 100;
+
     @Spec
     private CommandSpec spec;
 
@@ -94,8 +99,7 @@ public final class Cli extends RootCommand {
                     .setExecutionStrategy(new CommandLine.RunLast()::execute)
                     .setOverwrittenOptionsAllowed(true)
                     .setExpandAtFiles(false)
-                    .setUsageHelpWidth(100)
-                    .setUsageHelpAutoWidth(context.out().isTerminal())
+                    .setUsageHelpWidth(Math.clamp(context.out().columns(), MIN_HELP_COLUMNS, MAX_HELP_COLUMNS))
                     .setParameterExceptionHandler((error, _) ->
                             refuse(context, words, words.length == 0 ? HOW_TO_BEGIN : Validation.explain(error, words)))
                     .setExecutionExceptionHandler((error, _, _) -> error instanceof UsageException
@@ -144,6 +148,7 @@ public final class Cli extends RootCommand {
                 CommandGroup.install(line);
             }
         }
+        OptionGroup.install(line);
         return line;
     }
 

@@ -29,17 +29,17 @@ public final class HuntOptions {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--once", description = OURS + "runs only the official test. By default, a search with randomized "
-            + "runs looks for bugs that one run can miss, except with --seed, --scenario or --engine live.")
+    @Option(names = "--once", description = OURS + "runs the test only once. By default, a search follows: many runs "
+            + "with random timing and faults. There is none with --seed, --scenario or --engine live.")
     private boolean once;
 
     @Option(names = "--other-runs", paramLabel = "N", description = OURS
-            + "the number of randomized runs. Default: the variable " + OTHER_RUNS
+            + "the number of runs in the search. Default: the variable " + OTHER_RUNS
             + ", or a number that is fixed for each test and kind of node.")
     private String otherRuns;
 
-    @Option(names = "--search-seed", paramLabel = "N", description = OURS + "the seed that determines the official run "
-            + "and all randomized runs, on every machine with the same --sim-version. Default: random, or "
+    @Option(names = "--search-seed", paramLabel = "N", description = OURS + "repeats a whole test with its search: the "
+            + "same N gives the same runs on every machine with the same --sim-version. Default: random, or "
             + FIXED_SEED + " where the variable CI is set.")
     private Long searchSeed;
 

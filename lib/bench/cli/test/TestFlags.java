@@ -43,8 +43,8 @@ final class TestFlags {
     boolean watch;
 
     @Option(names = "--engine", paramLabel = "ENGINE", completionCandidates = Completions.OfEngines.class,
-            description = OURS + "jepsen (upstream Maelstrom), live (processes in real time) or sim (deterministic "
-                    + "virtual time).")
+            description = OURS + "what runs the nodes: sim (a simulator, whose runs can be repeated), live "
+                    + "(processes in real time) or jepsen (the original Maelstrom).")
     String engine;
 
     @Mixin

@@ -44,6 +44,7 @@ class HelpTest {
             seq-kv     | 32 states
             protocol   | lin-kv after 10 times the --latency
             lin-kv     | a client gives up after 10 times the --latency
+            terms      | quiet run
             journal    | "event":"lost"
             scenario   | delay n0 -> n1 #3 until 1.5 s
             3d         | Level 3d,
@@ -59,6 +60,15 @@ class HelpTest {
                 assertTrue(page.lines().anyMatch(line -> line.startsWith("  " + event + " ")), event));
         Stream.concat(Stream.of(Event.Loss.values()), Stream.of(Event.State.values())).forEach(word ->
                 assertTrue(page.contains("\"" + word.name().toLowerCase(Locale.ROOT) + "\""), word.name()));
+    }
+
+    @Test
+    void theHelpersPageNamesAllMethodsOfANode() {
+        Set<String> named = Pattern.compile("node\\.(\\w+)\\(").matcher(help("helper")).results()
+                .map(call -> call.group(1)).collect(Collectors.toSet());
+        assertEquals(Stream.of(Maelstrom.Node.class.getDeclaredMethods())
+                .filter(method -> Modifier.isPublic(method.getModifiers())).map(Method::getName)
+                .collect(Collectors.toSet()), named);
     }
 
     @Test

@@ -1,0 +1,72 @@
+package bench.cli.help;
+
+import module java.base;
+import bench.base.text.LineWrapper;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine;
+
+/** The sections in which the help of {@code test} and {@code challenge} lists the options, after the ten main ones. */
+public enum OptionGroup {
+
+    NODES("Nodes", "--bin", "--node-count", "--nodes", "--topology", "--engine", "--let-nodes-end"),
+    CLIENTS("Clients and their requests", "--workload", "--time-limit", "--rate", "--concurrency", "--added-clients",
+            "--key-count", "--max-txn-length", "--max-writes-per-key", "--writes", "--hot-node", "--without"),
+    FAULTS("Network and faults", "--latency", "--latency-dist", "--service-latency", "--nemesis", "--nemesis-interval",
+            "--stress", "--chaos", "--stall-at"),
+    CHECKS("What is checked", "--availability", "--consistency-models", "--max-msgs-per-op", "--max-median",
+            "--max-latency", "--require", "--allow-slow"),
+    RUNS("Which runs are made", "--watch", "--quiet-run", "--test-count", "--other-runs", "--search-seed", "--seeds",
+            "--keep-going", "--shard", "--sim-version"),
+    INVESTIGATION("Investigating a failure", "--debug", "--scenario", "--shrink", "--shrink-time", "--exhaustive",
+            "--bound", "--exhaustive-time", "--check-determinism"),
+    OUTPUT("Output", "--log-net-send", "--log-net-recv", "--junit", "--json", "--help", "--version");
+
+    /** What a learner needs, by command. A level already chooses the nodes, the load and the faults. */
+    private static final Map<String, List<String>> MAIN_OPTIONS = Map.of(
+            "test", List.of("--bin", "--workload", "--node-count", "--time-limit", "--rate", "--nemesis", "--once",
+                    "--seed", "--log-stderr", "--open"),
+            "challenge", List.of("--watch", "--log-stderr", "--log-net-send", "--open", "--once", "--seed",
+                    "--search-seed", "--other-runs", "--engine", "--debug"));
+
+    private static final String LEGEND = "\"Extension\" marks what the original Maelstrom lacks. (sim) needs the "
+            + "simulator, and (live) processes in real time; see --engine. For other words: maelstrom help terms";
+
+    private final String title;
+    private final List<String> options;
+
+    OptionGroup(String title, String... options) {
+        this.title = title;
+        this.options = List.of(options);
+    }
+
+    /** Replaces the flat list of options in those subcommands that have main options. */
+    public static void install(CommandLine root) {
+        root.getSubcommands().forEach((name, command) -> {
+            if (MAIN_OPTIONS.containsKey(name)) {
+                Map<String, IHelpSectionRenderer> sections = new HashMap<>(command.getHelpSectionMap());
+                sections.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, help -> render(help, MAIN_OPTIONS.get(name)));
+                command.setHelpSectionMap(sections);
+            }
+        });
+    }
+
+    private static String render(Help help, List<String> main) {
+        StringBuilder text = new StringBuilder(section(help, "Main options", main));
+        text.append('\n').append(LineWrapper.wrap(LEGEND, 0, help.commandSpec().usageMessage().width())).append('\n');
+        for (OptionGroup group : values()) {
+            List<String> others = group.options.stream().filter(name -> !main.contains(name)).toList();
+            text.append(section(help, group.title, others));
+        }
+        return text.toString();
+    }
+
+    private static String section(Help help, String title, List<String> names) {
+        List<OptionSpec> options = names.stream().map(help.commandSpec()::findOption).toList();
+        Help.Layout layout = help.createDefaultLayout(options, List.of(), help.colorScheme());
+        layout.addOptions(options, help.parameterLabelRenderer());
+        return "\n" + title + ":\n" + layout;
+    }
+}
