@@ -12,7 +12,7 @@ import bench.workload.larger.Ranges;
 /** What a learner is told about a level, from {@code levels.txt} and {@code statements.txt}. No hint is a solution. */
 public record Lesson(String level, String title, String asks, List<String> hints) {
 
-    private static final int COLUMNS = 100;
+    private static final int COLUMNS = 80;
     private static final int INDENT = 12;
 
     public static Lesson of(String level) {
@@ -25,20 +25,34 @@ public record Lesson(String level, String title, String asks, List<String> hints
         return "Level " + level + ", " + title + ": " + asks;
     }
 
-    /** The task, its messages, services, faults and checks, and a question, in lines of at most 100 columns. */
+    /**
+     * The statement, in lines of at most 80 columns. It begins with what is new: the task, its Java, services, faults
+     * and rules. The protocol, which the levels of a challenge share, and a question follow.
+     */
     public String statement() {
         Catalogue.Challenge challenge = Catalogue.require(level);
-        String template = Stream.of(Resource.text("bench/course/statements.txt").split("\\R== "))
+        String text = Stream.of(Resource.text("bench/course/statements.txt").split("\\R== "))
                 .map(section -> section.split("\\R", 2)).filter(section -> section[0].equals(level))
                 .findFirst().orElseThrow()[1].strip();
+        int question = text.indexOf("Afterwards:");
         String examples = WorkloadPage.of(challenge.workload()).orElseThrow().text().split("\n\n", 2)[1];
-        return template.replace("{messages}", "Requests (>) and their replies (<):\n" + examples)
-                .replace("{checked}", checked(challenge.test()))
+        return text.substring(0, question) + checked(challenge)
+                + "\n\nRequests (>) and their replies (<):\n" + LineWrapper.reflow(examples, COLUMNS)
+                + "\n\n" + text.substring(question)
+                + "\nSee also:   maelstrom help terms; for Java, maelstrom help helper"
                 + (challenge.isFlyIos() ? "\nAt fly.io:  https://fly.io/dist-sys/" + level + "/" : "");
     }
 
-    /** The rules of a test, each on its own lines. */
-    private static String checked(TestOptions test) {
+    /** The rules of a level, each on its own lines. Those that no earlier level has come first. */
+    private static String checked(Catalogue.Challenge challenge) {
+        Set<String> known = Catalogue.levels().stream().takeWhile(each -> !each.level().equals(challenge.level()))
+                .flatMap(each -> rules(each.test())).collect(Collectors.toSet());
+        return rules(challenge.test()).sorted(Comparator.comparing(known::contains))
+                .map(rule -> LineWrapper.wrap(" ".repeat(INDENT) + rule, INDENT, COLUMNS))
+                .collect(Collectors.joining("\n")).replaceFirst(" {8}", "Checked:");
+    }
+
+    private static Stream<String> rules(TestOptions test) {
         Set<String> names = Stream.of(List.of(""), test.get(TestOption.CONSISTENCY_MODELS), test.required())
                 .flatMap(Collection::stream).map(name -> (test.workload() + " " + name).strip())
                 .collect(Collectors.toSet());
@@ -50,8 +64,7 @@ public record Lesson(String level, String title, String asks, List<String> hints
                         rule("The median latency is below %s ms.", test.limits().maxMedianMillis(), 1),
                         rule("The largest latency is below %s ms.", test.limits().maxLatencyMillis(), 1),
                         test.required().stream().sorted().map(Requirement::rule), ranges(test.ranges()))
-                .flatMap(rules -> rules).map(rule -> LineWrapper.wrap(" ".repeat(INDENT) + rule, INDENT, COLUMNS))
-                .collect(Collectors.joining("\n")).replaceFirst(" {8}", "Checked:");
+                .flatMap(rules -> rules);
     }
 
     private static Stream<String> ranges(Ranges ranges) {

@@ -8,12 +8,12 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * What people are told of a workload, in its parts: {@code bench/workload/echo.txt} and so on. {@code maelstrom help}
  * prints such a text without the lines that begin with a word and a colon. These are for {@code maelstrom new}: the
- * title of a script, the level whose hints help, the options of a test, and for each request the records in Java, and
- * what is to be done.
+ * title of a script, the level whose hints help, advice for that level, the options of a test, and for each request
+ * the records in Java, and what is to be done.
  */
 public record WorkloadPage(String workload, String about, String manual) {
 
-    private static final Pattern LABELLED = Pattern.compile("  (script|hint|test|java|todo|note): (.*)");
+    private static final Pattern LABELLED = Pattern.compile("  (script|hint|advice|test|java|todo|note): (.*)");
     private static final Pattern EXCHANGE = Pattern.compile("""
             > (?<request>.*)
             < (?<reply>.*)
@@ -60,6 +60,11 @@ public record WorkloadPage(String workload, String about, String manual) {
     /** The level whose hints help, if there is one. */
     public Optional<String> hint() {
         return labelled("hint").stream().findFirst();
+    }
+
+    /** What a starter in Java says about its first level. */
+    public String advice() {
+        return labelled("advice").getFirst();
     }
 
     /** The options of a test, in lines. */

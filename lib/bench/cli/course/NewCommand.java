@@ -147,7 +147,7 @@ public final class NewCommand extends Subcommand {
 
         /** What fills the template for Java. It is JBang's, too, which has these parts in its catalogue. */
         public static Map<String, String> javaParts(WorkloadPage page) {
-            return Map.of("title", page.title(), "workload", page.workload(),
+            return Map.of("title", page.title(), "workload", page.workload(), "advice", page.advice(),
                     "test", page.hint().map(level -> "// A hint:       maelstrom hint " + level + "\n").orElse("")
                             + "//\n" + each(page.test(), "\n", line -> "// test: " + line),
                     "records", each(page.exchanges(), "\n", exchange ->

@@ -99,7 +99,7 @@ class InitTest {
                 assertTrue(text.contains("\n" + part), level.level() + " lacks " + part);
             }
             assertEquals(level.isFlyIos(), text.contains("https://fly.io/"), text);
-            assertEquals(List.of(), text.lines().skip(1).filter(line -> line.length() > 100).toList());
+            assertEquals(List.of(), text.lines().skip(1).filter(line -> line.length() > 80).toList());
         }
     }
 

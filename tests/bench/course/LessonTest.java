@@ -1,0 +1,83 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.base.io.Resource;
+import bench.base.text.LineWrapper;
+import bench.cli.course.NewCommand.Starter;
+import bench.course.Catalogue;
+import bench.course.Lesson;
+import bench.course.WorkloadPage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The statement, hints and starter of each level suit a learner with a small terminal and a folder from init. */
+class LessonTest {
+
+    private static final int COLUMNS = 80;
+    /** A terminal of 24 rows, without the two fixed lines of watch. */
+    private static final int ROWS = 22;
+
+    /** A path or a file's name, but no address on the web. */
+    private static final String FILE = "(?<![\\w./-])[\\w-]+(/\\S+|\\.(md|txt|java)\\b)";
+
+    @TempDir
+    private Path folder;
+
+    private static List<String> matches(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(MatchResult::group).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("CourseTest#levels")
+    void theFirstPageHasAllThatIsNewAndTheProtocolFollows(String level) {
+        Lesson lesson = Lesson.of(level);
+        String text = LineWrapper.wrap(lesson.heading() + "\n\n" + lesson.statement(), 0, COLUMNS);
+        List<String> rows = text.substring(0, text.indexOf("Requests (>)")).lines().toList();
+        for (String label : List.of("In Java:", "Services:", "Faults:", "Checked:")) {
+            assertTrue(rows.stream().limit(ROWS).anyMatch(row -> row.startsWith(label)), text);
+        }
+        String earlier = CourseTest.levels().takeWhile(each -> !each.equals(level))
+                .map(each -> Lesson.of(each).statement()).collect(Collectors.joining());
+        assertEquals(List.of(), rows.stream().skip(ROWS).filter(row -> !earlier.contains(row.strip())).toList());
+    }
+
+    @ParameterizedTest
+    @MethodSource("CourseTest#levels")
+    void hintsNameNoFileAndOnlyHelpThatExists(String level) {
+        String hints = String.join(" ", Lesson.of(level).hints());
+        assertEquals(List.of(), matches(FILE, hints));
+        for (String topic : matches("(?<=maelstrom help )[\\w-]+", hints + Lesson.of(level).statement())) {
+            assertEquals(0, MaelstromCommand.run(folder, "help", topic).status(), topic);
+        }
+    }
+
+    @Test
+    void theAdviceForAnAnomalyNamesNoFile() {
+        assertEquals(List.of(), matches(FILE, Resource.text("bench/check/anomalies.txt")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("CourseTest#levels")
+    void statementAndHintsAvoidTheTermsOfTheBench(String level) {
+        String text = (Lesson.of(level).statement() + Lesson.of(level).hints()).replaceAll("\\s+", " ");
+        assertEquals(List.of(), matches("(?i)\\b(bench|upstream|(quiet|official|randomized) run|the model|engine"
+                + "|virtual time|shrunk|verdict|checker|server message|stable latency)", text));
+    }
+
+    @ParameterizedTest
+    @MethodSource("CourseTest#levels")
+    void aStarterMentionsOnlyMethodsOfItsFirstLevelAndPointsToTheOthers(String level) throws IOException {
+        WorkloadPage page = WorkloadPage.of(Catalogue.require(level).workload()).orElseThrow();
+        Path file = folder.resolve("starter.java");
+        new Starter(file, page, folder.resolve("lib/Maelstrom.java")).write();
+        String comments = String.join("\n", matches("(?m)^/[/*].*", Files.readString(file)));
+        assertTrue(comments.contains("maelstrom help helper"), comments);
+        assertFalse(comments.contains("{advice}"), comments);
+        String statement = Lesson.of(page.hint().orElseThrow()).statement();
+        matches("node\\.\\w+\\(", comments).forEach(call -> assertTrue(statement.contains(call), call));
+    }
+}
