@@ -8,6 +8,7 @@ import bench.history.Cause;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.node.jvm.LongSleepDetector;
+import bench.report.explain.Explanation;
 import bench.report.explain.Run;
 import bench.report.explain.RunExplainer;
 import bench.report.explain.ViolationDetail;
@@ -24,7 +25,8 @@ final class Headline {
     /** The error codes not-supported and malformed-request, which say that no handler has run. */
     private static final Set<Integer> REFUSALS = Set.of(10, 12);
 
-    private final RunExplainer explainer;
+    private final Supplier<Explanation> explained;
+    private final Supplier<Optional<Op>> write = new Lazy<>(this::findWrite);
     private final Run run;
     private final boolean hasLogTimes;
     private final Finding violation;
@@ -34,7 +36,7 @@ final class Headline {
 
     /** @param hasLogTimes false for the logs of upstream Maelstrom */
     Headline(RunExplainer explainer, boolean hasLogTimes, Finding violation) {
-        this.explainer = explainer;
+        this.explained = new Lazy<>(() -> explainer.explain(violation, false));
         this.run = explainer.run;
         this.hasLogTimes = hasLogTimes;
         this.violation = violation;
@@ -70,7 +72,7 @@ final class Headline {
     /** A failed request may have needed any work before it. A wrong answer has needed the nodes with the write. */
     private boolean hasStoppedNeededWork(Incident mistake, List<Incident> all) {
         if (mistake.finding().detail() instanceof Detail.MisreadReply(String name)) {
-            List<Long> carriers = explainer.explain(violation, false).finding().messages();
+            List<Long> carriers = explained.get().finding().messages();
             return detail.mayFollowFromStop() && (new MisreadReplies(run, name).wereNeeded(carriers) || all.stream()
                     .anyMatch(it -> it.isThrownBy(mistake) && (carriers.isEmpty() || hasStoppedNeededWork(it, all))));
         } else if (violation.operations().isEmpty()) {
@@ -84,10 +86,23 @@ final class Headline {
             case PRINTED -> isFailedRequest && !hasLogTimes;
             case BLOCKED -> !wasRefused() && blocksLastOperation(each);
             case OBJECTED -> isFailedRequest || holders.get().keySet().equals(Set.of(each.node()));
-            case ENDED_TASK -> isFailedRequest ? !wasRefused() : held.test(each.node(), each.nanos());
+            case ENDED_TASK -> isFailedRequest ? !wasRefused()
+                    : held.test(each.node(), each.nanos()) || interruptsSending(each);
             case ENDED_HANDLER -> isFailedRequest || !held.test(each.node(), each.nanos()) && run.graph
                     .find(each.by().cause()).filter(input -> held.test(input.src(), input.nanos())).isPresent();
         });
+    }
+
+    /**
+     * Whether it has ended a task of the write's node that was sending, and no message is known to have had the write.
+     * A send in the same instant may be another timer's, so it counts only where messages show their values.
+     */
+    private boolean interruptsSending(Occurrence end) {
+        boolean followsWrite = write.get().filter(it -> end.node().equals(run.nodeOf(it)) && it.time() <= end.nanos())
+                .isPresent();
+        return followsWrite && explained.get().finding().messages().isEmpty()
+                && (run.graph.find(end.by().cause()).filter(reply -> reply.request().isPresent()).isPresent()
+                        || !explained.get().value().isEmpty() && run.graph.hasSentToServer(end.node(), end.nanos()));
     }
 
     private boolean blocksLastOperation(Occurrence sleep) {
@@ -108,13 +123,18 @@ final class Headline {
         String reader = run.nodeOf(lastOperation());
         Set<Cause> unhandled = mistake.until(endNanos).filter(each -> each.effect() == Effect.ENDED_HANDLER)
                 .map(each -> each.by().cause()).collect(Collectors.toSet());
-        return lastWrite(violation.operations().stream().map(run.history.ops()::get), reader)
-                .or(() -> lastWrite(run.history.clientOps().filter(Op::isOk), reader))
-                .map(write -> run.reach(write, endNanos, unhandled))
+        return write.get().map(it -> run.reach(it, endNanos, unhandled))
                 .filter(holders -> hasLogTimes && !holders.containsKey(reader)).orElse(Map.of());
     }
 
-    private Optional<Op> lastWrite(Stream<Op> operations, String reader) {
+    /** The last request that has brought a value to another node than the reader: of the proof, or else of the run. */
+    private Optional<Op> findWrite() {
+        return lastWrite(violation.operations().stream().map(run.history.ops()::get))
+                .or(() -> lastWrite(run.history.clientOps().filter(Op::isOk)));
+    }
+
+    private Optional<Op> lastWrite(Stream<Op> operations) {
+        String reader = run.nodeOf(lastOperation());
         return operations.map(run.history::invocationOf)
                 .filter(op -> op.value() != null && !op.isFinal() && op.time() <= endNanos)
                 .filter(op -> !Objects.equals(run.nodeOf(op), reader)).max(Comparator.comparingInt(Op::index));

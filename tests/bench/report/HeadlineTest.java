@@ -35,6 +35,17 @@ class HeadlineTest {
 
     @Tag("slow")
     @Test
+    void aTimerThatThrowsWhileItSendsLeadsUnlessItHasSentTheValue() throws IOException {
+        String timer = "node.every(900, () -> { %s; List.of().getFirst(); });";
+        assertFindings("exception lost", "", "node.on(Copy.class, _ -> new CopyOk());"
+                + timer.formatted("node.rpc(\"n1\", new Copy(7), CopyOk.class)"));
+        assertFindings("exception lost", "", IGNORE + timer.formatted("node.send(\"n1\", new Copy(7))"));
+        assertFindings("lost exception", "",
+                IGNORE + timer.formatted("seen.forEach(value -> node.send(\"n1\", new Copy(value)))"));
+    }
+
+    @Tag("slow")
+    @Test
     void anUnsentReplyLeadsOnlyIfTheValueWasNotPassedOn() throws IOException {
         assertFindings("misuse lost", "",
                 "node.on(Pull.class, _ -> new ReadOk(seen)); node.after(900, () -> node.send(\"n0\", new Pull()));");

@@ -1,6 +1,7 @@
 package bench.report.graph;
 
 import module java.base;
+import bench.base.Lazy;
 import bench.history.Cause;
 import bench.history.Event;
 import bench.history.Journal;
@@ -14,6 +15,9 @@ public final class MessageGraph {
     private final Map<Long, LinkedMessage> messages = new HashMap<>();
     /** By request, the first reply. */
     private final Map<Long, LinkedMessage> replies = new HashMap<>();
+    private final Supplier<Set<Map.Entry<String, Long>>> sendsToServers = new Lazy<>(() -> messages.values().stream()
+            .filter(it -> !Message.isClient(it.dest())).map(it -> Map.entry(it.src(), it.nanos()))
+            .collect(Collectors.toSet()));
 
     /** @param events replays all events of the run to a journal; it is called once */
     public MessageGraph(Consumer<Journal> events) {
@@ -36,6 +40,10 @@ public final class MessageGraph {
 
     public Optional<LinkedMessage> replyTo(long request) {
         return Optional.ofNullable(replies.get(request));
+    }
+
+    public boolean hasSentToServer(String node, long nanos) {
+        return sendsToServers.get().contains(Map.entry(node, nanos));
     }
 
     private final class Reader implements Journal {
