@@ -29,6 +29,15 @@ final class Terminal implements AutoCloseable {
         tmux("send-keys", key);
     }
 
+    void resize(int columns, int rows) {
+        tmux("resize-window", "-x", columns, "-y", rows);
+    }
+
+    /** Whether a program has the alternate screen, or has hidden the cursor. */
+    boolean isTaken() {
+        return !tmux("display-message", "-p", "#{alternate_on} #{cursor_flag}").strip().equals("0 1");
+    }
+
     /** Types a line and Enter. */
     void type(String line) {
         tmux("send-keys", "-l", line);

@@ -174,13 +174,13 @@ class EngineTableTest {
     private void watch(Cell cell) throws IOException {
         try (Terminal terminal = Terminal.open(folder)) {
             if (cell.kind == ProgramKind.JAR || cell.kind == ProgramKind.SHELL) { // a workshop has only source files
-                assertScreen(cell, startWatching(cell, terminal, "test --watch " + cell.options()));
+                assertScreen(cell, startWatching(cell, terminal, "test --watch " + cell.options(), "q quit"));
                 quit(terminal, cell.status());
                 return;
             }
             String name = Catalogue.require(cell.level).script().replace(".java", cell.kind.extension);
             Files.copy(cell.program(), folder.resolve(name));
-            String screen = startWatching(cell, terminal, "watch " + cell.level);
+            String screen = startWatching(cell, terminal, "watch " + cell.level, cell.passes() ? "│ ✓" : "│ ✗");
             assertShowsIf(cell.passes(), "Level " + cell.level + " is passed", screen);
             if (!cell.passes()) {
                 terminal.press("w");
@@ -191,10 +191,10 @@ class EngineTableTest {
     }
 
     /** Returns the screen after the first test. */
-    private static String startWatching(Cell cell, Terminal terminal, String command) {
+    private static String startWatching(Cell cell, Terminal terminal, String command, String end) {
         terminal.type("MAELSTROM_OTHER_RUNS=1 PATH=\"%s:$PATH\" '%s' %s; echo \"ended with $?.\""
                 .formatted(JDK_TOOLS, LAUNCHER, command));
-        String screen = terminal.await("q quit");
+        String screen = terminal.await(end);
         assertFallbacks(cell, screen);
         return screen;
     }

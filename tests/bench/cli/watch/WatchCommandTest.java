@@ -3,14 +3,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.program.Cache;
 import bench.report.StoredRun;
 import bench.run.storage.Store;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code maelstrom watch} as a participant sees it in a real terminal. */
 class WatchCommandTest {
@@ -28,14 +27,14 @@ class WatchCommandTest {
         Path foreignRun = Store.create(folder, "echo").folder();
         try (Terminal terminal = Terminal.open(folder)) {
             terminal.type("sh -c 'trap : INT; ./maelstrom watch; echo ended with $?'");
-            terminal.await("echo.java does not pass level 1 yet");
+            terminal.await("✗ echo.java fails");
             terminal.press("s");
             terminal.await("Pass level 1 first");
             terminal.press("h");
             terminal.await("Hint 1 of");
 
             Files.writeString(file, correct.replace("new EchoOk(request.echo())", "{ while (true) { } }"));
-            terminal.await("Engine: sim");
+            terminal.await("│ testing");
             Files.writeString(file, correct.replace("new EchoOk(request.echo())",
                     "{ IO.println(\"got \" + request.echo()); return new EchoOk(request.echo()); }"));
             terminal.await("Press n for level 2");
@@ -44,7 +43,7 @@ class WatchCommandTest {
             Files.writeString(file, correct.substring(0, correct.indexOf("node.on")));
             terminal.await("reached end of file");
             terminal.press("h");
-            terminal.await("Fix the first error above");
+            terminal.await("Fix the first error");
             terminal.press("p");
             terminal.await("This run is of an earlier version");
             Files.delete(file);
@@ -52,19 +51,20 @@ class WatchCommandTest {
             terminal.press("s");
             assertTrue(terminal.await("yours     ours").contains("new EchoOk(request.echo())"));
             terminal.press("c");
-            terminal.await("echo.java was created");
+            terminal.await("✗ echo.java fails now; an earlier save passed");
             terminal.press("n");
-            terminal.await("Level 2, watching unique_ids.java");
+            terminal.await("Level 2 │ 1/14 done");
             terminal.type("l3b");
-            assertTrue(terminal.await("Level 3b, watching broadcast.java").contains("✓ 1 "));
+            terminal.await("Level 3b │");
 
             terminal.press("C-c");
             terminal.await("ended with 130");
+            assertFalse(terminal.isTaken());
             terminal.type("clear; stty -a; echo modes $?");
             String modes = terminal.await("modes 0");
             assertFalse(modes.contains("-icanon") || modes.contains("-echo "), modes);
             terminal.type("./maelstrom watch; echo ended with $?");
-            terminal.await("Level 3b, watching broadcast.java");
+            terminal.await("Level 3b │");
             terminal.press("l");
             terminal.await("✓ 1 ");
             terminal.press("q");
@@ -83,53 +83,14 @@ class WatchCommandTest {
         }
     }
 
-    @Tag("slow")
-    @ParameterizedTest
-    @CsvSource({"100,30", "80,24"})
-    void theTaskTheCauseAndTheSolutionAreOnTheScreen(int columns, int rows) throws IOException {
+    private Terminal watch(String script, String command) throws IOException {
+        Shell.assumeThereIs("bash");
         MaelstromCommand.install(folder.resolve("maelstrom"));
-        MaelstromCommand.run(folder, "new", "broadcast.java");
-        try (Terminal terminal = Terminal.open(folder, columns, rows)) {
-            terminal.type("./maelstrom watch 3c");
-            assertShows(terminal, "q quit", "Level 3c, Broadcast", "The network between the five nodes", "press Space");
-            terminal.press("Space");
-            terminal.press("Space");
-            terminal.await("Afterwards:");
-
-            saveExample("flooding");
-            terminal.await("dropped"); // by now, the keys of the first test have left the window
-            assertShows(terminal, "q quit", "is lost", "dropped", ".messages: +");
-
-            saveExample("retry");
-            terminal.await("Press n for level 3d");
-            terminal.press("s");
-            String screen = terminal.await("largest latency (ms)");
-            // If another test holds the cache, the line that says so takes the place of the first one.
-            assertTrue(screen.contains("Our solution for level 3c") || screen.contains(Cache.WAITING), screen);
-            assertTrue(screen.contains("press Space"), screen);
-            terminal.press("d");
-            terminal.await("+record NewsOk");
-        }
-    }
-
-    @Tag("slow")
-    @Test
-    void aLongProfileKeepsItsHeadlineInTheWindowAndAKeyShowsTheRest() throws IOException {
-        MaelstromCommand.install(folder.resolve("maelstrom"));
-        MaelstromCommand.run(folder, "new", "broadcast.java");
-        try (Terminal terminal = Terminal.open(folder, 80, 24)) {
-            terminal.type("./maelstrom watch 3d");
-            terminal.await("q quit");
-            Path broken = Shell.home().resolve("tests/broken");
-            Files.writeString(folder.resolve("broadcast.java"), Files.readString(
-                    broken.resolve("broadcast_sent_once.java")).replace("//SOURCES ", "//SOURCES " + broken + "/"));
-            terminal.await("more lines: press w");
-            assertShows(terminal, "q quit", "✗ There were");
-            terminal.press("w");
-            terminal.await("press Space");
-            terminal.press("Space");
-            terminal.await("what became of them");
-        }
+        MaelstromCommand.run(folder, "new", script);
+        Terminal terminal = Terminal.open(folder, 80, 24);
+        terminal.type("bash --norc");
+        terminal.type(command);
+        return terminal;
     }
 
     private void saveExample(String name) throws IOException {
@@ -142,22 +103,101 @@ class WatchCommandTest {
         assertTrue(Stream.of(texts).allMatch(screen::contains), screen);
     }
 
+    private static int linesBelow(Terminal terminal) {
+        return Integer.parseInt(terminal.await("more lines").replaceFirst("(?s).*↓ (\\d+) more.*", "$1"));
+    }
+
     @Tag("slow")
     @Test
-    void keysNeedNoEnterAfterCtrlZ() throws IOException {
-        Shell.assumeThereIs("bash");
-        MaelstromCommand.install(folder.resolve("maelstrom"));
-        MaelstromCommand.run(folder, "new", "echo.java");
-        try (Terminal terminal = Terminal.open(folder)) {
-            terminal.type("bash --norc");
-            terminal.type("./maelstrom watch");
+    void aFailureScrollsIsRedrawnAndStaysAfterCtrlC() throws IOException {
+        try (Terminal terminal = watch("broadcast.java", "./maelstrom watch 3c")) {
+            assertShows(terminal, "edit it and save", "Level 3c, Broadcast", "In Java:");
+            saveExample("flooding");
+            terminal.await("is lost");
+            List<String> rows = terminal.await("fails\n").lines().toList();
+            assertTrue(rows.get(1).matches("✗ The value.* [A-Z] \\(n\\d's client.*"), rows::toString);
+
+            int below = linesBelow(terminal);
+            terminal.press("Down");
+            assertFalse(terminal.await("↓ " + (below - 1) + " more").contains("✗ The value"));
+            terminal.press("Up");
+            terminal.await("✗ The value");
+            for (String key : List.of("Space", "PageDown")) {
+                Stream.of(key, key).forEach(terminal::press);
+                assertShows(terminal, "↑ end", "Level 3c │", "Repeat");
+                Stream.of("PageUp", "PageUp").forEach(terminal::press);
+                terminal.await("↓ " + below + " more");
+            }
+
+            terminal.resize(120, 70);
+            assertShows(terminal, "? keys\n", "dropped", "node.send(peer, new News(request.message())));", "Repeat");
+            terminal.press("C-c");
+            assertShows(terminal, "Level 3c: ✗ broadcast.java fails", "./maelstrom watch 3c", "is lost");
+            assertFalse(terminal.isTaken());
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void aLimitShowsDuringTheSearchAndASaveEndsThat() throws IOException {
+        try (Terminal terminal = watch("broadcast.java", "./maelstrom watch 3e")) {
+            terminal.await("edit it and save");
+            saveExample("retry");
+            assertShows(terminal, "a limit is exceeded; searching", "✗ There were", "what became of them");
+            saveExample("hub");
+            terminal.await("the official test passes; searching");
+            String pass = terminal.await("(ours: ");
+            assertTrue(pass.contains("bytes per operation") && pass.lines().count() <= 8, pass);
+            terminal.press("r");
+            terminal.await("Engine: sim");
+            terminal.press("s");
+            assertShows(terminal, "largest latency (ms)", "Our solution for level 3e");
+            terminal.press("d");
+            terminal.await("+++ lib/examples/hub.java");
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void ctrlZGivesTheTerminalBackUntilTheJobGoesOn() throws IOException {
+        try (Terminal terminal = watch("echo.java", "./maelstrom watch")) {
             terminal.await("q quit");
             terminal.press("C-z");
             terminal.await("Stopped");
-            terminal.type("echo back $((1 + 1)); fg");
-            terminal.await("back 2");
+            assertFalse(terminal.isTaken());
+            terminal.type("fg");
+            terminal.await("q quit");
             terminal.press("h");
-            assertTrue(terminal.await("Hint 1 of").contains("Stopped"));
+            assertFalse(terminal.await("Hint 1 of").contains("Stopped"));
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void aProgramsTextCannotMoveTheCursor() throws IOException {
+        try (Terminal terminal = watch("echo.java", "./maelstrom watch")) {
+            terminal.await("edit it and save");
+            Path file = folder.resolve("echo.java");
+            String starter = Files.readString(file);
+            for (String statement : List.of("throw new Error(\"%sthrown\");", "no such code // %scompiled")) {
+                Files.writeString(file, starter.replace("throw todo();", statement.formatted("\033[?1049l\033[H")));
+                assertShows(terminal, "[H" + (statement.startsWith("no") ? "compiled" : "thrown"), "Level 1 │");
+                assertTrue(terminal.isTaken());
+            }
+        }
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(strings = {"TERM=dumb ./maelstrom watch", "./maelstrom watch 2>&1 | cat",
+        "./maelstrom watch --log-stderr"})
+    void otherwiseOutputIsAppendedAndAFailingSaveDoesNotSayPassed(String command) throws IOException {
+        MaelstromCommand.run(folder, "challenge", "1", Shell.home().resolve("echo.java").toString(), "--seed", "1");
+        try (Terminal terminal = watch("echo.java", command)) {
+            assertShows(terminal, "q quit", "does not pass level 1 yet", "This save fails; an earlier one passed.");
+            assertFalse(terminal.isTaken());
+            terminal.press("l");
+            terminal.await("~ 1   Echo (passed without a search)");
         }
     }
 }
