@@ -6,8 +6,6 @@
 //SOURCES ../support/MissingTool.java
 
 import org.openqa.selenium.By;
-import org.openqa.selenium.Dimension;
-import org.openqa.selenium.OutputType;
 import org.openqa.selenium.chrome.ChromeDriver;
 
 // Makes the README's picture of a report, lib/docs/report.png: a broadcast that is sent once meets a partition.
@@ -31,11 +29,13 @@ void main() throws Exception {
     ChromeDriver browser = Chromium.start();
     try {
         browser.manage().timeouts().implicitlyWait(Duration.ofSeconds(30));
+        browser.executeCdpCommand("Emulation.setScrollbarsHidden", Map.of("hidden", true));
         browser.get(folder.toRealPath().resolve("store/latest/report.html").toUri().toString());
-        browser.findElement(By.cssSelector("#trace em:not(:empty)")).click(); // the dropped message
-        browser.manage().window().setSize(new Dimension(1280, 1090));
-        browser.executeScript("page.diagram.draw()");
-        Files.write(PICTURE, browser.getScreenshotAs(OutputType.BYTES));
+        browser.findElement(By.cssSelector("#sequence em.fault")).click(); // the dropped message
+        int height = browser.findElement(By.id("first")).getLocation().getY();
+        Object png = browser.executeCdpCommand("Page.captureScreenshot", Map.of("clip",
+                Map.of("x", 0, "y", 0, "width", 1280, "height", height, "scale", 1))).get("data");
+        Files.write(PICTURE, Base64.getDecoder().decode((String) png));
     } finally {
         browser.quit();
     }

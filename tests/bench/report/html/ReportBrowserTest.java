@@ -111,7 +111,8 @@ class ReportBrowserTest {
         browser.executeAsyncScript("""
                 const ready = arguments[0];
                 (function look() {
-                  if (!(page?.diagram?.picture.drawn.length > 0)) { requestAnimationFrame(look); } else { ready(); }
+                  const isDrawn = page?.stepper || page?.diagram?.picture.drawn.length > 0;
+                  if (isDrawn) { ready(); } else { requestAnimationFrame(look); }
                 })();""");
     }
 
@@ -172,19 +173,14 @@ class ReportBrowserTest {
         MaelstromCommand.run(work, "test", "-w", "unique-ids", "--bin", "node.java", "--node-count", "1", "--seed",
                 "1");
         MaelstromCommand.run(work, "report"); // makes the page again, from the stored trace
-        browser.get(work.resolve("store/latest/report.html").toUri().toString());
-        browser.executeAsyncScript("const ready = arguments[0]; setInterval(() => page && ready(), 10);");
-        Object firstTime = browser.executeScript("return page.diagram.cursor");
-        assertEquals("ids = [\"%s\"]".formatted(markup), text("#now-fields .changed"));
+        open(work.resolve("store/latest/report.html"));
+        assertTrue(text("#sequence [aria-selected=true]").startsWith("✗ 3"), text("#trace"));
+        assertEquals("ids = [\"%s\",\"%<s\"]".formatted(markup), text("#step-fields .changed"));
+        assertTrue(text("#step-source mark").contains("ids.add"), text("#step"));
 
-        element("#trace-on").click();
-        assertTrue(text("#trace [aria-current=step]").startsWith("✗ 3"), text("#trace"));
-        assertEquals("ids = [\"%s\",\"%<s\"]".formatted(markup), text("#now-fields .changed"));
-        assertTrue(text("#now-source mark").contains("ids.add"), text("#now"));
-        assertEquals(true, browser.executeScript("return page.diagram.cursor > arguments[0]", firstTime));
-
-        element("body").sendKeys("p");
-        assertEquals(firstTime, browser.executeScript("return page.diagram.cursor"));
+        press(Keys.ARROW_UP);
+        assertEquals("2", text("#sequence [aria-selected=true] b"));
+        assertEquals("ids = [\"%s\"]".formatted(markup), text("#step-fields .changed"));
         assertEquals(0, browser.findElements(By.tagName("img")).size());
         assertEquals(List.of(), logs(LogType.BROWSER));
     }
@@ -192,36 +188,93 @@ class ReportBrowserTest {
     @Test
     void aStepHighlightsTheLinesThatItExecutedAndEachChangeNamesItsLine() throws IOException {
         open(sampleTrace(Extent.WHOLE));
-        assertEquals(List.of("n0 was at a.py:11.", "b.py"), texts("#now-source figcaption"));
+        element("#step-2").click();
+        assertEquals(List.of("n0 was at a.py:11.", "b.py"), texts("#step-source figcaption"));
         assertEquals(List.of("10 <img src=10>", "11 <img src=11>", "20 <img src=20>", "3 <img src=3>"),
-                texts("#now-source .executed"));
-        assertEquals(List.of("11 <img src=11>"), texts("#now-source mark"));
-        assertEquals(1, texts("#now-source .gap").size());
+                texts("#step-source .executed"));
+        assertEquals(List.of("11 <img src=11>"), texts("#step-source mark"));
+        assertEquals(1, texts("#step-source .gap").size());
         assertEquals(List.of("n0.seen: +7 at a.py:11", "n0.<img>: 0 → 1 at b.py:3", "n0.sum: 0 → 7"),
-                texts("#trace [aria-current=step] ins"));
+                texts("#step ins"));
         assertEquals(0, browser.findElements(By.tagName("img")).size());
         assertEquals("", text("#trace-extent"));
         press("n");
-        assertEquals("", text("#now-source"));
+        assertEquals("", text("#step-source"));
     }
 
     @Test
     void aClientHasTheNameThatTheTraceGivesIt() throws IOException {
         open(sampleTrace(Extent.WHOLE));
-        assertTrue(text("#now-text").startsWith("n0 receives broadcast from A,"), text("#now-text"));
+        assertEquals("A", text("#step-2 .client"));
         assertEquals("n0 → A", browser.executeScript("return describe(page.run.messagesById.get(1)).split(':')[0]"));
     }
 
     @Test
-    void thePageOpensWithTheWholeProofInTheDiagramAndTheFailingStepInTheList() throws IOException {
+    void stepsOfAnyKindAreEvenlySpacedAndTheFailingOneIsOnTheFirstScreen() throws IOException {
         List<Trace.Step> steps = new ArrayList<>(List.of(step(3, 100, Role.PROOF, "n0", "sets a timer")));
-        IntStream.range(101, 180).forEach(millis -> steps.add(step(4, millis, Role.CONTEXT, "n1", "a timer fires")));
+        for (Trace.Kind kind : Trace.Kind.values()) {
+            steps.addAll(Collections.nCopies(10, stepWithText(kind, "n1", "long ".repeat(100))));
+        }
         steps.add(step(26, 700, Role.FAILURE, "n0", "a timer fires"));
         open(new Trace(steps, 10, Extent.WHOLE, List.of(), Map.of(), Trace.Coverage.SENDS));
-        assertEquals(List.of(true, true), browser.executeScript("""
-                const [from, to] = page.diagram.layout.view;
-                const bottom = selector => document.querySelector(selector).getBoundingClientRect().bottom;
-                return [from < 100e6 && to > 700e6, bottom("#trace .failure") <= bottom("#trace-list")];"""));
+        assertEquals(List.of(true, "failure"), browser.executeScript("""
+                const rows = [...byId("sequence-steps").children].map(row => row.getBoundingClientRect());
+                return [d3.pairs(rows).every(([above, below]) => below.top - above.top === STEP_PIXELS),
+                  document.elementFromPoint(rows.at(-1).left + 5, rows.at(-1).bottom - 5).closest("li").className];
+                """));
+    }
+
+    @Test
+    void noTextOfAStepBecomesMarkup() throws IOException {
+        String markup = "\"></svg></script><img src=x onerror=document.title='taken'>";
+        open(new Trace(List.of(stepWithText(Trace.Kind.MESSAGE, "n0 → <img>", markup)), 10, Extent.WHOLE, List.of(),
+                Map.of(), Trace.Coverage.SENDS));
+        assertEquals(List.of("<img>", markup, markup, "(" + markup + ")", markup),
+                texts("#step-1 :is(.lane-name, .what, .reply, em, ins)"));
+        assertEquals(List.of(markup + " = " + markup), texts("#step-fields dd"));
+        assertEquals(0, browser.findElements(By.tagName("img")).size());
+        assertEquals(List.of(), logs(LogType.BROWSER));
+    }
+
+    @Test
+    void faultsAreDrawnWhereTheyHappenedAndOnlyTheyAreRed(@TempDir Path work) throws IOException {
+        Files.writeString(work.resolve("faults.scenario"), """
+                test -w broadcast --nodes n0,n1 --latency 10 --seed 1
+                ----
+                0.100 s  n0 broadcast 1
+                0.200 s  n1 read nil
+                1.000 s  cut n0 | n1
+                1.100 s  n0 broadcast 2
+                1.500 s  heal
+                2.000 s  kill n1
+                2.100 s  n0 broadcast 3
+                2.500 s  restart
+                9.000 s  n1 read nil :final?
+                delay n0 -> n1 #1 until 0.5 s
+                """);
+        MaelstromCommand.run(work, "test", "--scenario", "faults.scenario", "--bin",
+                Shell.home().resolve("lib/examples/flooding.java").toString());
+        open(work.resolve("store/latest/report.html"));
+        assertEquals(List.of("clients", "n0", "n1"), texts("#lane-names span"));
+        assertEquals(List.of("(late: sent at 0.100)", "(dropped by the partition)", "(lost: the receiver is down)"),
+                texts("#sequence em.fault"));
+        assertEquals(List.of("wall 6 8", "down 9 12", "arrow late 3 5", "arrow lost 8 8", "arrow lost 11 11"),
+                browser.executeScript("""
+                        const stepAt = y => Math.ceil(y.baseVal.value / STEP_PIXELS);
+                        const red = getComputedStyle(byId("verdict-badge")).color;
+                        return [...document.querySelectorAll("#sequence line")]
+                          .filter(line => getComputedStyle(line).stroke === red)
+                          .map(line => `${line.classList} ${stepAt(line.y1)} ${stepAt(line.y2)}`);"""), text("#trace"));
+        assertFalse(element("#timeline").isDisplayed());
+        assertEquals(List.of(), logs(LogType.BROWSER));
+    }
+
+    @Test
+    void aRemarkOnRepetitionsIsNoFault() throws IOException {
+        open(new Trace(List.of(stepWithText(Trace.Kind.MESSAGE, "A → 3 nodes", "overwrites 1; 2× until 0.500")), 10,
+                Extent.WHOLE, List.of(), Map.of(), Trace.Coverage.SENDS));
+        assertEquals(List.of("(overwrites 1)"), texts("#sequence em.fault"));
+        assertEquals(List.of("clients", "n0", "n1", "n2"), texts("#lane-names span"));
     }
 
     @Test
@@ -230,16 +283,14 @@ class ReportBrowserTest {
                 browser.executeScript("return [seconds(2_999_999), seconds(1.001 * 1e9)]"));
     }
 
-    /** Neither the message of step 5 nor the timer mentions the lost value. */
     @Test
-    void theDiagramHasEveryStepWhateverTheFindingsFilterIs() throws IOException {
+    void theWholeRunHasTheNumbersOfTheProofWhateverTheFilterIs() throws IOException {
         open(sampleTrace(Extent.SELECTION));
         assertEquals("This is a selection: 6 steps of a run with 10 messages.", text("#trace-extent"));
         assertEquals("7", element("#filter-value").getDomProperty("value"));
-        assertEquals(List.of(1L, 2L, 3L, 4L, 5L, 6L), numbersInTheWholeRun());
-        assertEquals(true, browser.executeScript("return page.diagram.picture.drawn.some(({id}) => id === 4)"));
         browser.executeScript("page.setFilter(new Filter('gossip'))");
-        assertEquals(List.of(2L, 3L, 6L), numbersInTheWholeRun(), "the user's own filter spares only the proof");
+        assertEquals(List.of(2L, 6L), numbersInTheWholeRun());
+        assertTrue(element("#rates").isDisplayed());
     }
 
     private static Object numbersInTheWholeRun() {
@@ -255,26 +306,24 @@ class ReportBrowserTest {
     @Test
     void theKeysAndAClickReachAStepThatTheJournalDoesNotHave() throws IOException {
         open(sampleTrace(Extent.WHOLE));
-        press("p");
-        assertTrue(text("#now-text").endsWith("begins"), text("#now-text"));
+        press("pp");
+        assertEquals(List.of("n1 a timer fires"), texts("#step-text"));
         press("nnn");
-        assertEquals("n1: a timer fires", text("#now-text"));
-        press("nnn");
-        assertEquals("Step 6 of 6, at 0.701 s", text("#now-title"));
-        browser.executeScript("""
-                const {box, layout} = page.diagram;
-                page.showAll();
-                const {left, top} = box.getBoundingClientRect();
-                box.dispatchEvent(new MouseEvent("click",
-                  {clientX: left + layout.x(350e6), clientY: top + layout.lineY(1)}));""");
-        assertEquals("Step 4 of 6, at 0.350 s", text("#now-title"));
+        assertEquals("Step 6 of 6, at 0.701 s", text("#step-title"));
+        element("#step-3").click();
+        press(Keys.ARROW_DOWN);
+        assertEquals("Step 4 of 6, at 0.350 s", text("#step-title"));
+        element("#zoom-all").click();
+        press(Keys.ARROW_RIGHT);
+        assertEquals("Step 4 of 6, at 0.350 s", text("#step-title"), "the diagram of the whole run has the keys now");
         assertEquals(List.of(), logs(LogType.BROWSER));
     }
 
     @Test
     void aTraceOfAnEarlierReleaseShowsTheExcerptOfItsStep() throws IOException {
         open(new Trace(sampleTrace(Extent.WHOLE).steps(), 10, null, null, null, null));
-        assertEquals(List.of("11 seen.add(7)"), texts("#now-source mark"));
+        element("#step-2").click();
+        assertEquals(List.of("11 seen.add(7)"), texts("#step-source mark"));
         assertEquals(List.of(), logs(LogType.BROWSER));
     }
 
@@ -307,6 +356,12 @@ class ReportBrowserTest {
         return new Trace.Step(position, millis * 1_000_000, Trace.Kind.MESSAGE, role, 0, node, node, text, "", "",
                 List.of(messages),
                 Optional.empty(), List.of(), Map.of(), List.of(), Map.of());
+    }
+
+    /** A step that has this text wherever a node's text can be. */
+    private static Trace.Step stepWithText(Trace.Kind kind, String actors, String text) {
+        return new Trace.Step(4, 150_000_000, kind, Role.CONTEXT, 0, "", actors, text, text, text, List.of(),
+                Optional.empty(), List.of(text), Map.of(), List.of(), Map.of("n0", Map.of(text, text)));
     }
 
     /** The bench sees only at 1 s that n1 has ended. */
@@ -566,6 +621,7 @@ class ReportBrowserTest {
         assertTrue(section.contains("300 (30 %) got error 22"), section);
         assertFalse(section.contains("per ") || section.contains("bytes"), section);
         assertFalse(element("#latency").isDisplayed());
+        assertFalse(element("#rates").isDisplayed());
     }
 
     @Test

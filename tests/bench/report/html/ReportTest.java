@@ -61,7 +61,7 @@ class ReportTest {
                 new StoredCommand("sim", List.of("test", "--seed", "1", "--bin", folder + "/my_node.java"));
         String page = page(new Report("broadcast", Optional.of(test), ReportSample.results(), Explanations.NONE)
                 .write(Optional.empty(), run));
-        String outside = "\\b(src|href)=\"(?!data:)|@import|url\\((?!data:)";
+        String outside = "\\b(src|href)=\"(?!data:)|@import|url\\((?!data:|\"#)"; // # is in the page itself
         assertFalse(Pattern.compile(outside).matcher(page).find());
         assertFalse(page.contains(folder.toString()));
         assertTrue(page.contains("Content-Security-Policy"));

@@ -19,7 +19,6 @@ class Backdrop {
     this.drawGrid(pen);
     this.drawLines(pen);
     this.drawLogs(pen);
-    this.drawAddedSteps(pen);
   }
 
   /** A fault shades the time that it lasts. The nodes that it hits are hatched, and its name is at the top. */
@@ -146,12 +145,6 @@ class Backdrop {
       if (this.layout.shows(log.time, log.time) && this.run.rowOf.has(log.node)) {
         pen.fillRect(this.layout.x(log.time) - 1, this.layout.lineY(this.run.rowOf.get(log.node)) + 3, 2, 5);
       }
-    }
-  }
-
-  drawAddedSteps(pen) {
-    for (const {node, time} of this.run.addedSteps.filter(step => this.run.rowOf.has(step.node))) {
-      drawDiamond(pen, this.layout.x(time), this.layout.lineY(this.run.rowOf.get(node)));
     }
   }
 

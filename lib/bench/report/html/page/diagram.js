@@ -8,13 +8,13 @@ const REACH_PIXELS = 7;
 class Diagram {
 
   /**
-   * @param flags    the numbers in the diagram: each has `of`, `number`, `time` and `isProof`
+   * @param flags    the numbers in the diagram: each has `of`, `number` and `time`
    * @param listener has chosen(event) and viewed(): called when somebody picks an event, and when the view changed
    */
   constructor(run, knowledge, flags, listener) {
     this.run = run;
     this.listener = listener;
-    this.layout = new Layout(run, flags.filter(flag => flag.isProof).map(flag => flag.of));
+    this.layout = new Layout(run, flags.map(flag => flag.of));
     this.backdrop = new Backdrop(run, this.layout);
     this.picture = new Picture(run, this.layout, new Set(flags.map(flag => flag.of)));
     this.overlay = new Overlay(run, this.layout, knowledge, flags);
@@ -171,7 +171,7 @@ class Diagram {
     for (const message of this.picture.drawn) {
       consider(message, distanceToSegment(x, y, ...message.ends));
     }
-    for (const point of [...this.run.changes, ...this.run.logs, ...this.run.addedSteps]) {
+    for (const point of [...this.run.changes, ...this.run.logs]) {
       if (this.run.rowOf.has(point.node)) {
         const line = this.layout.lineY(this.run.rowOf.get(point.node));
         consider(point, Math.hypot(this.layout.x(point.time) - x, line + 4 - y));

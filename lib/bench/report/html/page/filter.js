@@ -5,12 +5,10 @@
 /** What to show: messages of a type, of a node, that mention a value; empty strings for all. */
 class Filter {
 
-  /** @param kept messages, operations and the like that pass in any case */
-  constructor(type = "", node = "", value = "", kept = new Set()) {
+  constructor(type = "", node = "", value = "") {
     this.type = type;
     this.node = node;
     this.value = value;
-    this.kept = kept;
     this.mentions = new Map();
   }
 
@@ -20,7 +18,7 @@ class Filter {
 
   /** What a story marks is always shown. */
   keeps(of) {
-    return of.marked || this.kept.has(of);
+    return of.marked;
   }
 
   admits(of) {

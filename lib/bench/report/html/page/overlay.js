@@ -3,9 +3,6 @@
 // What moves above the picture: the cursor, what is chosen or under the mouse, marks, and the spread of a value.
 
 const FLAG_RADIUS = 8;
-/** Among more flags than this, one outside the proof is left out if it would stand too far from its place. */
-const FEW_FLAGS = 30;
-const MAX_FLAG_SHIFT = 6 * FLAG_RADIUS;
 
 class Overlay {
 
@@ -25,10 +22,9 @@ class Overlay {
         this.highlight(pen, of);
       }
     }
-    const flags = this.flags.filter(({of}) =>
-        filter.admits(of) && this.layout.shows(begin(of) ?? of.time, of.time ?? of.ended));
-    flags.filter(flag => flag.isProof).forEach(({of}) => this.drawMark(pen, of));
-    this.drawFlags(pen, flags, chosen);
+    const flags = this.flags.filter(({of}) => this.layout.shows(begin(of), of.ended));
+    flags.forEach(({of}) => this.drawMark(pen, of));
+    this.drawFlags(pen, flags);
   }
 
   /** Where the filter names a value of a set: each node's line is thick while it has the value. */
@@ -76,11 +72,11 @@ class Overlay {
     }
   }
 
-  /** A flag covers neither another one, nor the cross of a lost message. The proof has the first choice of places. */
-  drawFlags(pen, flags, chosen) {
+  /** A flag covers neither another one, nor the cross of a lost message. */
+  drawFlags(pen, flags) {
     const taken = flags.filter(({of}) => of.fate === LOST).map(({of}) => this.layout.arrow(of))
         .map(([, , x, y]) => ({x, y}));
-    for (const flag of d3.sort(flags, ({of, isProof}) => isProof ? 0 : of === chosen ? 1 : 2)) {
+    for (const flag of flags) {
       const [wanted, y] = this.placeOf(flag);
       const start = Math.max(wanted, GUTTER + FLAG_RADIUS);
       const step = start > GUTTER + 8 * FLAG_RADIUS ? -2 * FLAG_RADIUS : 2 * FLAG_RADIUS; // words are on the right
@@ -88,24 +84,15 @@ class Overlay {
       while (taken.some(other => Math.hypot(other.x - x, other.y - y) < 2 * FLAG_RADIUS - 1)) {
         x += step;
       }
-      if (flag.isProof || flag.of === chosen || flags.length <= FEW_FLAGS || Math.abs(x - start) <= MAX_FLAG_SHIFT) {
-        taken.push({x, y});
-        drawFlag(pen, flag, x, y);
-      }
+      taken.push({x, y});
+      drawFlag(pen, flag, x, y);
     }
   }
 
-  /** On an arrow, on top of a bar, above the line of a node, or else before the name of a fault. */
+  /** On an arrow, or on top of a bar. */
   placeOf({of, time}) {
-    const x = this.layout.x(time);
-    if (of.sent !== undefined) {
-      return besideEnd(this.layout.arrow(of), time === of.sent);
-    } else if (of.f !== undefined) {
-      return [x, this.layout.bar(of).y - 1];
-    } else if (this.run.rowOf.has(of.node)) {
-      return [x, this.layout.lineY(this.run.rowOf.get(of.node)) - 2 * FLAG_RADIUS];
-    }
-    return [x - FLAG_RADIUS, 2 + FAULT_LANE * (Math.max(0, this.layout.faultLanes.indexOf(of.name)) + 0.5)];
+    return of.sent === undefined ? [this.layout.x(time), this.layout.bar(of).y - 1]
+        : besideEnd(this.layout.arrow(of), time === of.sent);
   }
 
   /** Something that somebody chose or points to. */
@@ -147,17 +134,13 @@ function besideEnd([x1, y1, x2, y2], atBegin) {
   return [x1 + (x2 - x1) * at, y1 + (y2 - y1) * at];
 }
 
-/** Filled for the proof, and a ring for any other step. */
-function drawFlag(pen, {number, isProof}, x, y) {
-  pen.strokeStyle = Style.mark;
-  pen.fillStyle = isProof ? Style.mark : Style.paper;
-  pen.lineWidth = 1;
+function drawFlag(pen, {number}, x, y) {
+  pen.fillStyle = Style.mark;
   pen.beginPath();
-  pen.arc(x, y, FLAG_RADIUS - 0.5, 0, 2 * Math.PI);
+  pen.arc(x, y, FLAG_RADIUS, 0, 2 * Math.PI);
   pen.fill();
-  pen.stroke();
-  pen.fillStyle = isProof ? Style.paper : Style.mark;
+  pen.fillStyle = Style.paper;
   pen.textAlign = "center";
-  pen.font = isProof ? BOLD_FONT : SMALL_FONT;
+  pen.font = BOLD_FONT;
   pen.fillText(String(number), x, y, 2 * FLAG_RADIUS - 2);
 }

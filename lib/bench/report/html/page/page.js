@@ -13,31 +13,42 @@ class Page {
 
   constructor(head, text) {
     this.head = head;
-    this.run = new Run(text, head.stories[0]?.trace?.clients);
+    const trace = head.stories[0]?.trace;
+    this.run = new Run(text, trace?.clients);
     this.run.faults.forEach((fault, i) => Object.assign(fault, head.faults[i]));
+    this.stepper = trace === undefined ? null : new Stepper(this.run, head.stories[0]);
+    showCost(this.run, head);
+    showLatencies(head);
+    const isAllInTrace = !head.hasRates && trace?.extent === "WHOLE";
+    byId("rates").hidden = !head.hasRates;
+    byId("timeline").hidden = byId("slowest").hidden = isAllInTrace;
+    addEventListener("beforeprint", () => document.querySelectorAll("details").forEach(each => each.open = true));
+    if (!isAllInTrace) {
+      this.showTimeline(head);
+    }
+  }
+
+  /** The diagram of all messages, and the parts of the page that lead into it. */
+  showTimeline(head) {
     this.knowledge = new Knowledge(this.run, head);
     this.filter = new Filter();
     this.current = -1;
     head.stories = head.stories.map(story => withClues(story, this.run, this.knowledge));
     this.stories = new Stories(this.run, head, of => this.goToMark(of));
-    this.stepper = new Stepper(this.run, head.stories[0]?.trace ?? NO_TRACE,
-        (event, span) => this.goToStep(event, span));
-    this.flags = [...this.stories.flags, ...this.stepper.flags];
-    this.marks = [...new Set(this.flags.filter(flag => flag.isProof).map(flag => flag.of))];
+    this.flags = this.stepper?.flags() ?? this.stories.flags;
+    this.marks = [...new Set(this.flags.map(flag => flag.of))];
     this.marks.forEach(of => of.marked = true);
     Style.read();
     this.stories.show();
     this.views = new Views(this.run, this.knowledge);
     this.diagram = new Diagram(this.run, this.knowledge, this.flags, {
-      chosen: event => this.pick(event),
+      chosen: event => this.choose(event),
       viewed: () => this.viewed(),
     });
-    this.charts = new Charts(this.run, head, time => this.goTo(time));
-    this.charts.draw();
+    this.charts = head.hasRates ? new Charts(this.run, head, time => this.goTo(time)) : null;
+    this.charts?.draw();
     this.fillFilters();
     showLegend(this.run);
-    showCost(this.run, head);
-    showLatencies(head);
     showSlowest(this.run, this.knowledge, head.stories, of => this.goToMark(of));
     this.views.show(this.run.end, this.filter);
     byId("now-title").textContent = "At the end";
@@ -48,12 +59,9 @@ class Page {
   /** The rest of the run is a key away. A small run needs no filter. */
   openAtFailure() {
     const [story] = this.head.stories;
-    const marks = story === undefined ? [] : this.stories.places(story).map(({of}) => of);
-    if (this.stepper.steps.length > 0) {
-      const value = story.trace.extent === "SELECTION" ? story.value ?? "" : "";
-      this.setFilter(new Filter("", "", value, this.stepper.subjects()));
-      this.stepper.open();
-    } else if (marks.length > 0) {
+    const marks = story === undefined || this.stepper !== null ? this.marks
+        : this.stories.places(story).map(({of}) => of);
+    if (marks.length > 0) {
       const scene = new Scene(this.run, story, marks);
       const filter = new Filter("", "", scene.value);
       const isFound = this.run.messages.some(message => filter.mentionedIn(message.line, message.body));
@@ -91,16 +99,6 @@ class Page {
     element("span", {class: "screen"}, isPart ? " Press 0 for the whole run." : ""));
   }
 
-  /** A click on something that has a step chooses the step, and leaves the view as it is. */
-  pick(event) {
-    const index = this.stepper.indexOf(event.of);
-    if (index < 0) {
-      this.choose(event);
-    } else {
-      this.stepper.choose(index, this.diagram.layout.view);
-    }
-  }
-
   choose(event) {
     this.current = this.run.events.indexOf(event);
     this.diagram.choose(event);
@@ -108,10 +106,9 @@ class Page {
     byId("now-text").textContent = visible(describeEvent(event));
     const json = this.run.raw(event.kind === "receive" || event.kind === "lose" ? event.of.line : event.line);
     byId("now-json").hidden = json === "";
-    byId("now-json").replaceChildren(...breakable(shorten(json, 5_000)));
+    byId("now-json").replaceChildren(...breakable(shorten(json, MAX_JSON_LENGTH)));
     byId("now-source").replaceChildren(...HEAD.stories.flatMap(story => story.source ?? [])
         .filter(excerpt => isSourceOf(excerpt, event.of, this.run)).map(excerpt => sourceFigure(excerpt)));
-    byId("now-fields").replaceChildren();
     this.views.show(event.time, this.filter);
   }
 
@@ -131,9 +128,7 @@ class Page {
   }
 
   stepMark(direction) {
-    if (this.stepper.steps.length > 0) {
-      this.stepper.move(direction);
-    } else if (this.marks.length > 0) {
+    if (this.marks.length > 0) {
       const at = this.marks.indexOf(this.run.events[this.current]?.of);
       const next = at < 0 ? (direction > 0 ? 0 : this.marks.length - 1) : at + direction;
       this.goToMark(this.marks[(next + this.marks.length) % this.marks.length]);
@@ -148,11 +143,6 @@ class Page {
     this.choose(this.decisiveEvent(of));
     byId("diagram-title").scrollIntoView({block: "start"});
     byId("diagram").focus({preventScroll: true});
-  }
-
-  goToStep(event, span) {
-    this.diagram.show(...span);
-    this.choose(event);
   }
 
   goTo(time) {
@@ -192,10 +182,9 @@ class Page {
     on("zoom-out", "click", () => this.diagram.zoomBy(0.5));
     on("zoom-all", "click", () => this.showAll());
     on("help-toggle", "click", () => this.toggleHelp());
-    byId("mark-back").hidden = byId("mark-on").hidden = this.stories.marks.length === 0;
+    byId("mark-back").hidden = byId("mark-on").hidden = this.marks.length === 0;
     byId("reading-marks").hidden = this.flags.length === 0;
     document.addEventListener("keydown", event => this.press(event));
-    addEventListener("beforeprint", () => document.querySelectorAll("details").forEach(each => each.open = true));
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.recolour());
   }
 
@@ -211,7 +200,7 @@ class Page {
     }
     Style.read();
     this.diagram.draw();
-    this.charts.draw();
+    this.charts?.draw();
     showLegend(this.run);
     this.views.show(this.current < 0 ? this.run.end : this.run.events[this.current].time, this.filter);
   }
@@ -221,7 +210,7 @@ class Page {
     if (event.key === "Escape") {
       this.setFilter(new Filter());
       byId("diagram").focus({preventScroll: true});
-    } else if (!typing && !event.ctrlKey && !event.metaKey && !event.altKey) {
+    } else if (!typing && !event.defaultPrevented && !event.ctrlKey && !event.metaKey && !event.altKey) {
       const act = this.keys[event.key] ?? this.keys[event.key.toLowerCase()];
       if (act !== undefined) {
         event.preventDefault();

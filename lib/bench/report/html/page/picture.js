@@ -224,8 +224,7 @@ function showLegend(run) {
       sample(barSample(Style.ok, []), "operation, ok"),
       sample(barSample(Style.info, [3, 2]), "operation, failed or unknown"),
       ...(run.faults.length > 0 ? [sample(faultSample, "hit by a fault")] : []),
-      ...(run.logs.length > 0 ? [sample(logSample, "a line that the node logged")] : []),
-      ...(run.addedSteps.length > 0 ? [sample(pen => drawDiamond(pen, 22, 8), "a timer, timeout or stall")] : []));
+      ...(run.logs.length > 0 ? [sample(logSample, "a line that the node logged")] : []));
 }
 
 function sample(draw, words) {

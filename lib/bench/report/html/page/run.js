@@ -45,7 +45,6 @@ class Run {
     this.faults = [];
     this.changes = [];
     this.logs = [];
-    this.addedSteps = [];
     this.events = [];
     this.types = new Map();
     this.byIndex = new Map();
@@ -160,6 +159,7 @@ class Run {
   fault(event, line) {
     if (event.state === "begin") {
       const fault = {name: event.fault, words: event.fault, nodes: [], begun: event.t, ended: null};
+      fault.separates = event.fault === "partition" && Object.values(event.value?.at(-1) ?? {}).flat().length > 0;
       this.faults.push(fault);
       this.openFaults.set(event.fault, fault);
       this.note("fault", fault, line, event.t);
@@ -258,15 +258,6 @@ class Run {
       starts.push({name: "final phase", begun: final[0].begun});
     }
     this.phases = starts;
-  }
-
-  /** Adds an event for a step of a trace that has no line in the journal, such as a timer, and returns it. */
-  addStep({node, nanos, position, text}) {
-    const event = {kind: "step", of: {node, step: text, time: nanos}, time: nanos};
-    const next = this.events.findIndex(({time, line}) => time > nanos || time === nanos && line >= position);
-    this.events.splice(next < 0 ? this.events.length : next, 0, event);
-    this.addedSteps.push(event.of);
-    return event;
   }
 
   /** What a node was at a time: started, paused, deaf, killed, crashed. */

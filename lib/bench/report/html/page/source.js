@@ -39,9 +39,10 @@ function unindented(lines) {
 function listing(caption, lines, main, executed) {
   const width = String(lines.at(-1)?.line).length;
   const number = text => element("span", {class: "line-number"}, text.padStart(width));
+  const indentOf = text => `--indent: ${width + text.search(/\S|$/)}ch`; // for the rest of a wrapped line
   const rows = lines.flatMap(({line, text}, i) => [
     ...(i > 0 && line > lines[i - 1].line + 1 ? [element("span", {class: "gap"}, number("⋮"))] : []),
-    element(line === main ? "mark" : "span", {class: executed.has(line) ? "executed" : null},
+    element(line === main ? "mark" : "span", {class: executed.has(line) ? "executed" : null, style: indentOf(text)},
         number(String(line)), `${text}\n`),
   ]);
   return element("figure", {class: "source"},

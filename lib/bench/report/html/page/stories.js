@@ -16,7 +16,7 @@ class Stories {
     this.head = head;
     this.go = go;
     this.marks = [...new Set(head.stories.flatMap(story => this.places(story)).map(({of}) => of))];
-    this.flags = this.marks.map((of, i) => ({of, number: i + 1, time: begin(of), isProof: true}));
+    this.flags = this.marks.map((of, i) => ({of, number: i + 1, time: begin(of)}));
   }
 
   /** What the first one suggests stands among the next steps: see front.js. */
@@ -25,6 +25,12 @@ class Stories {
     if (this.head.why !== null) {
       const {sentence} = this.head.why;
       stories.splice(1, 0, this.story({title: "When it went wrong", lines: [sentence], hint: [], operations: []}));
+    }
+    if (this.head.stories[0]?.trace !== undefined) { // its sentences stand above the sequence diagram, the rest below
+      const lead = stories.shift();
+      const evidence = lead.querySelectorAll(".log, .source");
+      stories.unshift(...(evidence.length === 0 ? [] : [element("article", {class: lead.className}, ...evidence)]));
+      byId("headline").replaceChildren(lead);
     }
     const [first, more] = [stories.slice(0, STORIES_SHOWN), stories.slice(STORIES_SHOWN)];
     byId("stories").replaceChildren(...first, ...(more.length === 0 ? []

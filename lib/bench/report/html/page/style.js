@@ -54,14 +54,6 @@ function arrowhead(pen, x1, y1, x2, y2, size = 6) {
   pen.lineTo(x2 - size * Math.cos(angle + 0.45), y2 - size * Math.sin(angle + 0.45));
 }
 
-/** The sign of a step that is no event of the journal. */
-function drawDiamond(pen, x, y) {
-  pen.fillStyle = Style.mark;
-  pen.beginPath();
-  [[-5, 0], [0, -5], [5, 0], [0, 5]].forEach(([dx, dy]) => pen.lineTo(x + dx, y + dy));
-  pen.fill();
-}
-
 /** Writes a text in the pen's colour, on paper that covers what is below. */
 function plate(pen, whole, x, y) {
   const text = visible(whole);

@@ -30,7 +30,7 @@ function describeOperation(operation, length = 60) {
 
 const OUTCOMES = {ok: "ok", fail: "failed", info: "outcome unknown", open: "never ended"};
 
-/** A message, operation, change, log line, added step or fault in one line. */
+/** A message, operation, change, log line or fault in one line. */
 function describe(of) {
   if (of.sent !== undefined) {
     const end = of.fate === RECEIVED ? `took ${duration(of.ended - of.sent)}`
@@ -45,9 +45,6 @@ function describe(of) {
   }
   if (of.text !== undefined) {
     return `${of.node} logged: ${of.text}`;
-  }
-  if (of.step !== undefined) {
-    return of.node === "" ? of.step : `${of.node}: ${of.step}`;
   }
   if (of.state !== undefined) {
     return `${of.node} ${of.state}${of.why ? `: ${of.why}` : ""} at ${seconds(of.time)}`;
@@ -77,6 +74,9 @@ function describeEvent(event) {
     default: return describe(of);
   }
 }
+
+/** More of a message is too much for a side panel. */
+const MAX_JSON_LENGTH = 5_000;
 
 /** The journal's own text of what was sent, asked or answered. */
 function jsonOf(of, run) {
