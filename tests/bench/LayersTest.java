@@ -91,6 +91,13 @@ class LayersTest {
         slices().matching("bench.(**)").should().beFreeOfCycles().check(CLASSES.that(resideInAPackage("bench.cli..")));
     }
 
+    /** A command that reads no single keys then does not load it. */
+    @Test
+    void onlyKeysAndTheScreenUseJLine() {
+        noClasses().that().haveNameNotMatching("bench.base.term.(Keys|Screen)")
+                .should().dependOnClassesThat().resideInAPackage("org.jline..").check(CLASSES);
+    }
+
     @Test
     void theCommandLineIsNoConcernOfOtherPackages() {
         noClasses().that(resideInAPackage("bench..").and(not(resideInAPackage("bench.cli.."))))

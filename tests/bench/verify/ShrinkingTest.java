@@ -44,7 +44,7 @@ class ShrinkingTest {
     void aSeedWithoutALevelShowsItsOwnRunAndSaysThatStepsAreSelected() throws IOException {
         String out = run(1, "test -w broadcast --nemesis partition --time-limit 20 --rate 10 --seed 1", NEVER_RETRIES);
         assertFalse(out.contains("Shrunk"), out);
-        assertTrue(out.contains("steps selected"), out);
+        assertTrue(out.contains("the report has the rest"), out);
         assertEquals(Trace.Extent.SELECTION, trace().extent());
     }
 

@@ -23,7 +23,7 @@ import bench.verify.TestResult;
 import bench.verify.TestSpec;
 
 /**
- * Prints the failure of a test of several runs on one screen: one verdict, one report, the explanation, and one
+ * Prints the failure of a test of several runs: one verdict, one report, the explanation, and one
  * command. The runs that have passed on the way are left out.
  */
 public final class FailurePrinter {

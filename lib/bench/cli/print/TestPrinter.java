@@ -70,7 +70,7 @@ public final class TestPrinter implements TestListener {
     private Optional<RunReport> pending = Optional.empty();
     /** The findings among the held output that a failure shows, too. */
     private final List<Finding> heldNotes = new ArrayList<>();
-    private boolean isOnOneScreen;
+    private boolean showsOnlyFailure;
 
     /**
      * @param preface   is printed once the node is built
@@ -109,8 +109,8 @@ public final class TestPrinter implements TestListener {
     /** Prints the end of a test whose events this has followed, up to the explanation of a failure. */
     public void printVerdict(TestResult result) {
         TestSpec spec = test.spec();
-        isOnOneScreen = hasOneVerdict() && FailurePrinter.explains(result);
-        if (isOnOneScreen) {
+        showsOnlyFailure = hasOneVerdict() && FailurePrinter.explains(result);
+        if (showsOnlyFailure) {
             held.discard();
             new FindingPrinter(out).printAlone(heldNotes);
             new FailurePrinter(context.printingTo(console), spec, result).printVerdict();
@@ -153,10 +153,10 @@ public final class TestPrinter implements TestListener {
      */
     public void printExplanation(TestResult result, Arguments why) throws IOException {
         FailurePrinter failure = new FailurePrinter(context.printingTo(console), test.spec(), result);
-        if (isOnOneScreen && isWatched) { // the session ends with its keys
+        if (showsOnlyFailure && isWatched) { // the session ends with its keys
             failure.printCommand();
             failure.printExplanation();
-        } else if (isOnOneScreen) {
+        } else if (showsOnlyFailure) {
             failure.printExplanation();
             console.println();
             failure.printCommand();
@@ -360,7 +360,7 @@ public final class TestPrinter implements TestListener {
     /** Upstream Maelstrom's own output has that line. */
     private void closingLine(Status ending, boolean isUpstream) {
         if (ending.isJudged() && (!isUpstream || JepsenEngine.isQuiet(test.spec().options()))) {
-            out.println((isOnOneScreen ? "" : "\n") + RunReport.closingLine(ending));
+            out.println((showsOnlyFailure ? "" : "\n") + RunReport.closingLine(ending));
         }
     }
 }
