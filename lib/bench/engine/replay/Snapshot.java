@@ -7,7 +7,6 @@ import bench.base.text.Printable;
 public sealed interface Snapshot {
 
     /** The longest text of a value in a change, and in a list of all fields. */
-    int MAX_CHANGE_LENGTH = 72;
     int MAX_FIELD_LENGTH = 200;
 
     /** Fewer equal items are shorter without a count. */
@@ -94,6 +93,6 @@ public sealed interface Snapshot {
     }
 
     private static String brief(String text) {
-        return Printable.text(Printable.shortened(text, MAX_CHANGE_LENGTH));
+        return Printable.text(Printable.shortened(text, MAX_FIELD_LENGTH));
     }
 }

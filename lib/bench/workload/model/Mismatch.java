@@ -50,7 +50,8 @@ record Mismatch(List<Exchange> causes, Exchange firstTry, Exchange lastTry, Expe
         return new Violation(anomaly, List.of(), proof, clients -> {
             List<String> lines = new ArrayList<>(List.of("%s %s %s, with no fault and no other request under way."
                     .formatted(lastTry.node(), verb, Json.write(lastTry.request().type()))));
-            String repeated = waitedNanos > 0 ? ", repeated for " + Times.seconds(waitedNanos) : "";
+            String repeated = waitedNanos == 0 ? ""
+                    : (clients.areTraced() ? ", after tries for " : ", repeated for ") + Times.seconds(waitedNanos);
             if (!clients.areTraced()) {
                 if (hidden > 0) {
                     lines.add("  … " + Nouns.count(hidden, "earlier change"));

@@ -279,6 +279,22 @@ class RecordedStepsTest {
         row("…,1100,…", -1);
     }
 
+    @Test
+    void aFewRecordsAreShownWhole() throws IOException {
+        runScript("""
+                record Write(long value, String origin, long timestamp) {}
+                record Writes(List<Write> writes) {}
+                node.on(Broadcast.class, request -> {
+                    node.send("n1", new Writes(LongStream.range(0, 4)
+                            .mapToObj(i -> new Write(i, "n0", 700 + i)).toList()));
+                    return new BroadcastOk();
+                });
+                node.hear(Writes.class, (_, _) -> { });""", "0.1 s  n0 broadcast 1\n11 s  n1 read nil :final?");
+        for (int timestamp = 700; timestamp < 704; timestamp++) {
+            row(timestamp + "}", -1);
+        }
+    }
+
     @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)

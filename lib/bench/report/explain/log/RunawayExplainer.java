@@ -136,7 +136,8 @@ final class RunawayExplainer implements Journal {
         if (feedsItself()) {
             return "A node receives what it sends to itself. Check how it compares the destination with its own id.";
         } else if (circulates) {
-            return "Forward only new values and requests: if the node has seen one before, do not send it on.";
+            return "Forward only new values and requests: if the node has seen one before, do not send it on. "
+                    + "If one node is to handle it, all must agree on which.";
         } else if (repliesToReplies > sent / 2) {
             return "Do not answer a message that has in_reply_to: it is an answer itself.";
         }

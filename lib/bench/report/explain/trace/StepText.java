@@ -26,6 +26,8 @@ import tools.jackson.databind.JsonNode;
 final class StepText {
 
     private static final int MAX_VALUE_LENGTH = 90;
+    /** For a list or map of records, so that a few of them are shown whole. */
+    private static final int MAX_NESTED_LENGTH = 300;
     private static final int MAX_BRIEF_LENGTH = 30;
     private static final int MAX_FIELDS = 10;
     /** In a cluster of five, this shows which peer a node has left out. */
@@ -222,11 +224,15 @@ final class StepText {
         List<String> fields = fields(body).limit(MAX_FIELDS + 1)
                 .map(name -> " " + (message.type().replace("_ok", "").equals(name) ? ""
                         : Printable.shortened(name, MAX_VALUE_LENGTH) + "=")
-                        + values.of(body.get(name), MAX_VALUE_LENGTH))
+                        + values.of(body.get(name), maxLength(body.get(name))))
                 .toList();
         return Printable.shortened(type, MAX_VALUE_LENGTH)
                 + fields.stream().limit(MAX_FIELDS).collect(Collectors.joining())
                 + (fields.size() > MAX_FIELDS ? " …" : "");
+    }
+
+    private static int maxLength(JsonNode value) {
+        return value.valueStream().anyMatch(JsonNode::isObject) ? MAX_NESTED_LENGTH : MAX_VALUE_LENGTH;
     }
 
     private static Stream<String> fields(JsonNode body) {
