@@ -69,6 +69,9 @@ public sealed interface TestEvent {
 
     record Running(String phase, long seconds) implements Progress { }
 
+    /** The run has its verdict. A long one takes a while until its {@link RunEnded}. */
+    record Explaining(RunResult run) implements Progress { }
+
     record Searching(long runs) implements Progress { }
 
     record Shrinking(long operations, int runs) implements Progress { }

@@ -202,6 +202,7 @@ final class TestRuns {
     /** The explanation of a run that gets shrunk is not printed, so it has source lines only for a program to read. */
     private TestResult show(Engine engine, RunResult run, Consumer<RunResult> checked) throws IOException {
         checked.accept(run);
+        listener.on(new TestEvent.Explaining(run));
         boolean getsShrunk = engine.isRepeatable() && Counterexample.getsShrunk(test.spec(), run);
         boolean getsReplay = engine.isRepeatable() && (!getsShrunk || test.request().has(RunFlag.JSON_RESULT));
         RunReport report = (getsReplay ? explain(run) : explainWithoutReplay(run))

@@ -21,6 +21,7 @@ public enum Standing {
     public Standing after(TestEvent event) {
         return switch (event) {
             case TestEvent.Built _, TestEvent.Restart _ -> BEFORE_OFFICIAL_RUN;
+            case TestEvent.Explaining(RunResult run) -> after(run);
             case TestEvent.RunEnded ended -> after(ended.report().run());
             case TestEvent.ShrinkingBegan(RunResult original) -> after(original);
             case TestEvent.Shrunk shrunk -> after(shrunk.replay().run());

@@ -231,6 +231,7 @@ public final class TestPrinter implements TestListener {
         progress.on(event);
         switch (event) {
             case TestEvent.Recorded(long nanos, Event recorded) -> journal.record(nanos, recorded);
+            case TestEvent.Explaining(RunResult run) -> announceLimit(run);
             case TestEvent.Progress _ -> { }
             case TestEvent.Built built -> built(built.plan());
             case TestEvent.RunBegan(Engine engine, Request request) -> runBegan(engine, request);
@@ -243,7 +244,6 @@ public final class TestPrinter implements TestListener {
                 new Summary(context).print(report, began, getsShrunk);
                 isVerdictPrinted = getsShrunk;
                 pending = Optional.of(report);
-                announceLimit(report);
             }
             case TestEvent.ModelMatched(long requests) ->
                     out.println("Quiet run: the replies to " + Nouns.count(requests, "request") + " match the model");
@@ -279,10 +279,10 @@ public final class TestPrinter implements TestListener {
     }
 
     /** The verdict waits for the search, which can take long for a node that sends much. */
-    private void announceLimit(RunReport report) {
-        if (held.isHolding() && test.has(Step.Kind.SEARCH) && report.run().cause().isOnlyLimits()) {
-            report.findings().errors().stream().findFirst().ifPresent(limit ->
-                    context.err().println(limit.title() + " The search for wrong answers goes on."));
+    private void announceLimit(RunResult run) {
+        if (hasOneVerdict() && test.has(Step.Kind.SEARCH)) {
+            run.describeExceededLimit()
+                    .ifPresent(limit -> context.err().println(limit + " The search for wrong answers goes on."));
         }
     }
 

@@ -13,6 +13,7 @@ import bench.cli.print.TestPrinter;
 import bench.finding.Finding;
 import bench.report.RunReport;
 import bench.report.explain.Explanations;
+import bench.run.result.RunResult;
 import bench.search.pool.WorkerMessage;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
@@ -42,7 +43,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
     public TestResult run(Context context, Consumer<WorkerMessage.Update> updates)
             throws IOException, InterruptedException {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
-        Context printing = context.printingAllTo(plain(text));
+        Context printing = context.printingAllTo(TerminalStream.of(text, false, Map.of()).in(window));
         TestPrinter details = new TestPrinter(printing, "", true);
         Reporter reporter = new Reporter(updates);
         TestResult result = new TestService(printing.with(reporter)).run(spec, event -> {
@@ -54,7 +55,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
         Explanations findings = Explanations.NONE;
         if (FailurePrinter.explains(result)) {
             text.reset();
-            findings = printFailure(printing, details.plan().spec(), result);
+            findings = printFailure(context.printingAllTo(wrapping(text)), details.plan().spec(), result);
         } else {
             details.printVerdict(result);
             details.printFailure();
@@ -76,8 +77,8 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
         return failure.needsOnlyFindings() ? result.findings() : Explanations.NONE;
     }
 
-    private TerminalStream plain(OutputStream text) {
-        return TerminalStream.of(text, false, Map.of()).in(window);
+    private TerminalStream wrapping(OutputStream text) {
+        return TerminalStream.of(text, true, Map.of("NO_COLOR", "1")).in(window);
     }
 
     /** Turns the events of the test into updates. */
@@ -97,20 +98,19 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
                 case TestEvent.Built _, TestEvent.Restart _ -> tell("testing");
                 case TestEvent.Searching(long runs) -> tell("searching (" + Nouns.count(runs, "run") + ")");
                 case TestEvent.ShrinkingBegan _ -> tell("making it small");
-                case TestEvent.RunEnded(_, RunReport report, _) when report.run().cause().isOnlyLimits() -> {
+                case TestEvent.Explaining(RunResult run) -> run.describeExceededLimit().ifPresent(limit -> {
                     tell("counting the messages");
-                    sendProfile(report);
-                }
+                    updates.accept(new OverLimit("✗ " + limit));
+                });
+                case TestEvent.RunEnded(_, RunReport report, _) when report.run().cause().isOnlyLimits() ->
+                        sendProfile(report);
                 default -> { }
             }
         }
 
-        /** The headline does not wait for the profile, which needs a replay. */
         private void sendProfile(RunReport report) {
-            report.findings().errors().stream().findFirst()
-                    .ifPresent(limit -> updates.accept(new OverLimit("✗ " + limit.title())));
             ByteArrayOutputStream profile = new ByteArrayOutputStream();
-            new FindingPrinter(plain(profile)).print(report);
+            new FindingPrinter(wrapping(profile)).print(report);
             updates.accept(new OverLimit(profile.toString(StandardCharsets.UTF_8)));
         }
 

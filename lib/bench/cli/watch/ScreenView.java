@@ -42,6 +42,7 @@ final class ScreenView implements CourseView {
     /** What the last save has given so far, and what the reader has put in its place. */
     private Screen.Page ofSave = _ -> { };
     private Optional<Screen.Page> chosen = Optional.empty();
+    private Screen.Page lastResult = _ -> { };
     private boolean showsAllSteps;
 
     private enum State {
@@ -82,7 +83,7 @@ final class ScreenView implements CourseView {
             activity = text;
         } else if (update instanceof ScreenJob.OverLimit(String text)) {
             ofSave = out -> printLines(text, out);
-            screen.leaveBehind(ofSave);
+            lastResult = ofSave;
         } else if (update instanceof Account last) {
             account = last;
         }
@@ -140,8 +141,7 @@ final class ScreenView implements CourseView {
     private void conclude(State verdict, Screen.Page page) {
         state = verdict;
         ofSave = page;
-        String line = "Level " + exercise.level() + ": " + describeState();
-        screen.leaveBehind(page.then(out -> out.println("\n" + line)));
+        lastResult = page;
     }
 
     @Override
@@ -180,6 +180,9 @@ final class ScreenView implements CourseView {
         long done = course.stream().map(Challenge::level).filter(progress.passed()::containsKey).count();
         screen.setBars("Level %s │ %d/%d done │ %s".formatted(exercise.level(), done, course.size(), describeState()),
                 keys() + "  q quit  ? keys");
+        String ending = "Level %s: %s".formatted(exercise.level(), state != State.TESTING ? describeState()
+                : "the last save has no verdict yet (" + activity + ")");
+        screen.leaveBehind(lastResult.then(out -> out.println("\n" + ending)));
     }
 
     private String describeState() {

@@ -194,4 +194,10 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
                 .collect(Collectors.toMap(Violation::anomaly, violation -> 1 + violation.others().count(),
                         Integer::sum, TreeMap::new));
     }
+
+    /** The sentence about the first exceeded limit, if limits are all that the run fails by. */
+    public Optional<String> describeExceededLimit() {
+        return Optional.ofNullable(verdicts().get(Judge.LIMITS)).filter(_ -> cause().isOnlyLimits())
+                .map(limits -> limits.violations().getFirst().proof().lines(Violation.Clients.BY_PROCESS).getFirst());
+    }
 }

@@ -149,11 +149,15 @@ class WatchCommandTest {
             String pass = terminal.await("(ours: ");
             assertTrue(pass.contains("bytes per operation") && pass.lines().count() <= 8, pass);
             terminal.press("r");
-            terminal.await("Engine: sim");
+            assertFalse(terminal.await("Engine: sim").contains("[K"));
             terminal.press("s");
             assertShows(terminal, "largest latency (ms)", "Our solution for level 3e");
             terminal.press("d");
             terminal.await("+++ lib/examples/hub.java");
+            saveExample("retry");
+            terminal.await("a limit is exceeded");
+            terminal.press("C-c");
+            assertFalse(terminal.await("./maelstrom watch 3e").contains("passes"));
         }
     }
 
