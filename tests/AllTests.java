@@ -87,7 +87,7 @@ int run(List<String> moreOptions, List<String> arguments) throws IOException, In
     List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xms2g", "-Xmx2g",
             "-XX:MaxTenuringThreshold=1", "-XX:MetaspaceSize=512m",
             "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages", "-XX:+UseSerialGC",
-            "-Dslf4j.internal.verbosity=ERROR"));
+            "--enable-native-access=ALL-UNNAMED", "-Dslf4j.internal.verbosity=ERROR"));
     command.addAll(TestProject.jvmOptions());
     command.addAll(moreOptions);
     command.addAll(THRIFTY_COMPILER);
