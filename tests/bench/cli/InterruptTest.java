@@ -65,7 +65,7 @@ class InterruptTest {
 
     @Test
     void aFailureThatIsBeingShrunkIsPrintedAndRemembered() throws Exception {
-        assertPrintsSmallestFailure("test --search-seed 3", "os.path.exists('.maelstrom-failures')");
+        assertPrintsSmallestFailure("test --search-seed 3v2", "3v2", "os.path.exists('.maelstrom-failures')");
         try (Stream<Path> files = Files.walk(folder.resolve(".maelstrom-failures"))) {
             assertEquals(List.of("command"), files.filter(Files::isRegularFile)
                     .map(file -> file.toString().replaceFirst(".*\\.", "")).toList());
@@ -75,15 +75,16 @@ class InterruptTest {
     @ParameterizedTest
     @ValueSource(strings = {"test --seed 3 --shrink", "test --seeds 3..3 --shrink", "why --seed 3"})
     void shrinkingOnRequestPrintsTheSmallestFailure(String command) throws Exception {
-        assertPrintsSmallestFailure(command, "os.path.exists('answered')");
+        assertPrintsSmallestFailure(command, "3", "os.path.exists('answered')");
     }
 
     /**
      * The node answers wrongly, and holds up the shrinker when that tries it alone.
      *
+     * @param seed      as the command that repeats the failure has it
      * @param hasFailed a Python condition that is false until a run has failed
      */
-    private void assertPrintsSmallestFailure(String command, String hasFailed) throws Exception {
+    private void assertPrintsSmallestFailure(String command, String seed, String hasFailed) throws Exception {
         Python.assumeSimulated();
         Files.writeString(folder.resolve("node.py"), Python.ECHO.replace("    print(", """
                     if len(body.get("node_ids", "two")) == 1 and %s:
@@ -104,7 +105,7 @@ class InterruptTest {
             terminal.type("echo ended with $?");
             String screen = terminal.await("ended with 130");
             assertTrue(screen.matches("(?s).*a run had already failed.*Shrunk +operations \\d+ to 1,.*✗ .*\"no\".*"
-                    + "Repeat +maelstrom test -w echo .*--seed 3 .*"), screen);
+                    + "Repeat +maelstrom test -w echo .*--seed " + seed + " .*"), screen);
         }
     }
 

@@ -38,7 +38,7 @@ class LineWrapperTest {
             String screen = terminal.await("Repeat  ");
             String story = screen.substring(screen.indexOf("✗ The value"), screen.indexOf("Repeat  "));
             assertEquals(0, story.lines().filter(line -> line.length() > 60).count(), story);
-            assertTrue(story.contains("by n1's client at\n    10.00 s, misses it."), story);
+            assertTrue(story.contains("by B (n1's client) at\n    10.00 s, misses it."), story);
             assertEquals(-1, terminal.colours().indexOf("\033[2m"), "faint");
         }
     }
