@@ -31,8 +31,8 @@ final class ClosingChecks {
     private final FailedRequests failedRequests = new FailedRequests();
     private final Set<String> auditedAnswers = new HashSet<>();
     private final List<Finding> notes = new ArrayList<>();
-    private List<Violation> stillMissing = List.of();
-    private List<Violation> lostCommits = List.of();
+    private final List<Violation> stillMissing = new ArrayList<>();
+    private final List<Violation> lostCommits = new ArrayList<>();
     private ClosingAudit.Result audited = ClosingAudit.Result.NONE;
     private Optional<Violation> stuck = Optional.empty();
 
@@ -60,28 +60,25 @@ final class ClosingChecks {
     /** Waits for nodes whose final reads lack values, unless the workload's checker fails the run anyway. */
     private void catchUp(History history, Runnable next) {
         List<Backlog> backlogs = canRecover() ? workload.backlogs(history) : List.of();
-        if (backlogs.isEmpty() || Judge.checkWorkload(options, history).valid() == Status.INVALID) {
-            next.run();
-            return;
-        }
-        beginPhase.accept("waiting for nodes that lag");
-        new CatchUp(loop, workload.timeoutMillis(), newTimeout(history), backlogs, violations -> {
-            stillMissing = violations;
-            next.run();
-        }).start(clients);
+        boolean fails = !backlogs.isEmpty() && Judge.checkWorkload(options, history).valid() == Status.INVALID;
+        await("waiting for nodes that lag", fails ? List.of() : backlogs, history, stillMissing, next);
     }
 
     /** Only a node that lacks a commit is waited for, so a correct one usually gets a single request. */
     private void auditCommits(History history, Runnable next) {
-        List<Backlog> commits = options.follows(Rule.AUDIT_COMMITS) && canRecover() ? workload.beginCommitAudit()
-                : List.of();
-        if (commits.isEmpty()) {
+        boolean audits = options.follows(Rule.AUDIT_COMMITS) && canRecover();
+        await("auditing", audits ? workload.beginCommitAudit() : List.of(), history, lostCommits, next);
+    }
+
+    /** @param unmet gets the violation of the first node that never shows all of its backlog */
+    private void await(String phase, List<Backlog> backlogs, History history, List<Violation> unmet, Runnable next) {
+        if (backlogs.isEmpty()) {
             next.run();
             return;
         }
-        beginPhase.accept("auditing");
-        new CatchUp(loop, workload.timeoutMillis(), newTimeout(history), commits, violations -> {
-            lostCommits = violations;
+        beginPhase.accept(phase);
+        new CatchUp(loop, workload.timeoutMillis(), newTimeout(history), backlogs, violations -> {
+            unmet.addAll(violations);
             next.run();
         }).start(clients);
     }

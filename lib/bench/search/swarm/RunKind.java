@@ -71,8 +71,12 @@ public record RunKind(String name, TestOptions test, Function<RandomGenerator, T
 
     /** Lets its faults begin at chosen moments, if its version and its faults allow that. */
     RunKind aimed() {
-        UnaryOperator<TestOptions> aim = run -> run.with(TestOption.AIM, true);
-        return !test.canAim() ? this : new RunKind(name + ", aimed", aim.apply(test), draw.andThen(aim), size, maxRuns);
+        return test.canAim() ? changed("aimed", run -> run.with(TestOption.AIM, true)) : this;
+    }
+
+    /** Changes each of its runs, and adds a label to its name. */
+    RunKind changed(String label, UnaryOperator<TestOptions> change) {
+        return new RunKind(name + ", " + label, change.apply(test), draw.andThen(change), size, maxRuns);
     }
 
     /** Keeps to the seeds with which threads stall. A printed command has no other way to ask for that. */

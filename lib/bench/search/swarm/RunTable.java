@@ -42,7 +42,7 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
         boolean favoursChaos = official.canAim() && ChaosRuns.needsConsensus(official);
         double usualEffort = isStateless ? 0.5 : 1;
         double mainEffort = favoursChaos ? 0.25 : usualEffort;
-        double chaosEffort = favoursChaos ? 1.8 : 0.5; // a whole search then costs up to 1.4 times as much
+        double chaosEffort = favoursChaos ? 1.8 : 0.5;
         return List.of(
                 new Share(Position.MAIN, Split.EVENLY, mainEffort, ofWorkload()),
                 new Share(Position.EARLY, Split.IN_ORDER, 0.5, stalls()),
@@ -71,7 +71,7 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
                 yield extended(List.of(onOneKey(tiny).atMost(40), onOneKey(second).atMost(30), second.atMost(10)));
             }
             case LinKv _ -> ofRegisters(brief);
-            case Transactions it when isBusy() && !it.ofLists() && checksFinalWrites() -> {
+            case Transactions _ when looksForWriteCycles() -> {
                 RunKind pairs = onFewKeys(2, official.stressed(10, 20, 1).withoutFaults()).atMost(hasFaults() ? 13 : 9);
                 // During a partition, neither node knows of the other's writes.
                 RunKind apart = onFewKeys(3, official.stressed(5, 40, RunKind.UNBROKEN)).atMost(4);
@@ -113,7 +113,7 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
         if (official.nemesis().contains("partition")) { // a node may give up, or wait longer and longer to retry
             kinds.add(1, stressed("long partition", 20, Math.min(official.rate(), 10), RunKind.UNBROKEN).aimed()
                     .atMost(5));
-            int maxRuns = isBusy() && checksFinalWrites() ? 1 : 3; // the runs on few keys find more
+            int maxRuns = looksForWriteCycles() ? 1 : 3; // the runs on few keys find more
             kinds.add(Math.min(3, kinds.size()),
                     stressed("very long partition", 100, 0.3, RunKind.UNBROKEN).atMost(maxRuns));
         }
@@ -223,15 +223,14 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
                 stressed.with(TestOption.KEY_COUNT, 3).with(TestOption.MAX_WRITES_PER_KEY, writesPerKey), official);
     }
 
-    private boolean checksFinalWrites() {
-        return official.follows(Rule.CHECK_FINAL_WRITES) && official.required().contains(Requirement.SAFETY);
+    private boolean looksForWriteCycles() {
+        return official.newWorkload() instanceof Transactions transactions && !transactions.ofLists() && isBusy()
+                && official.follows(Rule.CHECK_FINAL_WRITES) && official.required().contains(Requirement.SAFETY);
     }
 
     /** All clients use the same key, so that their operations conflict. */
     private static RunKind onOneKey(RunKind kind) {
-        UnaryOperator<TestOptions> oneKey = test -> test.with(TestOption.KEY_COUNT, 1);
-        return new RunKind(kind.name() + ", one key", oneKey.apply(kind.test()), kind.draw().andThen(oneKey),
-                kind.size(), kind.maxRuns());
+        return kind.changed("one key", test -> test.with(TestOption.KEY_COUNT, 1));
     }
 
     private boolean hasFaults() {
