@@ -38,8 +38,11 @@ public enum Rule {
 
     /** Requests may time out or be refused. In place of the liveness checks, they are repeated after the test. */
     TOLERATE_FAILED_REQUESTS,
-    /** A kind of request need never succeed: chaos or aimed faults may hit each one. */
+    /** Under chaos, in which only safety counts, no request need succeed. */
     TOLERATE_NO_PROGRESS,
+
+    /** A kind of request need not succeed if faults have hit each one, as a scenario or aimed faults do on purpose. */
+    EXCUSE_HINDERED_REQUESTS,
     /** Final reads may lack values. Nodes then get time to catch up, for as long as they make progress. */
     TOLERATE_LAG,
     /** A scenario needs no final phase, because only the final reads that it has are checked. */

@@ -12,6 +12,9 @@ public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
     private static final Set<Rule> OF_ALLOW_SLOW = EnumSet.of(Rule.DRAIN_LONG_INBOXES, Rule.TOLERATE_FAILED_REQUESTS,
             Rule.TOLERATE_LAG, Rule.OPTIONAL_FINAL_READS, Rule.CHECK_HANDLERS, Rule.SHRINK_SIZES);
 
+    private static final Set<Rule> OF_SAFETY =
+            EnumSet.of(Rule.AUDIT_COMMITS, Rule.TOLERATE_NO_PROGRESS, Rule.EXCUSE_HINDERED_REQUESTS);
+
     /** What chooses the requests of the clients. */
     public enum Driver {
         /** The workload's generator, until the time limit. */
@@ -33,23 +36,19 @@ public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
             rules.remove(Rule.CHECK_CONCURRENT_MODIFICATION);
         }
         if (!options.required().contains(Requirement.SAFETY)) {
-            rules.remove(Rule.AUDIT_COMMITS);
+            rules.removeAll(OF_SAFETY);
         }
         if (!options.stress() || !rules.contains(Rule.AUDIT_COMMITS)) { // an official run keeps upstream's clients
             rules.remove(Rule.READ_ONLY_FINAL_POLLS);
         }
-        if (!mayPreventProgress(options)) {
+        if (!options.get(TestOption.CHAOS) || options.required().contains(Requirement.LIVENESS)) {
             rules.remove(Rule.TOLERATE_NO_PROGRESS);
+        }
+        if (!options.hasPlan() && !options.get(TestOption.AIM)) {
+            rules.remove(Rule.EXCUSE_HINDERED_REQUESTS);
         }
         rules.removeAll(options.waived());
         return new RunRules(driverOf(options), Stress.of(options), rules);
-    }
-
-    /** Aimed faults hit requests on purpose. A scenario does not name {@code --aim}, but has what it did. */
-    private static boolean mayPreventProgress(TestOptions options) {
-        boolean isAimed = options.hasPlan() ? options.plan().killsInsideSteps() : options.get(TestOption.AIM);
-        return options.required().contains(Requirement.SAFETY)
-                && (isAimed || options.get(TestOption.CHAOS) && !options.required().contains(Requirement.LIVENESS));
     }
 
     private static Driver driverOf(TestOptions options) {

@@ -35,6 +35,27 @@ public record FaultPeriod(String fault, Op start, long endNanos) {
         return periods.reversed();
     }
 
+    /** The kinds of operations that never succeeded, and were hindered by a fault each time. */
+    public static Set<String> alwaysHindered(History history) {
+        List<FaultPeriod> faults = in(history);
+        Set<String> kinds = history.clientOps().map(Op::f).collect(Collectors.toCollection(HashSet::new));
+        for (Op end : history.clientOps().filter(op -> !op.isInvoke()).toList()) {
+            if (end.isOk() || faults.stream().noneMatch(fault -> fault.hinders(history.invocationOf(end), end))) {
+                kinds.remove(end.f());
+            }
+        }
+        return kinds;
+    }
+
+    /**
+     * Whether an operation fell into the fault, or into the time to recover from it. A node with exponential backoff
+     * needs as long again as the fault has lasted, but final reads do not wait.
+     */
+    boolean hinders(Op begin, Op end) {
+        long recoveryNanos = Math.max(LivenessChecker.RECOVERY_NANOS, end.isFinal() ? 0 : durationNanos());
+        return overlaps(begin.time() - recoveryNanos, end.time());
+    }
+
     public long durationNanos() {
         return endNanos - start.time();
     }

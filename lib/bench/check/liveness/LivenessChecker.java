@@ -48,14 +48,9 @@ public final class LivenessChecker {
         this.coordination = coordination;
         this.faults = FaultPeriod.in(history);
         this.attempts = Attempt.in(history, nodeOf);
-        List<Attempt> recovered = attempts.stream().filter(this::isAfterRecovery).toList();
+        List<Attempt> recovered = attempts.stream()
+                .filter(each -> faults.stream().noneMatch(fault -> fault.hinders(each.begin(), each.end()))).toList();
         this.due = coordination == Coordination.CONSENSUS ? withoutElections(recovered) : recovered;
-    }
-
-    /** A node with exponential backoff needs as long again as a fault has lasted, but final reads do not wait. */
-    private boolean isAfterRecovery(Attempt attempt) {
-        return faults.stream().noneMatch(fault -> fault.overlaps(attempt.begin().time()
-                - Math.max(RECOVERY_NANOS, attempt.end().isFinal() ? 0 : fault.durationNanos()), attempt.end().time()));
     }
 
     /** Leaves out the time of the first election, and what nodes refuse while another one still serves it. */

@@ -9,6 +9,7 @@ import bench.check.Stats;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
+import bench.check.liveness.FaultPeriod;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.EdnMap;
@@ -65,10 +66,18 @@ public final class Judge {
         TestOptions.Limits limits = options.isQuietRun() ? TestOptions.Limits.NONE : options.limits();
         verdicts.put(LIMITS, limits(limits, traffic.serverMessagesPerOp(operations),
                 millis(latencies.get(0.5)), millis(latencies.get(1))));
-        if (options.hasPlan() && Reason.of(verdicts).anomalies().equals(List.of(Violation.NOTHING_TO_JUDGE))) {
-            verdicts.put("workload", Verdict.of(Map.of(), List.of())); // a scenario may be a single transaction
+        if (options.hasPlan() && leavesNothingToJudge(options, history, verdicts)) {
+            verdicts.put("workload", Verdict.of(Map.of(), List.of()));
         }
         return verdicts;
+    }
+
+    /** A scenario may be a single transaction, or its faults may keep every element out of a set. */
+    private static boolean leavesNothingToJudge(TestOptions scenario, History history, Map<String, Verdict> verdicts) {
+        Verdict workload = verdicts.get("workload");
+        boolean hasEmptySet = workload.valid() == Status.UNKNOWN && SetFull.hasNoStableElement(workload);
+        return hasEmptySet && !excused(scenario, history).isEmpty()
+                || Reason.of(verdicts).anomalies().equals(List.of(Violation.NOTHING_TO_JUDGE));
     }
 
     /** The verdicts that a history alone allows. */
@@ -86,7 +95,13 @@ public final class Judge {
             return history.clientOps().map(Op::f).collect(Collectors.toSet());
         }
         Workload workload = options.newWorkload();
-        return options.hasPlan() ? workload.mayAlwaysFailInScenario(history) : workload.mayAlwaysFail();
+        Set<String> kinds = new HashSet<>(excused(options, history));
+        kinds.addAll(options.hasPlan() ? workload.mayAlwaysFailInScenario(history) : workload.mayAlwaysFail());
+        return kinds;
+    }
+
+    private static Set<String> excused(TestOptions options, History history) {
+        return options.follows(Rule.EXCUSE_HINDERED_REQUESTS) ? FaultPeriod.alwaysHindered(history) : Set.of();
     }
 
     /** If nodes may be slow, what their final reads lack does not count yet: they get time to catch up. */
