@@ -1,13 +1,17 @@
 package bench.net;
 
+import module java.base;
 import bench.history.format.Json;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The body of a message. Nodes and the journal take it as text, so only clients and services pay for its tree. */
+/** The body of a message. It is kept as text, and parsed only for a receiver that needs its tree. */
 public final class Body {
 
     private final String text;
     private ObjectNode json;
+
+    /** May be null. It is weak, because a tree takes many times the memory of its text, and messages can pile up. */
+    private WeakReference<ObjectNode> spareTree;
 
     private Body(String text, ObjectNode json) {
         this.text = text;
@@ -23,14 +27,30 @@ public final class Body {
         return new Body(text, null);
     }
 
+    /** @param tree what parsing the text would give; nobody else has it */
+    static Body withSpareTree(String text, ObjectNode tree) {
+        Body body = of(text);
+        body.spareTree = new WeakReference<>(tree);
+        return body;
+    }
+
     /** Compact JSON, as Maelstrom passes it on. */
     public String text() {
         return text;
     }
 
     public ObjectNode json() {
-        json = json != null ? json : (ObjectNode) Json.tree(text);
+        if (json == null) {
+            json = takeSpareTree() instanceof ObjectNode spare ? spare : (ObjectNode) Json.tree(text);
+        }
         return json;
+    }
+
+    /** A tree that the caller may change, or null if it has to parse the text. */
+    public ObjectNode takeSpareTree() {
+        ObjectNode tree = spareTree == null ? null : spareTree.get();
+        spareTree = null;
+        return tree;
     }
 
     /** The field {@code type}; empty if there is none. */

@@ -27,6 +27,7 @@ public final class Network {
     private final Fates fates;
     private final DeliveryCost cost;
     private final Journal journal;
+    private final BodyFactory bodies = new BodyFactory();
     private final Map<String, Inbox> inboxes = new LinkedHashMap<>();
     private final Map<String, Set<String>> cuts = new LinkedHashMap<>();
     private final Map<String, Function<ObjectNode, Mistake.Type>> departed = new LinkedHashMap<>();
@@ -100,13 +101,17 @@ public final class Network {
 
     /** Sends a message between two ids that the network knows. */
     public void send(String src, String dest, ObjectNode body) {
-        send(src, dest, Body.of(body), src, Attribution.UNKNOWN);
+        send(src, dest, bodyOf(body), src, Attribution.UNKNOWN);
     }
 
     /** Sends the reply of a service. */
     public void answer(Message request, ObjectNode reply) {
-        send(request.dest(), request.claimedSrc(), Body.of(reply), request.dest(),
+        send(request.dest(), request.claimedSrc(), bodyOf(reply), request.dest(),
                 Attribution.of(new Cause.Arrival(request.id())));
+    }
+
+    private Body bodyOf(ObjectNode json) {
+        return bodies.ofPlain(json).orElse(null) instanceof Body plain ? plain : Body.of(json);
     }
 
     void send(String src, String dest, Body body, String claimedSrc, Attribution by) {

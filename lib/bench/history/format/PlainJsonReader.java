@@ -22,8 +22,8 @@ public final class PlainJsonReader {
     /** Those of the largest long. */
     private static final int MAX_DIGITS = 19;
     /** Far below Jackson's limits on nesting and on the length of a name, and below what overflows the stack. */
-    private static final int MAX_DEPTH = 100;
-    private static final int LONGEST_NAME = 1_000;
+    static final int MAX_DEPTH = 100;
+    static final int LONGEST_NAME = 1_000;
     /** The multiplier of the hash function FNV. */
     private static final long HASH_PRIME = 0x100000001b3L;
 

@@ -6,7 +6,7 @@ import bench.finding.Mistake;
 import bench.finding.Mistake.Type;
 import bench.history.KillPoint;
 import bench.history.Thrown;
-import bench.history.format.PlainJsonReader;
+import bench.net.Message;
 import bench.net.StdoutLine;
 import bench.node.NodeContext;
 import bench.node.NodeFailure;
@@ -16,6 +16,7 @@ import bench.node.jvm.rewrite.Machine;
 import bench.node.stack.LineListener;
 import bench.program.java.HelperClasses;
 import java.lang.reflect.Proxy;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A node that is an instance of a script in this JVM. Script and simulator take turns: the script runs until it waits
@@ -30,6 +31,7 @@ final class ScriptNode extends SimulatedNode {
     private final Script script;
     private final NodeContext around;
     private final Optional<ScriptStacks> stacks;
+    private final ScriptMessages messages = new ScriptMessages();
     private final Semaphore scriptsTurn = new Semaphore(0);
     private final Semaphore simulatorsTurn = new Semaphore(0);
     /** All threads that have run the node's loop. One of them is awake when it is the script's turn. */
@@ -39,6 +41,7 @@ final class ScriptNode extends SimulatedNode {
     private Thread lastThread;
     private volatile boolean isScriptsTurn;
     private volatile String handling; // a line of input; null in timers and before the first line
+    private Message arrived; // that of the last line
     private long arrivedNanos; // of the last line
     private int turnsAtOnce;
     private Path disk; // null until the script asks for it
@@ -217,10 +220,13 @@ final class ScriptNode extends SimulatedNode {
                         : lineWithItsTime(method.getReturnType(), line);
             }
             case "parse" -> {
-                Object json = script.hasOwnHelper() ? null : PlainJsonReader.read((String) args[0]).orElse(null);
+                Object json = script.hasOwnHelper() ? null : messages.parse(arrived, (String) args[0]);
                 yield json != null ? json : InvocationHandler.invokeDefault(host, method, args);
             }
-            case "format" -> InvocationHandler.invokeDefault(host, method, args);
+            case "format" -> {
+                String line = script.hasOwnHelper() ? null : messages.format((JsonNode) args[0]);
+                yield line != null ? line : InvocationHandler.invokeDefault(host, method, args);
+            }
             case "inspect" -> handlers = (Collection<?>) args[0];
             case "arrivedNanos" -> arrivedNanos;
             case "nanoTime" -> clock.now();
@@ -233,7 +239,7 @@ final class ScriptNode extends SimulatedNode {
                 if (stacks.isPresent()) {
                     stacks.get().sent((String) args[0]);
                 }
-                StdoutLine line = StdoutLine.parse(console.takeUnfinished() + args[0]);
+                StdoutLine line = messages.read(console.takeUnfinished() + args[0]);
                 blockedReplies.noteSent(line);
                 around.output().hear(line);
                 yield null;
@@ -304,12 +310,13 @@ final class ScriptNode extends SimulatedNode {
         }
         Arrival arrival = poll();
         if (arrival != null) {
-            tasks.handle(arrival.message());
+            arrived = arrival.message();
+            arrivedNanos = arrival.nanos();
+            tasks.handle(arrived);
         } else if (isAheadOfDeadline) {
             tasks.reachDeadline();
         }
         handling = arrival == null ? null : arrival.message().line();
-        arrivedNanos = arrival == null ? arrivedNanos : arrival.nanos();
         return handling;
     }
 
