@@ -217,7 +217,7 @@ final class Scripts {
         try {
             return test.apply(new Observer() {
                 @Override
-                public void progress(String phase, long seconds, int operations) {
+                public void progress(String phase) {
                     if (!phase.equals("starting")) {
                         started.run();
                     }

@@ -35,11 +35,8 @@ public final class TestRun {
 
         Observer NOBODY = new Observer() { };
 
-        /**
-         * Called once a second of the test's own time, and more often if clients are busy. It is told how many
-         * operations have begun or ended so far.
-         */
-        default void progress(String phase, long seconds, int operations) {
+        /** Called once a second of the test's own time, and more often if clients are busy. */
+        default void progress(String phase) {
         }
     }
 
@@ -126,7 +123,7 @@ public final class TestRun {
         if (!complete(List.of(bed::startNodes))) {
             return;
         }
-        bed.phase = "working";
+        bed.phase = "sending requests";
         quietClient.accept((pause, node, request) -> {
             Plan.Call call = new Plan.Call(bed.loop.now() + pause.toNanos(), node, 0, request);
             int begin = bed.recorder.size();
@@ -155,7 +152,7 @@ public final class TestRun {
 
     /** Lets clients work while the nemesis injects faults. */
     private void work(Generator generator, boolean isLastRound, Runnable next) {
-        bed.phase = "working";
+        bed.phase = "sending requests";
         bed.fates.delay(bed.stress.messageDelays(bed.random));
         long limitNanos = options.timeLimitSeconds() * SECOND_NANOS;
         long workNanos = isLastRound ? limitNanos : bed.stress.extraRoundNanos(bed.random, limitNanos);
@@ -193,7 +190,7 @@ public final class TestRun {
     }
 
     private void replay(Runnable next) {
-        bed.phase = "working";
+        bed.phase = "sending requests";
         bed.scheduleFaults(options.plan());
         if (options.isQuietRun()) {
             replayOneAtATime(options.plan().calls(), next);
@@ -227,7 +224,7 @@ public final class TestRun {
     private void reportProgress() {
         long seconds = bed.loop.now() / SECOND_NANOS;
         if (bed.loop.now() >= nextReportNanos || bed.recorder.size() >= reportedOperations + OPERATIONS_A_REPORT) {
-            observer.progress(bed.phase, seconds, bed.recorder.size());
+            observer.progress(bed.phase);
             nextReportNanos = (seconds + 1) * SECOND_NANOS;
             reportedOperations = bed.recorder.size();
         }

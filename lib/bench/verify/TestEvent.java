@@ -67,7 +67,7 @@ public sealed interface TestEvent {
     /** A step is under way. */
     sealed interface Progress extends TestEvent { }
 
-    record Running(String phase, long seconds) implements Progress { }
+    record Running(String phase) implements Progress { }
 
     /** The run has its verdict. A long one takes a while until its {@link RunEnded}. */
     record Explaining(RunResult run) implements Progress { }

@@ -41,10 +41,10 @@ final class TestRuns {
 
     private final long beginNanos = System.nanoTime();
     private final Set<Finding> fallbacks = new LinkedHashSet<>();
-    private final Queue<Finding> untilStarted = new ConcurrentLinkedQueue<>();
+    private final Queue<Runnable> untilStarted = new ConcurrentLinkedQueue<>();
 
-    /** Writes the report of a whole run while that is being shrunk. */
-    private Optional<BackgroundTask<Optional<Finding>>> unshrunkPage = Optional.empty();
+    /** Writes the report of a whole run while that is being shrunk, or while the search goes on. */
+    private Optional<BackgroundTask<Optional<Finding>>> pendingPage = Optional.empty();
 
     TestRuns(Engines engines, TestPlan test, TestListener listener) {
         this(engines, test, listener, ParityGate.open(engines.sim(), test));
@@ -68,15 +68,20 @@ final class TestRuns {
     /** A program that cannot start on any engine is not told that it lacks virtual time. */
     void noticeOnceStarted(Finding fallback) {
         if (fallback.is(Code.REAL_TIME) || fallback.is(Code.UPSTREAM_ALONE)) {
-            untilStarted.add(fallback);
+            onceStarted(() -> notice(fallback));
         } else {
             notice(fallback);
         }
     }
 
+    /** Does something as soon as the nodes of a run have started, perhaps on the thread of that run. */
+    void onceStarted(Runnable action) {
+        untilStarted.add(action);
+    }
+
     private void nodesHaveStarted() {
-        while (untilStarted.poll() instanceof Finding fallback) {
-            notice(fallback);
+        while (untilStarted.poll() instanceof Runnable action) {
+            action.run();
         }
     }
 
@@ -180,8 +185,8 @@ final class TestRuns {
             }
 
             @Override
-            public void progress(String phase, long seconds, int operations) {
-                listener.on(new TestEvent.Running(phase, seconds));
+            public void progress(String phase) {
+                listener.on(new TestEvent.Running(phase));
             }
 
             @Override
@@ -209,8 +214,12 @@ final class TestRuns {
                 .atLevel(test.spec().level().filter(_ -> !run.test().isQuietRun())).storeResults();
         listener.on(new TestEvent.RunEnded(engine, report, getsShrunk));
         if (getsShrunk) {
-            awaitPages();
-            unshrunkPage = Optional.of(BackgroundTask.start(() -> report.storePage(context.installation())));
+            storePageInBackground(report);
+        } else if (engine.isRepeatable() && run.ending() == Status.VALID && test.has(Step.Kind.SEARCH)) {
+            try (var _ = context.activities().begin("profiling the run")) {
+                report.profile().get(); // it replays the nodes, which the search could disturb
+            }
+            storePageInBackground(report);
         } else {
             storePage(report); // last, so that the verdict does not wait for it
         }
@@ -251,11 +260,16 @@ final class TestRuns {
         };
     }
 
+    private void storePageInBackground(RunReport report) throws IOException {
+        awaitPages();
+        pendingPage = Optional.of(BackgroundTask.start(() -> report.storePage(context.installation())));
+    }
+
     /** Waits until all files of the runs that were shown are written. */
     void awaitPages() throws IOException {
-        if (unshrunkPage.isPresent()) {
-            unshrunkPage.get().await().ifPresent(this::notice);
-            unshrunkPage = Optional.empty();
+        if (pendingPage.isPresent()) {
+            pendingPage.get().await().ifPresent(this::notice);
+            pendingPage = Optional.empty();
         }
     }
 

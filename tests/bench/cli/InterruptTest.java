@@ -189,7 +189,7 @@ class InterruptTest {
     private void assertEndsPlainly(String options) {
         try (Terminal terminal = Terminal.open(folder)) {
             terminal.type("./maelstrom test " + options);
-            terminal.await("working");
+            terminal.await("sending requests");
             terminal.press("C-c");
             terminal.type("echo ended with $?");
             String screen = terminal.await("ended with 130");

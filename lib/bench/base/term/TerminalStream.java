@@ -17,30 +17,32 @@ public final class TerminalStream extends PrintStream {
     private final boolean isTerminal;
     private final boolean hasColours;
     private final Supplier<Optional<Tty.Size>> window;
+    private final long openedNanos;
 
     private TerminalStream(OutputStream out, boolean isTerminal, boolean hasColours,
-                           Supplier<Optional<Tty.Size>> window) {
+                           Supplier<Optional<Tty.Size>> window, long openedNanos) {
         super(out, true, StandardCharsets.UTF_8);
         this.isTerminal = isTerminal;
         this.hasColours = hasColours;
         this.window = window;
+        this.openedNanos = openedNanos;
     }
 
     /** A dumb terminal, such as Emacs's shell, counts as a pipe. {@code NO_COLOR} turns colours off (no-color.org). */
     public static TerminalStream of(OutputStream out, boolean isTerminal, Map<String, String> environment) {
         boolean isSmart = isTerminal && !"dumb".equals(environment.get("TERM"));
         return new TerminalStream(out, isSmart, isSmart && environment.getOrDefault("NO_COLOR", "").isEmpty(),
-                () -> isSmart ? Tty.OF_PROCESS.size() : Optional.empty());
+                () -> isSmart ? Tty.OF_PROCESS.size() : Optional.empty(), System.nanoTime());
     }
 
     /** A stream with the same formatting, for output that is filtered, held back or discarded. */
     public TerminalStream redirectedTo(OutputStream other) {
-        return new TerminalStream(other, isTerminal, hasColours, window);
+        return new TerminalStream(other, isTerminal, hasColours, window, openedNanos);
     }
 
     /** A stream whose output ends up in a window of this size, which another process has measured. */
     public TerminalStream in(Tty.Size size) {
-        return new TerminalStream(this, isTerminal, hasColours, () -> Optional.of(size));
+        return new TerminalStream(this, isTerminal, hasColours, () -> Optional.of(size), openedNanos);
     }
 
     /** Whether it shows colours and can overwrite a line. */
@@ -74,6 +76,11 @@ public final class TerminalStream extends PrintStream {
     private String padded(String text) {
         return isTerminal && text.length() > NARROWEST
                 ? window.get().map(size -> LineWrapper.pad(text, size.columns())).orElse(text) : text;
+    }
+
+    /** A notice of progress. All of them count the seconds since the command has opened this stream. */
+    public String timed(String activity) {
+        return "%4d s  %s".formatted(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - openedNanos), activity);
     }
 
     public String good(String text) {

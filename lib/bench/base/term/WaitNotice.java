@@ -4,7 +4,7 @@ import module java.base;
 
 /**
  * Says what the bench is doing if that takes more than a second, until it is closed. A terminal gets a status line
- * that counts the seconds. A pipe gets a line, and another one every ten seconds.
+ * with the command's seconds. A pipe gets a line, and another one every ten seconds.
  */
 public final class WaitNotice implements AutoCloseable {
 
@@ -40,21 +40,21 @@ public final class WaitNotice implements AutoCloseable {
 
     private void tick() {
         try {
-            for (int seconds = 1; true; seconds++) {
+            for (int ticks = 1; true; ticks++) {
                 Thread.sleep(TICK);
-                show(seconds);
+                show(ticks);
             }
         } catch (InterruptedException e) {
             // It is closed.
         }
     }
 
-    private synchronized void show(int seconds) {
-        String text = "%4d s  %s".formatted(seconds, activity);
+    private synchronized void show(int ticks) {
+        String text = out.timed(activity);
         if (!isClosed && out.isTerminal() && !isPostponed) {
             line.show(() -> text);
             isShown = true;
-        } else if (!isClosed && !out.isTerminal() && seconds % TICKS_IN_A_PIPE == 1) {
+        } else if (!isClosed && !out.isTerminal() && ticks % TICKS_IN_A_PIPE == 1) {
             out.println(text);
         }
         isPostponed = false;

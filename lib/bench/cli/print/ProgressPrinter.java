@@ -71,7 +71,7 @@ public final class ProgressPrinter implements TestListener {
             nextLineNanos = OptionalLong.of(now + SECOND_NANOS); // a short run needs no progress
         } else if (now >= nextLineNanos.getAsLong()) {
             nextLineNanos = OptionalLong.of(now + (out.isTerminal() ? 1 : QUIET_SECONDS_IN_A_PIPE) * SECOND_NANOS);
-            String text = "%4d s  %s".formatted(running.seconds(), running.phase());
+            String text = context.err().timed(running.phase());
             if (out.isTerminal()) {
                 line.show(() -> text);
             } else {

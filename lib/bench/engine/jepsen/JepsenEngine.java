@@ -122,9 +122,9 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
             throws IOException, InterruptedException {
         Process process = Children.start(starter.redirectErrorStream(true).redirectOutput(log.toFile()));
         try {
-            for (int seconds = 0; process.isAlive(); seconds++) {
+            while (process.isAlive()) {
                 observer.progress("upstream Maelstrom runs the test; its clients work for %d s"
-                        .formatted(test.timeLimitSeconds()), seconds, 0);
+                        .formatted(test.timeLimitSeconds()));
                 process.waitFor(1, TimeUnit.SECONDS);
             }
         } catch (InterruptedException e) {

@@ -1,4 +1,3 @@
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -8,9 +7,11 @@ import org.junit.jupiter.api.Test;
 
 class WaitNoticeTest {
 
-    private String printedUntilTheFirstNotice(boolean isTerminal) throws InterruptedException {
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        try (WaitNotice _ = WaitNotice.of(TerminalStream.of(printed, isTerminal, Map.of()), "building")) {
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+
+    private String printedUntilTheFirstNotice(TerminalStream out) throws InterruptedException {
+        printed.reset();
+        try (WaitNotice _ = WaitNotice.of(out, "building")) {
             while (!printed.toString().contains("building")) {
                 Thread.sleep(20);
             }
@@ -19,13 +20,16 @@ class WaitNoticeTest {
     }
 
     @Test
-    void aPipeGetsALine() throws InterruptedException {
-        assertEquals("   1 s  building", printedUntilTheFirstNotice(false).lines().findFirst().orElseThrow());
+    void aPipeGetsLinesWhoseSecondsGoOn() throws InterruptedException {
+        TerminalStream pipe = TerminalStream.of(printed, false, Map.of());
+        String first = printedUntilTheFirstNotice(pipe).lines().findFirst().orElseThrow();
+        String second = printedUntilTheFirstNotice(pipe.redirectedTo(printed)).lines().findFirst().orElseThrow();
+        assertTrue(first.matches("[ \\d]{4} s  building") && second.compareTo(first) > 0, first + second);
     }
 
     @Test
     void aTerminalIsLeftWithAnEmptyLine() throws InterruptedException {
-        String printed = printedUntilTheFirstNotice(true);
-        assertTrue(printed.startsWith("\r   1 s  building") && printed.endsWith("\r\033[K"), printed);
+        String shown = printedUntilTheFirstNotice(TerminalStream.of(printed, true, Map.of()));
+        assertTrue(shown.matches("(?s)\r +\\d+ s  building.*") && shown.endsWith("\r\033[K"), shown);
     }
 }

@@ -163,7 +163,7 @@ class WatchTest {
         Python.assumeInstalled();
         Path node = Files.copy(Shell.home().resolve("tests/good/gossip.py"), folder.resolve("gossip.py"));
         try (Terminal terminal = watch("-w broadcast --bin 'python3 gossip.py' --time-limit 600")) {
-            terminal.await("working");
+            terminal.await("sending requests");
             Files.writeString(node, Files.readString(node) + "\n# another line\n");
             terminal.await("gossip.py saved");
             terminal.await("stopped");
