@@ -114,7 +114,12 @@ public enum CostModel {
 
     /** What one message with a body of this length costs. */
     public double messageMillis(int characters) {
-        return messageMillis + Math.max(0, characters - USUAL_CHARACTERS) * CHARACTER_MILLIS;
+        return messageMillis + sizeMillis(1, characters);
+    }
+
+    /** What some messages cost beyond as many of the usual length. */
+    public static double sizeMillis(long messages, long characters) {
+        return Math.max(0, characters - messages * USUAL_CHARACTERS) * CHARACTER_MILLIS;
     }
 
     /** What a run will cost if its nodes send few messages. */
@@ -141,8 +146,7 @@ public enum CostModel {
     public double millis(RunResult run) {
         Network.Stats traffic = run.stats();
         CostModel actual = ProcessFallback.reasonFor(run).isPresent() ? MANAGED : this;
-        return actual.millis(run.test(), traffic.sent())
-                + Math.max(0, traffic.characters() - traffic.sent() * USUAL_CHARACTERS) * CHARACTER_MILLIS;
+        return actual.millis(run.test(), traffic.sent()) + sizeMillis(traffic.sent(), traffic.characters());
     }
 
     private static double seconds(TestOptions test) {

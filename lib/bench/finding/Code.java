@@ -81,6 +81,7 @@ public enum Code {
     // What a pass has not checked.
     NO_SEARCH(Kind.UNCHECKED, Severity.NOTE),
     FEW_RUNS(Kind.UNCHECKED, Severity.NOTE),
+    LARGE_MESSAGES(Kind.UNCHECKED, Severity.NOTE),
     RUNS_GIVEN_UP(Kind.UNCHECKED, Severity.NOTE),
     SIZES_NOT_REACHED(Kind.UNCHECKED, Severity.NOTE),
     NO_LARGER_RUNS(Kind.UNCHECKED, Severity.NOTE),

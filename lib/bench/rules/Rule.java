@@ -71,6 +71,12 @@ public enum Rule {
     CAP_RUNS,
     /** A search spends little work on repeating an official test that has no limits. */
     FEW_OFFICIAL_REPEATS,
+    /** The runs of a search for a workload without state have caps, too. */
+    CAP_STATELESS_RUNS,
+
+    /** Once large messages have used up their part of a search's budget, each kind is sure of only one run. */
+    COUNT_BYTES,
+
     /** A search has runs beyond the sizes of its test. */
     LARGER_RUNS,
     /** A search has runs with {@code --aim}, in place of some others. */

@@ -14,7 +14,7 @@ public enum SimVersion {
     V3(Rule.START_SCRIPTS_IN_JVM, Rule.STALL_ANYWHERE, Rule.SIMULATE_JDK_MONITORS, Rule.YIELD_IN_RETRY_LOOPS,
             Rule.LOGGING_IN_JVM, Rule.EXACT_FALLBACK, Rule.INIT_BEFORE_DELAYED, Rule.AIMED_FAULTS,
             Rule.CHECK_FINAL_WRITES, Rule.AUDIT_COMMITS, Rule.READ_ONLY_FINAL_POLLS, Rule.READ_RECENT_WRITES,
-            Rule.TOLERATE_NO_PROGRESS, Rule.EXCUSE_HINDERED_REQUESTS);
+            Rule.TOLERATE_NO_PROGRESS, Rule.EXCUSE_HINDERED_REQUESTS, Rule.CAP_STATELESS_RUNS, Rule.COUNT_BYTES);
 
     /** The version of a run that no seed or scenario names. */
     public static final int LATEST = values().length;

@@ -9,6 +9,7 @@ import bench.report.RunReport;
 import bench.run.TestOptions;
 import bench.search.swarm.ChaosRuns;
 import bench.search.swarm.LargerRuns;
+import bench.search.swarm.SwarmResult;
 import bench.workload.larger.Dimension;
 import bench.workload.larger.Ranges;
 import bench.workload.larger.Sizes;
@@ -34,6 +35,10 @@ final class BlindSpots {
             found.add(Finding.of(Code.NO_SEARCH));
         } else if (!search.showsBug() && search.swarm().get().valid() < FEW_RUNS && spec.randomizedRuns().isEmpty()) {
             found.add(Finding.of(Code.FEW_RUNS).with("runs", search.swarm().get().valid()));
+        }
+        int leftOut = search.swarm().map(SwarmResult::leftOut).orElse(0);
+        if (leftOut > 0) {
+            found.add(Finding.of(Code.LARGE_MESSAGES).with("runs", Nouns.count(leftOut, "randomized run")));
         }
         int givenUp = search.swarm().map(swarm -> swarm.givenUp() + swarm.remade()).orElse(0);
         if (givenUp > 0) {

@@ -59,6 +59,8 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
         RunKind brief = stressed("brief", 2, BRIEF_RATE, 1);
         RunKind tiny = stressed("tiny", 1, 20, 10);
         return switch (official.newWorkload()) {
+            case Echo _ when official.follows(Rule.CAP_STATELESS_RUNS) -> // about what a node with threads gets
+                    extended(List.of(brief.atMost(25), tiny.atMost(100)));
             case UniqueIds _ -> { // ids that depend on the clock need many requests at once
                 RunKind dense = stressed("dense", hasShortIds ? 10 : 1, 100_000, 1);
                 yield hasShortIds ? List.of(brief, dense, dense)

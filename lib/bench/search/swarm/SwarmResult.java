@@ -14,13 +14,14 @@ import bench.workload.larger.Sizes;
  * @param givenUp  how many of those the simulator gave up on
  * @param cutShort how many of those were stopped for their cost
  * @param remade   how many others it gave up on in the bench's JVM, and found valid on processes, without stalls
+ * @param leftOut  how many runs of the plan were not made after large messages had spent their budget
  * @param reached  the largest sizes of the valid runs
  * @param failures the runs that failed, in the order of the plan
  * @param warnings the {@link LargerRuns} that failed, if they do not decide the test
  * @param isChance whether a correct node can fail that often, too
  * @param shortIds evidence against the node that needs no failing run
  */
-public record SwarmResult(int played, int unjudged, int givenUp, int cutShort, int remade, Sizes reached,
+public record SwarmResult(int played, int unjudged, int givenUp, int cutShort, int remade, int leftOut, Sizes reached,
                           List<Failure> failures, List<Failure> warnings, boolean isChance,
                           Optional<IdEntropyEstimator> shortIds) {
 

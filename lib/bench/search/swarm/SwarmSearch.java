@@ -16,6 +16,7 @@ import bench.search.RecordedRun;
 import bench.search.SearchProgress;
 import bench.search.pool.SimulationPool;
 import bench.search.swarm.SwarmResult.Failure;
+import bench.search.swarm.WorkBudget.Cost;
 import bench.workload.UniqueIds;
 import bench.workload.larger.Dimension;
 import bench.workload.larger.Sizes;
@@ -37,6 +38,7 @@ public final class SwarmSearch {
     private final WorkBudget budget;
     private final List<Failure> failures = new ArrayList<>();
     private final List<Failure> warnings = new ArrayList<>();
+    private final Map<Task, Future<Ended>> pending = new HashMap<>();
     /** The index in the plan of the next run that counts. */
     private int next;
     private int played;
@@ -44,6 +46,7 @@ public final class SwarmSearch {
     private int givenUp;
     private int cutShort;
     private int remade;
+    private int leftOut;
     private Sizes reached = Sizes.NONE;
 
     /** What ends a search before its last run. */
@@ -53,20 +56,29 @@ public final class SwarmSearch {
         WRONG_ANSWER
     }
 
+    /** A run of the plan that a pool has got. It ends with that pool. */
+    private record Task(SimulationPool pool, int index) {
+    }
+
     /**
      * @param gaveUp also if only a first attempt did, and the status is that of processes
      * @param run    is kept only if it failed
      */
-    private record Ended(Status status, boolean gaveUp, boolean isCutShort, double millis, Sizes sizes,
+    private record Ended(Status status, boolean gaveUp, boolean isCutShort, Cost cost, Sizes sizes,
                          Optional<RecordedRun> run) {
 
         /** A run that was stopped for its cost. */
-        static Ended cutShort(double millis) {
-            return new Ended(Status.UNKNOWN, false, true, millis, Sizes.NONE, Optional.empty());
+        static Ended cutShort(Cost cost) {
+            return new Ended(Status.UNKNOWN, false, true, cost, Sizes.NONE, Optional.empty());
+        }
+
+        Ended after(Ended attempt) {
+            return new Ended(status, gaveUp, isCutShort,
+                    new Cost(cost.millis(), cost.sizeMillis() + attempt.cost.sizeMillis()), sizes, run);
         }
 
         Ended afterGivingUp() {
-            return new Ended(status, gaveUp || status == Status.VALID, isCutShort, millis, sizes, run);
+            return new Ended(status, gaveUp || status == Status.VALID, isCutShort, cost, sizes, run);
         }
     }
 
@@ -74,7 +86,7 @@ public final class SwarmSearch {
     public SwarmSearch(TestOptions official, List<Share> table, CostModel costs,
                        Optional<IdEntropyEstimator> shortIds) {
         this.shortIds = shortIds;
-        this.budget = new WorkBudget(costs);
+        this.budget = new WorkBudget(costs, official);
         this.plan = SwarmPlan.of(official, table, budget);
     }
 
@@ -108,8 +120,18 @@ public final class SwarmSearch {
      */
     public SwarmResult play(OptionalInt count, Until until, SimulationPool pool, SearchProgress progress)
             throws InterruptedException {
-        return play(count.orElse(plan.size()), count.isPresent() ? _ -> true : budget::allows,
+        return play(count.orElse(plan.size()), allowedBy(count),
                 () -> until == Until.FAILURE && soFar().failure().isPresent(), pool, progress);
+    }
+
+    /** Starts the rest of the plan at once. Its runs count only when {@link #play} is called with the same pool. */
+    public void begin(OptionalInt count, SimulationPool pool) {
+        IntStream.range(next, Math.min(count.orElse(plan.size()), plan.size()))
+                .forEach(index -> start(index, allowedBy(count), pool));
+    }
+
+    private Predicate<RunKind> allowedBy(OptionalInt count) {
+        return count.isPresent() ? _ -> true : budget::allows;
     }
 
     /** Of this many runs of the plan, plays only those of the usual sizes in which goroutines can stall. */
@@ -132,25 +154,30 @@ public final class SwarmSearch {
                              SearchProgress progress) throws InterruptedException {
         boolean hasShortIds = shortIds.filter(IdEntropyEstimator::areProven).isPresent();
         int end = hasShortIds ? Math.min(count, 1) : count; // one run may still show a duplicate
-        Map<Integer, Future<Ended>> pending = new HashMap<>();
-        Function<Integer, Future<Ended>> start = index ->
-                pool.submit(player -> allows.test(plan.kind(index)) ? playOne(index, player) : null);
         while (next < end && soFar().failure().filter(run -> !run.isOnlyLimits()).isEmpty()
                 && !stops.getAsBoolean()) {
             int windowEnd = Math.min(end, next + WINDOW);
             if (windowEnd == plan.size() && pool.size() > 1) {
-                pending.computeIfAbsent(windowEnd - 1, start); // may be a long official run, which would end alone
+                start(windowEnd - 1, allows, pool); // may be a long official run, which would end alone
             }
-            IntStream.range(next, windowEnd).forEach(index -> pending.computeIfAbsent(index, start));
-            Future<Ended> run = pending.remove(next);
+            IntStream.range(next, windowEnd).forEach(index -> start(index, allows, pool));
+            Future<Ended> run = pending.remove(new Task(pool, next));
             RunKind kind = plan.kind(next);
             if (allows.test(kind)) {
                 count(kind, SimulationPool.await(run));
+            } else if (budget.hasSpentBytes()) {
+                leftOut++;
             }
             next++;
             progress.update(played, failures.size());
         }
+        pending.clear();
         return soFar();
+    }
+
+    private void start(int index, Predicate<RunKind> allows, SimulationPool pool) {
+        pending.computeIfAbsent(new Task(pool, index),
+                _ -> pool.submit(player -> allows.test(plan.kind(index)) ? playOne(index, player) : null));
     }
 
     private void count(RunKind kind, Ended ended) {
@@ -159,7 +186,7 @@ public final class SwarmSearch {
         givenUp += ended.gaveUp() && ended.status() == Status.UNKNOWN ? 1 : 0;
         remade += ended.gaveUp() && ended.status() == Status.VALID ? 1 : 0;
         cutShort += ended.isCutShort() ? 1 : 0;
-        budget.charge(kind, ended.millis());
+        budget.charge(kind, ended.cost());
         reached = ended.status() == Status.VALID ? reached.max(ended.sizes()) : reached;
         if (kind.isLarger() && plan.official().required().isEmpty()) { // such a test keeps upstream's verdict
             ended.run().ifPresent(run -> warnings.add(new Failure(played, next, run)));
@@ -172,7 +199,7 @@ public final class SwarmSearch {
     private SwarmResult soFar() {
         boolean isChance = failures.size() == 1 && shortIds.isEmpty()
                 && canBeChance(failures.getFirst().run().result());
-        return new SwarmResult(played, unjudged, givenUp, cutShort, remade, reached, List.copyOf(failures),
+        return new SwarmResult(played, unjudged, givenUp, cutShort, remade, leftOut, reached, List.copyOf(failures),
                 List.copyOf(warnings), isChance, shortIds);
     }
 
@@ -181,7 +208,7 @@ public final class SwarmSearch {
         return switch (kind.size()) {
             case USUAL -> {
                 RecordedRun run = RecordedRun.of(plan.run(index), player);
-                Ended ended = ended(run, budget.costs.millis(run.result()), run.result().sizes());
+                Ended ended = ended(run, budget.costOf(run.result()), run.result().sizes());
                 yield ProcessFallback.reasonFor(run.result()).isPresent() ? ended.afterGivingUp() : ended;
             }
             case END_OF_RANGE -> runAsFarAsPossible(kind, plan.run(index), player);
@@ -192,7 +219,8 @@ public final class SwarmSearch {
     private Ended runAsFarAsPossible(RunKind kind, TestOptions test, Player player) {
         Ended ended = runMetered(kind, test, player, budget.costs);
         Optional<TestOptions> smaller = LargerRuns.smaller(test);
-        return ended.isCutShort() && smaller.isPresent() ? runAsFarAsPossible(kind, smaller.get(), player) : ended;
+        return ended.isCutShort() && smaller.isPresent() ? runAsFarAsPossible(kind, smaller.get(), player).after(ended)
+                : ended;
     }
 
     /** The meter must see events as they happen, so a second attempt on processes gets one of its own. */
@@ -204,18 +232,18 @@ public final class SwarmSearch {
             if (player.replacementAfter(run.result()).orElse(null) instanceof Player processes) {
                 return runMetered(kind, test, processes, CostModel.MANAGED).afterGivingUp();
             } else if (isOverwhelmed(run.result())) {
-                return Ended.cutShort(meter.millis);
+                return Ended.cutShort(meter.cost());
             }
-            return ended(run, meter.millis, run.result().sizes()
+            return ended(run, meter.cost(), run.result().sizes()
                     .only(dimension -> dimension != Dimension.SERVICE_LATENCY || services.areUsed()));
         } catch (WorkBudget.ExceededException _) {
-            return Ended.cutShort(meter.millis);
+            return Ended.cutShort(meter.cost());
         }
     }
 
-    private Ended ended(RecordedRun run, double millis, Sizes sizes) {
+    private Ended ended(RecordedRun run, Cost cost, Sizes sizes) {
         Status status = status(run.result(), plan.official());
-        return new Ended(status, status == Status.UNKNOWN && run.result().failure().isPresent(), false, millis, sizes,
+        return new Ended(status, status == Status.UNKNOWN && run.result().failure().isPresent(), false, cost, sizes,
                 status.isFailure() ? Optional.of(run) : Optional.empty());
     }
 

@@ -4,12 +4,14 @@ import module java.base;
 import bench.engine.CostModel;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.rules.Rule;
 import bench.run.TestOptions;
+import bench.run.result.RunResult;
 
 /**
  * The account of a search's work. It turns each {@link Share} into runs by their estimated cost, and then charges what
  * they really cost. A node that sends its whole state to every peer can cost fifty times the estimate, and so gets
- * fewer runs of each kind. Work is counted in messages, so a seed gives the same runs on every machine.
+ * fewer runs of each kind. Work is counted in messages and bytes, so a seed gives the same runs on every machine.
  */
 final class WorkBudget {
 
@@ -21,11 +23,25 @@ final class WorkBudget {
     /** A run that gets to its final reads goes on only if values are missing. That is worth more work. */
     private static final int CATCH_UP_FACTOR = 4;
 
-    final CostModel costs;
+    /** The part of the budget for the size of messages: 30 MB for a script. Our solutions need a quarter of that. */
+    private static final double BYTES_SHARE = 0.5;
 
-    // The threads that make runs read both maps.
+    final CostModel costs;
+    private final TestOptions official;
+    private double sizeMillis;
+
+    // The threads that make runs read these.
     private final Map<RunKind, Integer> runs = new ConcurrentHashMap<>();
     private final Map<RunKind, Double> millisLeft = new ConcurrentHashMap<>();
+    private volatile boolean hasSpentBytes;
+
+    /**
+     * What a run has cost.
+     *
+     * @param sizeMillis what the size of messages has cost, also in earlier attempts
+     */
+    record Cost(double millis, double sizeMillis) {
+    }
 
     /** @param position from 0 to 1: where among the runs of its share it belongs */
     private record Slot(RunKind kind, double position) {
@@ -35,7 +51,8 @@ final class WorkBudget {
     static final class ExceededException extends RuntimeException {
     }
 
-    WorkBudget(CostModel costs) {
+    WorkBudget(CostModel costs, TestOptions official) {
+        this.official = official;
         this.costs = costs;
     }
 
@@ -93,19 +110,34 @@ final class WorkBudget {
 
     /** Once this is false for a kind, it stays false. */
     boolean allows(RunKind kind) {
+        if (hasSpentBytes) { // the official run has tested its own kind, whose messages are the largest
+            return millisLeft.get(kind) > 0 && !kind.test().equals(official);
+        }
         return runs.getOrDefault(kind, 0) < kind.size().minRuns || millisLeft.get(kind) > 0;
     }
 
-    void charge(RunKind kind, double millis) {
+    /** Whether large messages have cost so much that only the first run of a kind is guaranteed. */
+    boolean hasSpentBytes() {
+        return hasSpentBytes;
+    }
+
+    Cost costOf(RunResult run) {
+        return new Cost(costs.millis(run), CostModel.sizeMillis(run.stats().sent(), run.stats().characters()));
+    }
+
+    void charge(RunKind kind, Cost cost) {
         runs.merge(kind, 1, Integer::sum);
-        millisLeft.merge(kind, -millis, Double::sum);
+        millisLeft.merge(kind, -cost.millis(), Double::sum);
+        sizeMillis += cost.sizeMillis();
+        hasSpentBytes = official.follows(Rule.COUNT_BYTES) && sizeMillis > BYTES_SHARE * costs.searchMillis();
     }
 
     /** Counts the cost of a run as its events happen, and stops it at the limit of its kind. */
     final class Meter implements Journal {
-        double millis;
         private final CostModel ofNodes;
         private final double limitMillis;
+        private double millis;
+        private double sizeMillis;
         private boolean hasFinalRead;
 
         Meter(RunKind kind, TestOptions run, CostModel ofNodes) {
@@ -113,10 +145,17 @@ final class WorkBudget {
             this.limitMillis = kind.size().maxExcess * costs.searchMillis() + ofNodes.millis(run);
         }
 
+        Cost cost() {
+            return new Cost(millis, sizeMillis);
+        }
+
         @Override
         public void record(long nanos, Event event) {
             switch (event) {
-                case Event.Send send -> millis += ofNodes.messageMillis(send.body().length());
+                case Event.Send send -> {
+                    millis += ofNodes.messageMillis(send.body().length());
+                    sizeMillis += CostModel.sizeMillis(1, send.body().length());
+                }
                 case Event.Lost _ -> millis -= ofNodes.messageMillis(0) / 2; // nobody handles it
                 case Event.NodeChange it when it.state() == Event.State.STARTED -> millis += ofNodes.startMillis();
                 case Event.Operation end -> hasFinalRead |= end.op().isFinal() && end.op().isOk();
