@@ -28,6 +28,7 @@ final class FailureSearch {
     /** Each step goes on where the last one has ended. */
     private final Supplier<SwarmSearch> swarm;
     private final Supplier<RaceCheck> races;
+    private Optional<HeadStart> headStart = Optional.empty();
 
     /** Plays some of the randomized runs. */
     private interface Part {
@@ -81,6 +82,21 @@ final class FailureSearch {
                 : state.with(state.search().withRuns(found.runs())).after(Outcome.PASSED);
     }
 
+    /** It waits for the official run's nodes, because a node that starts has {@code System.out} to itself. */
+    void beginHeadStart() {
+        if (cores > 1 && HeadStart.suits(engine, request)) {
+            SwarmSearch search = swarm.get();
+            HeadStart ahead = new HeadStart(newPool());
+            headStart = Optional.of(ahead);
+            runs.onceStarted(() -> ahead.begin(pool -> search.begin(runs.test.spec().randomizedRuns(), pool)));
+        }
+    }
+
+    /** Cancels the runs that no step has taken over. */
+    void cancelHeadStart() {
+        headStart.ifPresent(HeadStart::close);
+    }
+
     After playAll(TestState state) throws InterruptedException {
         if (runs.test.has(Step.Kind.RACE_CHECK)) {
             races.get(); // its build goes on beside the runs
@@ -112,13 +128,17 @@ final class FailureSearch {
         engine.fallbacks(request).forEach(runs::notice);
         SearchProgress progress = (done, _) -> runs.listener.on(new TestEvent.Searching(done));
         progress.update(state.search().runs(), 0);
-        try (SimulationPool pool = new SimulationPool(cores, () -> engine.player(request))) {
+        try (SimulationPool pool = headStart.flatMap(HeadStart::takePool).orElseGet(this::newPool)) {
             SwarmResult played = part.play(pool, progress);
             engine.fallbacks(request).forEach(runs::notice); // some runs may have needed processes
             return state.search().withSwarm(played);
         } finally {
             runs.listener.on(new TestEvent.Idle());
         }
+    }
+
+    private SimulationPool newPool() {
+        return new SimulationPool(cores, () -> engine.player(request));
     }
 
     /** A failing run counts, and is remembered, once it has failed alone. */

@@ -15,7 +15,7 @@ import bench.run.result.RunResult;
 import bench.verify.TestState.After;
 
 /** The steps that make the official run of a test, and that decide what to do if it had to be stopped. */
-record OfficialRun(TestRuns runs, RememberedRuns remembered) {
+record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch search) {
 
     /** Skips the seeds whose run may lack a real partition: a test with requirements would have to repeat it. */
     static TestOptions withRealPartition(TestOptions official) {
@@ -40,7 +40,15 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered) {
     private After runInSearch(Step step, TestState state) throws IOException, InterruptedException {
         Optional<FailureMemory.Entry> replayed = runs.test.rememberedOfficialRun();
         long seed = replayed.isPresent() ? runs.test.seed() : withRealPartition(runs.test.spec().options()).seed();
-        TestResult result = runs.official(step, seed, remembered::keep);
+        if (replayed.isEmpty() && state.result().isValid()) { // otherwise this run is likely to fail
+            search.beginHeadStart();
+        }
+        TestResult result = runs.official(step, seed, run -> {
+            if (run.ending() != Status.VALID) {
+                search.cancelHeadStart();
+            }
+            remembered.keep(run);
+        });
         TestState next = state.withOfficialRun(result).with(state.search()
                 .withRemembered(replayed.flatMap(entry -> remembered.afterOfficialRun(entry, result))));
         if (state.result().isValid()) {

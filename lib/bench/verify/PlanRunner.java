@@ -22,8 +22,8 @@ final class PlanRunner {
         this.runs = new TestRuns(engines, plan, listener, parity);
         RememberedRuns remembered = new RememberedRuns(runs);
         this.quiet = new QuietCheck(runs);
-        this.official = new OfficialRun(runs, remembered);
         this.search = new FailureSearch(runs, remembered, cores);
+        this.official = new OfficialRun(runs, remembered, search);
         this.explainer = new FailureExplainer(runs, remembered);
     }
 
@@ -42,6 +42,7 @@ final class PlanRunner {
                 steps = transitions.next(steps.getFirst(), after.outcome(), steps.subList(1, steps.size()));
             }
         } finally {
+            search.cancelHeadStart();
             runs.awaitPages();
         }
         TestResult result = state.result().with(state.result().runs().endingWith(state));

@@ -54,7 +54,7 @@ public final class ClassFiles {
     }
 
     /** Whether the bench has the classes of this jar too; a script then gets those of the bench. */
-    static boolean belongToBench(Path jarOrFolder) {
+    public static boolean belongToBench(Path jarOrFolder) {
         ClassLoader bench = ClassFiles.class.getClassLoader();
         return walk(jarOrFolder, files -> files.findFirst()
                 .filter(file -> bench.getResource(file.toString().substring(1)) != null).isPresent());

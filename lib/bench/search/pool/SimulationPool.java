@@ -44,6 +44,16 @@ public final class SimulationPool implements AutoCloseable {
         }, threads);
     }
 
+    /** Keeps one thread idle until the latch opens, so that the owner has a core for a run of its own. */
+    public CountDownLatch lendThread() {
+        CountDownLatch isReturned = new CountDownLatch(1);
+        threads.submit(() -> {
+            isReturned.await();
+            return null;
+        });
+        return isReturned;
+    }
+
     /** Runs a task for each input, and returns the results in the order of the inputs. */
     public <I, T> List<T> map(List<I> inputs, BiFunction<Player, I, T> task) throws InterruptedException {
         List<T> results = new ArrayList<>();
