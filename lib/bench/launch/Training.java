@@ -5,8 +5,11 @@ import bench.base.io.FileTree;
 import bench.base.os.Platform;
 import bench.base.os.ShutdownHook;
 
-/** Makes the start-up archive with short runs, in the background. Until it is there, commands start without it. */
+/** Makes the start-up archives of the bench and of nodes, in the background. Until then, both start without one. */
 public final class Training {
+
+    /** The folder of a cache for the archives of nodes. The training has its own cache, so that it locks nobody out. */
+    public static final String NODE_ARCHIVES = "archives";
 
     static final String ARCHIVE = "bench.aot";
 
@@ -69,6 +72,10 @@ public final class Training {
             int status = jvm.process(BenchJvm.Lifetime.SHORT, List.of("train"))
                     .directory(Files.createDirectory(work).toFile()).inheritIO().start().waitFor();
             if (status == 0 && Files.exists(work.resolve(ARCHIVE))) {
+                Path ofNodes = Files.createDirectories(folder.resolveSibling(NODE_ARCHIVES));
+                for (Path file : FileTree.children(jvm.cache().resolve(NODE_ARCHIVES)).toList()) {
+                    Platform.move(file, ofNodes.resolve(file.getFileName()));
+                }
                 Platform.move(work.resolve(ARCHIVE), folder.resolve(ARCHIVE));
             } else {
                 ShutdownHook.haltIfEnding();

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.ActivityListener;
 import bench.base.io.FileTree;
 import bench.base.io.TemporaryFolder;
+import bench.launch.Training;
 
 /**
  * The user's folder for downloads and builds. Several commands may use it at once. Whatever has its final name is
@@ -119,7 +120,7 @@ public record Cache(Path folder, ActivityListener activities, BuildMemo memo) {
         prune(place("builds", ""), "", KEPT_BUILDS, LONGEST_RUN);
         prune(place("answers", ""), "", KEPT_ANSWERS, Duration.ZERO);
         prune(place("parity", ""), "", KEPT_ANSWERS, LONGEST_RUN);
-        prune(place("archives", ""), "", KEPT_ARCHIVE_FILES, Duration.ZERO);
+        prune(place(Training.NODE_ARCHIVES, ""), "", KEPT_ARCHIVE_FILES, Duration.ZERO);
         prune(folder, "work", 0, LONGEST_WORK);
     }
 
@@ -128,8 +129,9 @@ public record Cache(Path folder, ActivityListener activities, BuildMemo memo) {
         FileTime oldest = FileTime.from(Instant.now().minus(age));
         try (Stream<Path> entries = Files.list(folder)) {
             entries.filter(entry -> entry.getFileName().toString().startsWith(prefix))
-                    .sorted(Comparator.comparing(FileTree::lastModified).reversed()).skip(kept)
-                    .filter(entry -> FileTree.lastModified(entry).compareTo(oldest) < 0).toList()
+                    .map(entry -> Map.entry(entry, FileTree.lastModified(entry))) // a sort would ask many times
+                    .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder())).skip(kept)
+                    .filter(entry -> entry.getValue().compareTo(oldest) < 0).map(Map.Entry::getKey).toList()
                     .forEach(FileTree::delete);
         }
     }

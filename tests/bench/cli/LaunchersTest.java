@@ -113,6 +113,9 @@ class LaunchersTest {
                         ProcessHandle.current().parent().orElseThrow().destroy();
                         Thread.sleep(Long.MAX_VALUE);
                     }
+                    if (args.length > 0) {
+                        Files.createFile(Files.createDirectories(path("cache").resolve("archives")).resolve("nodes"));
+                    }
                     IO.println(System.getProperty("bench.archive") != null);
                 }
                 """);
@@ -127,5 +130,6 @@ class LaunchersTest {
         assertEquals("false\n", user.run("", maelstrom).out());
         user.run("", "sh", "-c", awaitEnd);
         assertEquals("true\n", user.run("", maelstrom).out());
+        assertTrue(Files.exists(folder.resolve("cache/gossip-glomers/archives/nodes")));
     }
 }

@@ -3,6 +3,8 @@ package bench.cli.main;
 import module java.base;
 import bench.base.os.CommandLauncher;
 import bench.cli.Subcommand;
+import bench.program.BuildException;
+import bench.program.Builder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
@@ -26,6 +28,7 @@ public final class TrainCommand extends Subcommand {
 
     @Override
     public Integer call() {
+        prepareNodes();
         for (String test : TESTS) {
             List<String> words = new ArrayList<>(List.of(test.split(" ")));
             words.set(1, context().home().resolve(words.get(1)).toString());
@@ -34,5 +37,15 @@ public final class TrainCommand extends Subcommand {
             Cli.run(context(), CommandLauncher.PROCESSES, words.toArray(String[]::new));
         }
         return ExitCode.OK;
+    }
+
+    /** Makes the nodes' own start-up archive, with which each later test tries its script as a process. */
+    private void prepareNodes() {
+        try {
+            Builder builder = cli.engines.builder();
+            builder.preparedCommand(builder.build(context().home().resolve("echo.java")));
+        } catch (BuildException e) {
+            context().err().println(e.getMessage());
+        }
     }
 }
