@@ -95,6 +95,12 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
         return new Context(folder, more, in, out, err, installation, processors, limits, activities);
     }
 
+    public Context withCache(Path cache) {
+        Installation moved = new Installation(installation.home, installation.build, cache, installation.archive,
+                installation.hugePages, installation.inPlace);
+        return new Context(folder, environment, in, out, err, moved, processors, limits, activities);
+    }
+
     public Context with(ActivityListener listener) {
         return new Context(folder, environment, in, out, err, installation, processors, limits, listener);
     }

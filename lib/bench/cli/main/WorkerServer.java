@@ -10,6 +10,7 @@ import bench.base.term.Tty;
 import bench.check.Status;
 import bench.cli.print.ActivityPrinter;
 import bench.cli.watch.ScreenJob;
+import bench.cli.watch.WarmUp;
 import bench.cli.watch.WatchJob;
 import bench.engine.EngineKind;
 import bench.engine.SimEngine;
@@ -39,7 +40,12 @@ import bench.verify.TestSpec;
 /** The process behind a {@link Worker}: runs the jobs on stdin until it ends. A failure of the bench ends it, too. */
 public final class WorkerServer {
 
+    /** A save often follows a result at once, and would have to cancel a warm-up first. */
+    private static final long IDLE_MILLIS = 300;
+
     private final Context process;
+    private final WarmUp warmUp;
+    private volatile Future<?> warmUpRound = CompletableFuture.completedFuture(null);
 
     /** An empty element stands for the end of stdin. */
     private final BlockingQueue<Optional<FutureTask<String>>> jobs = new LinkedBlockingQueue<>();
@@ -52,13 +58,14 @@ public final class WorkerServer {
 
     public WorkerServer(Context process) {
         this.process = process;
+        this.warmUp = new WarmUp(process);
     }
 
     /** Returns the exit status. */
     public int serve() throws Throwable {
         BackgroundTask<Void> reader = BackgroundTask.start(this::readJobs);
         send(new Ready());
-        for (var job = jobs.take(); job.isPresent(); job = jobs.take()) {
+        for (var job = nextJob(); job.isPresent(); job = nextJob()) {
             job.get().run();
             Thread.interrupted(); // a cancellation is meant for that job only
             ShutdownHook.haltIfEnding(); // a signal has killed the nodes, so the result means nothing
@@ -71,6 +78,25 @@ public final class WorkerServer {
         return Status.VALID.status();
     }
 
+    /** Warms up while there is none. A round that fails, as without a compiler, only leaves the JVM colder. */
+    private Optional<FutureTask<String>> nextJob() throws InterruptedException {
+        while (warmUp.isDue()) {
+            FutureTask<?> round = new FutureTask<>(warmUp::runRound);
+            warmUpRound = round;
+            if (jobs.poll(IDLE_MILLIS, TimeUnit.MILLISECONDS) instanceof Optional<FutureTask<String>> job) {
+                return job;
+            }
+            round.run();
+            Thread.interrupted();
+        }
+        return jobs.take();
+    }
+
+    private void enqueue(Optional<FutureTask<String>> job) {
+        jobs.add(job);
+        warmUpRound.cancel(true);
+    }
+
     /** Anything that follows a job cancels it, if it still runs. */
     private Void readJobs() throws IOException {
         BufferedReader in = new BufferedReader(new InputStreamReader(process.in(), StandardCharsets.UTF_8));
@@ -80,13 +106,13 @@ public final class WorkerServer {
                 last.ifPresent(task -> task.cancel(true));
                 if (WorkerMessage.parse(line) instanceof Job job) {
                     last = Optional.of(new FutureTask<>(() -> run(job)));
-                    jobs.add(last);
+                    enqueue(last);
                 }
             }
             return null;
         } finally {
             last.ifPresent(task -> task.cancel(true));
-            jobs.add(Optional.empty());
+            enqueue(Optional.empty());
         }
     }
 
@@ -102,8 +128,14 @@ public final class WorkerServer {
 
     private String run(Job job) throws IOException, InterruptedException {
         return switch (job) {
-            case WatchJob test -> test.run(jobContext(test.window())).toJson();
-            case ScreenJob test -> test.run(jobContext(Optional.empty()), this::send).toJson();
+            case WatchJob test -> {
+                warmUp.expect(test.spec());
+                yield test.run(jobContext(test.window())).toJson();
+            }
+            case ScreenJob test -> {
+                warmUp.expect(test.spec());
+                yield test.run(jobContext(Optional.empty()), this::send).toJson();
+            }
             case BatchTest test -> test.run(jobContext(Optional.empty()), BuildMemo.NONE, () -> { }).toJson();
             case SeedJob seed -> runSeed(seed);
             default -> throw new IllegalArgumentException("unknown job: " + job);
