@@ -11,6 +11,12 @@ import javax.tools.ToolProvider;
 //
 // JBang can do it, too, as the head of Bench.java says, but needs three times as long.
 
+static final boolean IS_WINDOWS = System.getProperty("os.name").startsWith("Windows");
+
+/** What one compiler needs. Each also reads the declarations in the files of the others. */
+static final long COMPILER_BYTES = 300_000_000;
+static final int MIN_FILES_OF_COMPILER = 100;
+
 /** A line of libraries.sha256: the checksum of a jar, and its path in a Maven repository. */
 record Library(String sha256, Path path) {
 
@@ -20,14 +26,23 @@ record Library(String sha256, Path path) {
         String group = artifact.getParent().toString().replace(File.separatorChar, '.');
         return group + ":" + artifact.getFileName() + ":" + version.getFileName();
     }
+
+    String asDependency() {
+        return """
+                <dependency>
+                  <groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>
+                  <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+                </dependency>
+                """.formatted((Object[]) coordinates().split(":"));
+    }
 }
 
 void main(String[] args) throws IOException, InterruptedException, NoSuchAlgorithmException {
     Path lib = Path.of(args[0]);
     Path folder = Path.of(args[1]);
-    List<Path> libraries = libraries(lib, Path.of(args[2]));
+    List<Path> libraries = libraries(lib, Path.of(args[2]), folder);
     Path classes = Files.createDirectories(folder.resolve("classes"));
-    if (!compile(sources(lib), libraries, classes)) {
+    if (!parts(sources(lib)).parallelStream().allMatch(part -> compile(lib, part, libraries, classes))) {
         System.exit(1);
     }
     copyFiles(lib.resolve("bench"), classes);
@@ -39,11 +54,15 @@ void main(String[] args) throws IOException, InterruptedException, NoSuchAlgorit
     packHelper(lib.resolve("Maelstrom.java"), classes, folder.resolve("lib/helper.jar"));
 }
 
-/** The pinned jars, with verified checksums. JBang runs only if the local repository lacks one. */
-List<Path> libraries(Path lib, Path repository) throws IOException, InterruptedException, NoSuchAlgorithmException {
+/** The pinned jars, with verified checksums. Maven or JBang runs only if the local repository lacks one. */
+List<Path> libraries(Path lib, Path repository, Path work)
+        throws IOException, InterruptedException, NoSuchAlgorithmException {
     List<Library> pinned = Files.readAllLines(lib.resolve("bench/libraries.sha256")).stream()
             .map(line -> line.split(" +")).map(fields -> new Library(fields[0], Path.of(fields[1]))).toList();
     List<Path> local = pinned.stream().map(library -> repository.resolve(library.path)).toList();
+    if (!local.stream().allMatch(Files::exists) && !IS_WINDOWS && isOnPath("mvn")) {
+        downloadWithMaven(lib, pinned, repository, work);
+    }
     List<Path> available = local.stream().allMatch(Files::exists) ? local : resolveWithJBang(lib, pinned);
     List<Path> jars = new ArrayList<>();
     for (Library library : pinned) {
@@ -58,16 +77,35 @@ List<Path> libraries(Path lib, Path repository) throws IOException, InterruptedE
     return jars;
 }
 
+/** As lib/bin/jbang downloads JBang, which would then start a further JVM for the libraries. */
+void downloadWithMaven(Path lib, List<Library> libraries, Path repository, Path work)
+        throws IOException, InterruptedException {
+    System.err.println("maelstrom: downloading the bench's libraries with Maven");
+    String dependencies = libraries.stream().map(Library::asDependency).collect(Collectors.joining());
+    Path pom = Files.writeString(Files.createDirectories(work).resolve("pom.xml"), Files.readString(
+            lib.resolve("bin/jbang-pom.xml")).replaceFirst("(?s)<dependency>.*</dependency>", dependencies));
+    ProcessBuilder builder = new ProcessBuilder("mvn", "--batch-mode", "--quiet", "--update-snapshots", "--file",
+            pom.toString(), "-Dmaven.repo.local=" + repository, "-Daether.connector.basic.threads=1");
+    builder.environment().merge("JAVA_TOOL_OPTIONS", System.getenv().getOrDefault("JBANG_JAVA_OPTIONS", ""),
+            (given, forDownloads) -> given + " " + forDownloads);
+    Process maven = builder.redirectErrorStream(true).start();
+    List<String> log = maven.inputReader().readAllLines();
+    if (maven.waitFor() != 0) {
+        System.err.println("maelstrom: Maven failed: " + log.stream().filter(line -> line.contains("ERROR")).findFirst()
+                .orElse("status " + maven.exitValue()));
+    }
+    Files.delete(pom);
+}
+
 /** The first library stands in for the script that JBang expects. With --fresh, it retries what failed before. */
 List<Path> resolveWithJBang(Path lib, List<Library> libraries) throws IOException, InterruptedException {
-    boolean isWindows = System.getProperty("os.name").startsWith("Windows");
-    if (isWindows && !hasJBangForWindows()) { // elsewhere, lib/bin/jbang fetches it
+    if (IS_WINDOWS && !isOnPath("jbang.exe", "jbang.cmd", "jbang.bat")) { // elsewhere, lib/bin/jbang fetches it
         fail("on Windows, a clone needs JBang to download its libraries. Install JBang (https://www.jbang.dev), or "
                 + "take the zip of a release");
     }
     System.err.println("maelstrom: downloading the bench's libraries with JBang");
     String coordinates = libraries.stream().map(Library::coordinates).collect(Collectors.joining(","));
-    List<String> command = new ArrayList<>(isWindows ? List.of("cmd", "/c", "jbang")
+    List<String> command = new ArrayList<>(IS_WINDOWS ? List.of("cmd", "/c", "jbang")
             : List.of("sh", lib + "/bin/jbang"));
     command.addAll(List.of("--quiet", "--fresh", "info", "classpath", "--deps-only", "--deps", coordinates,
             libraries.getFirst().coordinates()));
@@ -79,10 +117,10 @@ List<Path> resolveWithJBang(Path lib, List<Library> libraries) throws IOExceptio
     return Stream.of(classpath.split(File.pathSeparator)).map(Path::of).toList();
 }
 
-boolean hasJBangForWindows() {
+boolean isOnPath(String... names) {
     String path = Objects.requireNonNullElse(System.getenv("PATH"), "").replace("\"", "");
     return Stream.of(path.split(File.pathSeparator)).anyMatch(folder ->
-            Stream.of("jbang.exe", "jbang.cmd", "jbang.bat").anyMatch(name -> new File(folder, name).isFile()));
+            Stream.of(names).anyMatch(name -> new File(folder, name).isFile()));
 }
 
 void fail(String message) {
@@ -98,13 +136,24 @@ List<Path> sources(Path lib) throws IOException {
     }
 }
 
-boolean compile(List<Path> sources, List<Path> libraries, Path classes) throws IOException {
+/** One part for each core. Neighbours stay together, because they use the same declarations. */
+List<List<Path>> parts(List<Path> sources) {
+    Runtime machine = Runtime.getRuntime();
+    int count = Math.clamp(machine.maxMemory() / COMPILER_BYTES, 1, machine.availableProcessors());
+    int size = Math.max(MIN_FILES_OF_COMPILER, Math.ceilDiv(sources.size(), count));
+    return sources.stream().sorted().gather(Gatherers.windowFixed(size)).toList();
+}
+
+boolean compile(Path lib, List<Path> sources, List<Path> libraries, Path classes) {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
         files.setLocationFromPaths(StandardLocation.CLASS_PATH, libraries);
         files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
-        return compiler.getTask(null, files, null, List.of("-g", "-parameters", "-proc:none", "-nowarn"), null,
-                files.getJavaFileObjectsFromPaths(sources)).call();
+        files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of(lib));
+        List<String> options = List.of("-g", "-parameters", "-proc:none", "-nowarn", "-implicit:none");
+        return compiler.getTask(null, files, null, options, null, files.getJavaFileObjectsFromPaths(sources)).call();
+    } catch (IOException e) {
+        throw new UncheckedIOException(e);
     }
 }
 

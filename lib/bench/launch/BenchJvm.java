@@ -24,8 +24,13 @@ public record BenchJvm(Path home, Optional<Path> build, Path cache, Optional<Pat
 
     /** How much the JIT compilers should invest. */
     public enum Lifetime {
-        /** Most commands end before the optimizing compiler (C2) has saved the time that it takes. */
-        SHORT("-XX:TieredStopAtLevel=1"),
+        /**
+         * Most commands end before the optimizing compiler (C2) has saved the time that it takes. Without it, the code
+         * cache is small, and would soon ask for a full collection. Most of javac runs too briefly even for C1.
+         */
+        SHORT("""
+                -XX:TieredStopAtLevel=1 -XX:SweeperThreshold=60
+                -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,com/sun/tools/*.*,10.0"""),
         /** A scorecard and a watch session run long enough, if C2 keeps to the hottest code and inlines little. */
         MEDIUM("""
                 -XX:Tier4InvocationThreshold=40000 -XX:Tier4MinInvocationThreshold=5000 -XX:Tier4CompileThreshold=100000
@@ -45,12 +50,17 @@ public record BenchJvm(Path home, Optional<Path> build, Path cache, Optional<Pat
         return user.java(Stream.of(options(lifetime), arguments));
     }
 
+    /** An option that saves a tenth of a start; empty where it does not apply. */
+    static String hugePages() {
+        return Platform.hasHugePages() ? "-XX:+UseTransparentHugePages" : "";
+    }
+
     /** All that stands between {@code java} and the arguments of the bench. */
     List<String> options(Lifetime lifetime) {
         // Otherwise Java moves an archive, and adapts each pointer in it. Another Java may not know these options.
         String inPlace = Runtime.version().feature() == 25
                 ? "-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0" : "";
-        String hugePages = Platform.hasHugePages() ? "-XX:+UseTransparentHugePages" : ""; // a tenth of a start
+        String hugePages = hugePages();
         // Jackson makes Java read its own locale data. Other hosts would write numbers such as 9,94 into files.
         String locales = Platform.IS_LINUX ? "-Djava.locale.providers=HOST" : "";
         List<String> options = new ArrayList<>(
@@ -58,7 +68,7 @@ public record BenchJvm(Path home, Optional<Path> build, Path cache, Optional<Pat
         if (Runtime.version().feature() >= 26) { // it would warn when a node's Gson sets a final field
             options.add("--enable-final-field-mutation=ALL-UNNAMED");
         }
-        options.addAll(user.collector());
+        options.addAll(user.collector("Serial")); // it starts fastest, and keeps the heap small
         if (user.all().anyMatch(option -> option.contains("jdwp"))) {
             options.add("-XX:AOTMode=off"); // a JVM with a debugger cannot use the archive
         } else {

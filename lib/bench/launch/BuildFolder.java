@@ -13,6 +13,12 @@ record BuildFolder(Path lib, Path folder) {
     private static final int KEPT_BUILDS = 3;
     private static final int BUILD_MEGABYTES = 150;
 
+    /** Most of what javac makes lives until its end, so collections are kept few, and copy it only once. */
+    private static final String COMPILER_OPTIONS = """
+            -XX:TieredStopAtLevel=1 -XX:SweeperThreshold=60 -XX:MetaspaceSize=100m -XX:MaxTenuringThreshold=0
+            -XX:NewSize=250m -XX:-UseAdaptiveSizePolicy
+            """;
+
     /** The folder for the current files, which it tells apart by their sizes and times. */
     static BuildFolder of(Path lib, Path cache) throws IOException {
         CRC32 key = new CRC32();
@@ -81,7 +87,8 @@ record BuildFolder(Path lib, Path folder) {
         Platform.requireEncodable(repository, "JBANG_REPO");
         Path work = Files.createDirectory(folder.resolveSibling("building-" + ProcessHandle.current().pid()));
         try {
-            Process compiler = user.java(Stream.of(user.collector(), List.of("-XX:TieredStopAtLevel=1",
+            List<String> options = List.of((COMPILER_OPTIONS + BenchJvm.hugePages()).split("\\s+"));
+            Process compiler = user.java(Stream.of(user.collector("Parallel"), options, List.of(
                             lib.resolve("bench/BenchJar.java").toString(), lib.toString(), work.toString(),
                             repository)))
                     .redirectInput(Platform.NULL_FILE).redirectOutput(Platform.NULL_FILE)

@@ -24,10 +24,10 @@ public record UserOptions(Map<String, String> environment) {
         return Stream.concat(VARIABLES.stream(), Stream.of(OF_BENCH)).flatMap(this::in);
     }
 
-    /** The option for the collector that starts fastest. A JVM refuses two, so none if the user may have chosen one. */
-    List<String> collector() {
+    /** The option for a garbage collector. A JVM refuses two, so there is none if the user may have chosen one. */
+    List<String> collector(String name) {
         return all().anyMatch(option -> COLLECTOR_CHOICES.stream().anyMatch(option::contains)) ? List.of()
-                : List.of("-XX:+UseSerialGC");
+                : List.of("-XX:+Use" + name + "GC");
     }
 
     UserOptions with(String variable, String value) {

@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.base.io.FileTree;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,6 +112,15 @@ class DownloadTest {
         assertFails("info.picocli", "cannot download the libraries");
         mirror.isEmpty = false;
         assertBuilds();
+    }
+
+    @Test
+    void afterMavenHasFailedJBangDownloadsTheLibraries() throws IOException {
+        machine.program("bin/jbang", "$JAVA_HOME/bin/java $JBANG_JAVA_OPTIONS -jar '" + jbangJar + "' \"$@\"");
+        machine.program("bin/mvn", "echo '[ERROR] no plugin'; exit 1");
+        Shell.Result result = shell.run("", maelstrom);
+        assertEquals("a small bench []", output(result));
+        assertTrue(result.err().contains("Maven failed: [ERROR] no plugin"), result.err());
     }
 
     @Test
@@ -240,6 +250,12 @@ class DownloadTest {
 
     private void assertBuildsFromMirror(boolean isProxied) {
         assertBuilds();
+        assertTrue(mirror.requests.remove(new LoopbackMirror.Request(PICOCLI, isProxied)), mirror.requests::toString);
+        assertTrue(Files.notExists(repository.resolve(JBANG)), "Maven has the libraries without JBang");
+
+        output(shell.run("", maelstrom.resolveSibling("jbang"), "version"));
+        Stream.of(home.resolve("bin/mvn"), repository.resolve("info"), home.resolve("cache")).forEach(FileTree::delete);
+        assertBuilds(); // now with JBang
         for (String jar : List.of(JBANG, PICOCLI)) {
             assertTrue(mirror.requests.contains(new LoopbackMirror.Request(jar, isProxied)), mirror.requests::toString);
         }
