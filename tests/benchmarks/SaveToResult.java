@@ -2,7 +2,7 @@
 //JAVA 25+
 
 // The time from an edit to the level's result, with this checkout and as a ratio to another one: after a save in
-// `maelstrom watch`, and with a new `maelstrom challenge`. Each command waits until all JVMs are idle, as they are while
+// `maelstrom watch`, and with a new `maelstrom challenge`. Each command waits until all JVMs are idle, as while
 // somebody edits. A selection names rows by any part of their first cell, such as "watch" or "3d broadcast".
 //
 //     lib/bin/jbang tests/benchmarks/SaveToResult.java OTHER-CHECKOUT [pairs, 5 by default] [selection ...]
