@@ -16,7 +16,7 @@ record BuildFolder(Path lib, Path folder) {
     /** Most of what javac makes lives until its end, so collections are kept few, and copy it only once. */
     private static final String COMPILER_OPTIONS = """
             -XX:TieredStopAtLevel=1 -XX:SweeperThreshold=60 -XX:MetaspaceSize=100m -XX:MaxTenuringThreshold=0
-            -XX:NewSize=250m -XX:-UseAdaptiveSizePolicy
+            -XX:InitialRAMPercentage=3 -XX:-UseAdaptiveSizePolicy
             """;
 
     /** The folder for the current files, which it tells apart by their sizes and times. */
@@ -59,6 +59,11 @@ record BuildFolder(Path lib, Path folder) {
     /** The system releases its lock when the holder ends, in whatever way. */
     static FileChannel openLock(Path file) throws IOException {
         return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    }
+
+    /** Whether this JVM has its classes from the folder's jar, and that is damaged. Any of them may fail to load. */
+    boolean hasDamagedLauncher() {
+        return folder.resolve("bench.jar").toString().equals(System.getProperty("java.class.path")) && !isBuilt();
     }
 
     private boolean isBuilt() {

@@ -48,6 +48,9 @@ public final class Launcher {
             return user.java(Stream.of(options(build, user, arguments), arguments)).inheritIO().start().waitFor();
         }
         BuildFolder build = new BuildFolder(lib, Path.of(arguments.getFirst()).toAbsolutePath());
+        if (build.hasDamagedLauncher()) {
+            return 1; // as Java does for a jar that it cannot load; the shell then starts this class from its source
+        }
         for (String option : options(build, user, arguments.subList(1, arguments.size()))) {
             String quoted = option.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
             System.out.writeBytes(('"' + quoted + "\"\n").getBytes(StandardCharsets.UTF_8));
