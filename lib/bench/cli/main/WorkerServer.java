@@ -80,8 +80,7 @@ public final class WorkerServer {
 
     /** Warms up while there is none. A round that fails, as without a compiler, only leaves the JVM colder. */
     private Optional<FutureTask<String>> nextJob() throws InterruptedException {
-        while (warmUp.isDue()) {
-            FutureTask<?> round = new FutureTask<>(warmUp::runRound);
+        while (warmUp.nextRound().orElse(null) instanceof FutureTask<?> round) {
             warmUpRound = round;
             if (jobs.poll(IDLE_MILLIS, TimeUnit.MILLISECONDS) instanceof Optional<FutureTask<String>> job) {
                 return job;

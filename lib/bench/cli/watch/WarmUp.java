@@ -23,7 +23,7 @@ public final class WarmUp {
     private static final int ROUNDS = 3;
 
     private final Context context;
-    private final Map<String, Integer> roundsByWorkload = new HashMap<>();
+    private final Map<String, List<FutureTask<Boolean>>> byWorkload = new HashMap<>();
     private Optional<Challenge> level = Optional.empty();
 
     public WarmUp(Context process) {
@@ -37,20 +37,32 @@ public final class WarmUp {
                 .filter(each -> each.workload().equals(test.options().workload())).findFirst());
     }
 
-    public boolean isDue() {
-        return level.isPresent() && roundsByWorkload.getOrDefault(level.get().workload(), 0) < ROUNDS;
+    /**
+     * A test that the caller runs, and may cancel; it then does not count. Empty after enough of them, and after one
+     * that has not passed, as when somebody is editing the solution.
+     */
+    public Optional<FutureTask<Boolean>> nextRound() {
+        if (!(level.orElse(null) instanceof Challenge challenge)) {
+            return Optional.empty();
+        }
+        List<FutureTask<Boolean>> rounds = byWorkload.computeIfAbsent(challenge.workload(), _ -> new ArrayList<>());
+        rounds.removeIf(round -> !round.isDone() || round.isCancelled());
+        int done = rounds.size();
+        if (done == ROUNDS || rounds.stream().anyMatch(it -> it.state() == Future.State.FAILED || !it.resultNow())) {
+            return Optional.empty();
+        }
+        rounds.add(new FutureTask<>(() -> passes(challenge, done)));
+        return Optional.of(rounds.getLast());
     }
 
-    /** Makes one test, which an interrupt cancels. With an empty cache, it also warms up the compiler of scripts. */
-    public Optional<TestResult> runRound() throws IOException, InterruptedException {
-        Challenge challenge = level.orElseThrow();
-        int round = roundsByWorkload.merge(challenge.workload(), 1, Integer::sum);
+    /** With its empty cache, it also warms up the compiler of scripts. */
+    private boolean passes(Challenge challenge, long seed) throws IOException, InterruptedException {
         String script = context.home().resolve(challenge.script()).toAbsolutePath().toString();
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
             Context own = context.in(scratch.path()).withCache(scratch.path().resolve("cache"));
             TestService service = new TestService(own);
-            TestSpec spec = challenge.benchSpec(own, script, round).with(Policy.STATELESS).withEngine(EngineKind.SIM);
-            return service.carryOut(service.prepare(spec), TestListener.NONE);
+            TestSpec spec = challenge.benchSpec(own, script, seed).with(Policy.STATELESS).withEngine(EngineKind.SIM);
+            return service.carryOut(service.prepare(spec), TestListener.NONE).filter(TestResult::isValid).isPresent();
         }
     }
 }

@@ -20,20 +20,22 @@ class WarmUpTest {
     void eachWorkloadGetsAFewSilentRounds(@TempDir Path folder) throws Exception {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         WarmUp warmUp = new WarmUp(Contexts.of(Shell.in(folder), printed, printed, 1, Context.NodeLimits.DEFAULT));
-        assertFalse(warmUp.isDue());
+        assertFalse(warmUp.nextRound().isPresent());
 
         warmUp.expect(TestSpec.of("missing.java", TestOptions.minimal("echo", 1)));
+        warmUp.nextRound().orElseThrow().cancel(true);
         int rounds = 0;
-        for (; warmUp.isDue(); rounds++) {
-            assertTrue(warmUp.runRound().orElseThrow().isValid());
+        for (; warmUp.nextRound().orElse(null) instanceof FutureTask<Boolean> round; rounds++) {
+            round.run();
+            assertTrue(round.get());
         }
         assertEquals(3, rounds);
         assertEquals("", printed.toString());
         assertEquals(List.of(), FileTree.children(folder).toList());
 
         warmUp.expect(Catalogue.require("1").spec("missing.java"));
-        assertFalse(warmUp.isDue());
+        assertFalse(warmUp.nextRound().isPresent());
         warmUp.expect(Catalogue.require("3c").spec("missing.java"));
-        assertTrue(warmUp.isDue());
+        assertTrue(warmUp.nextRound().isPresent());
     }
 }
