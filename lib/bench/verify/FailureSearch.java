@@ -123,7 +123,7 @@ final class FailureSearch {
         return (search.failure().isPresent() ? state : state.with(withEvidence)).after(Outcome.PASSED);
     }
 
-    /** Each call has a pool of its own, whose threads give their cores back when it ends. */
+    /** Each call closes its pool, also that of a head start, so that the threads give their cores back. */
     private SearchResult play(TestState state, Part part) throws InterruptedException {
         engine.fallbacks(request).forEach(runs::notice);
         SearchProgress progress = (done, _) -> runs.listener.on(new TestEvent.Searching(done));

@@ -217,7 +217,7 @@ final class TestRuns {
             storePageInBackground(report);
         } else if (engine.isRepeatable() && run.ending() == Status.VALID && test.has(Step.Kind.SEARCH)) {
             try (var _ = context.activities().begin("profiling the run")) {
-                report.profile().get(); // it replays the nodes, which the search could disturb
+                report.profile().get(); // it replays the nodes, and only those with a head start can run side by side
             }
             storePageInBackground(report);
         } else {

@@ -47,7 +47,7 @@ class HeadStartTest {
                         .replace("record State(", "record State(String padding, ")
                         .replace("new State(", "new State(\"x\".repeat(200_000), ")).toString();
         String serial = output(1, bulky, "--node-count 2 --time-limit 2");
-        assertTrue(serial.matches("(?s).*Unchecked .*\\d+ randomized runs, left out because the nodes' messages.*"),
+        assertTrue(serial.matches("(?s).*Unchecked .*\\d+ randomized runs, left out because these nodes send.*"),
                 serial);
         assertEquals(serial, output(3, bulky, "--node-count 2 --time-limit 2"));
     }
