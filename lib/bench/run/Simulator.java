@@ -213,7 +213,7 @@ public final class Simulator {
                 long before = second;
                 second = TimeUnit.NANOSECONDS.toSeconds(loop.now());
                 if (now != null && second == before) { // the test itself reports only once in a virtual second
-                    observer.progress("waiting for " + now.node);
+                    observer.progress(now == first ? "running the nodes" : "waiting for " + now.node);
                 }
             }
             return Optional.empty();

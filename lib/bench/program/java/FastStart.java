@@ -188,7 +188,7 @@ public final class FastStart {
             Path classes = work.resolve("classes");
             if (!answersInit(node(List.of("-XX:DumpLoadedClassList=" + classes)), work)) {
                 SILENT.add(build.jar());
-                return "its node does not answer init";
+                return "a node of this script does not answer init";
             }
             Path made = work.resolve("archive");
             List<String> options = List.of("-Xshare:dump", "-XX:+AOTClassLinking",
