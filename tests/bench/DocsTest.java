@@ -51,7 +51,10 @@ class DocsTest {
 
     @Test
     void theReadmeShowsAFailureAsItIsPrinted() throws IOException {
-        Files.createSymbolicLink(WORKPLACE.folder().resolve("lib"), Shell.home().resolve("lib"));
+        Files.createDirectories(WORKPLACE.folder().resolve("lib/examples"));
+        for (String file : List.of("lib/Maelstrom.java", "lib/examples/flooding.java")) { // a link gets another name
+            Files.copy(Shell.home().resolve(file), WORKPLACE.folder().resolve(file));
+        }
         MatchResult shown = CONSOLE.matcher(Files.readString(README)).results().findFirst().orElseThrow();
         Shell.Result result = MaelstromCommand.run(WORKPLACE.folder(), shown.group(1).split(" "));
         assertEquals(1, result.status(), result::toString);
