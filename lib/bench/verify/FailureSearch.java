@@ -88,7 +88,7 @@ final class FailureSearch {
             SwarmSearch search = swarm.get();
             HeadStart ahead = new HeadStart(newPool());
             headStart = Optional.of(ahead);
-            runs.onceStarted(() -> ahead.begin(pool -> search.begin(runs.test.spec().randomizedRuns(), pool)));
+            runs.onceStarted(() -> ahead.begin(search, runs.test.spec().randomizedRuns()));
         }
     }
 

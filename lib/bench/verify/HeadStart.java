@@ -6,16 +6,17 @@ import bench.engine.SimEngine;
 import bench.engine.sim.NodeRuntime;
 import bench.node.jvm.ClassFiles;
 import bench.search.pool.SimulationPool;
+import bench.search.swarm.SwarmSearch;
 
 /**
- * Lets a search begin on the other cores while its official run is made and explained. Its runs count only afterwards,
- * and in their usual order, so the result does not depend on how far they get.
+ * Lets a search begin on the other cores while its official run is made and explained. Its runs count in their usual
+ * order, so the result does not depend on how far they get.
  */
 final class HeadStart implements AutoCloseable {
 
     private final SimulationPool pool;
     private final CountDownLatch lentThread;
-    private boolean isOver;
+    private final ExecutorService searcher = Executors.newSingleThreadExecutor();
 
     HeadStart(SimulationPool pool) {
         this.pool = pool;
@@ -32,17 +33,18 @@ final class HeadStart implements AutoCloseable {
                 && jvm.build().libraries().stream().allMatch(ClassFiles::belongToBench);
     }
 
-    /** Any thread may call it. */
-    synchronized void begin(Consumer<SimulationPool> runs) {
-        if (!isOver) {
-            runs.accept(pool);
+    /** Any thread may call it. A run that throws does so again for whoever continues the search. */
+    synchronized void begin(SwarmSearch search, OptionalInt count) {
+        if (!searcher.isShutdown()) {
+            searcher.submit(() -> search.playAhead(count, pool));
         }
     }
 
-    /** Hands over the pool, with all its threads and the runs that have begun. Empty if that is closed or taken. */
+    /** Hands over the search and its pool, with the runs that have begun. Empty if that is closed or taken. */
     synchronized Optional<SimulationPool> takePool() {
-        Optional<SimulationPool> open = isOver ? Optional.empty() : Optional.of(pool);
-        isOver = true;
+        Optional<SimulationPool> open = searcher.isShutdown() ? Optional.empty() : Optional.of(pool);
+        searcher.shutdownNow();
+        searcher.close();
         lentThread.countDown();
         return open;
     }

@@ -38,7 +38,7 @@ class HeadStartTest {
         assertEquals(serial, output(3, node, "--node-count 3 --time-limit 20 " + options));
     }
 
-    /** The head start makes runs that the budget then leaves out. */
+    /** A further thread may begin a run that the budget then leaves out. */
     @Test
     void largeMessagesCutTheSameRuns() throws IOException {
         String bulky = Files.writeString(folder.resolve("bulky.java"),

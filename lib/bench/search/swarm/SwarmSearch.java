@@ -124,10 +124,11 @@ public final class SwarmSearch {
                 () -> until == Until.FAILURE && soFar().failure().isPresent(), pool, progress);
     }
 
-    /** Starts the rest of the plan at once. Its runs count only when {@link #play} is called with the same pool. */
-    public void begin(OptionalInt count, SimulationPool pool) {
+    /** Starts no run out of order. After an interrupt, {@link #play} takes over the runs that are in its pool. */
+    public SwarmResult playAhead(OptionalInt count, SimulationPool pool) throws InterruptedException {
         IntStream.range(next, Math.min(count.orElse(plan.size()), plan.size()))
                 .forEach(index -> start(index, allowedBy(count), pool));
+        return play(count, Until.FAILURE, pool, (_, _) -> { });
     }
 
     private Predicate<RunKind> allowedBy(OptionalInt count) {
@@ -161,13 +162,14 @@ public final class SwarmSearch {
                 start(windowEnd - 1, allows, pool); // may be a long official run, which would end alone
             }
             IntStream.range(next, windowEnd).forEach(index -> start(index, allows, pool));
-            Future<Ended> run = pending.remove(new Task(pool, next));
+            Task task = new Task(pool, next);
             RunKind kind = plan.kind(next);
             if (allows.test(kind)) {
-                count(kind, SimulationPool.await(run));
+                count(kind, SimulationPool.await(pending.get(task)));
             } else if (budget.hasSpentBytes()) {
                 leftOut++;
             }
+            pending.remove(task);
             next++;
             progress.update(played, failures.size());
         }

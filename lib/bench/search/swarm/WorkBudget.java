@@ -23,17 +23,16 @@ final class WorkBudget {
     /** A run that gets to its final reads goes on only if values are missing. That is worth more work. */
     private static final int CATCH_UP_FACTOR = 4;
 
-    /** The part of the budget for the size of messages: 30 MB for a script. Our solutions need a quarter of that. */
+    /** The part of the budget for the size of messages: 30 MB for a script. */
     private static final double BYTES_SHARE = 0.5;
 
     final CostModel costs;
     private final TestOptions official;
-    private double sizeMillis;
 
     // The threads that make runs read these.
     private final Map<RunKind, Integer> runs = new ConcurrentHashMap<>();
     private final Map<RunKind, Double> millisLeft = new ConcurrentHashMap<>();
-    private volatile boolean hasSpentBytes;
+    private volatile double sizeMillis;
 
     /**
      * What a run has cost.
@@ -110,7 +109,7 @@ final class WorkBudget {
 
     /** Once this is false for a kind, it stays false. */
     boolean allows(RunKind kind) {
-        if (hasSpentBytes) { // the official run has tested its own kind, whose messages are the largest
+        if (hasSpentBytes()) { // the official run has tested its own kind, whose messages are the largest
             return millisLeft.get(kind) > 0 && !kind.test().equals(official);
         }
         return runs.getOrDefault(kind, 0) < kind.size().minRuns || millisLeft.get(kind) > 0;
@@ -118,7 +117,7 @@ final class WorkBudget {
 
     /** Whether large messages have cost so much that only the first run of a kind is guaranteed. */
     boolean hasSpentBytes() {
-        return hasSpentBytes;
+        return official.follows(Rule.COUNT_BYTES) && sizeMillis > BYTES_SHARE * costs.searchMillis();
     }
 
     Cost costOf(RunResult run) {
@@ -129,7 +128,6 @@ final class WorkBudget {
         runs.merge(kind, 1, Integer::sum);
         millisLeft.merge(kind, -cost.millis(), Double::sum);
         sizeMillis += cost.sizeMillis();
-        hasSpentBytes = official.follows(Rule.COUNT_BYTES) && sizeMillis > BYTES_SHARE * costs.searchMillis();
     }
 
     /** Counts the cost of a run as its events happen, and stops it at the limit of its kind. */
