@@ -296,7 +296,7 @@ public final class Builder {
             }
             cache.prune();
         }
-        Files.setLastModifiedTime(folder, FileTime.from(Instant.now())); // it is in use, and stays in the cache
+        Cache.touch(folder);
         List<String> options = Stream.concat(sources.needsPreview() ? Stream.of("--enable-preview") : Stream.empty(),
                 info.runtimeOptions().stream()).toList();
         try (JarFile file = new JarFile(jar.toFile())) {

@@ -115,6 +115,11 @@ public record Cache(Path folder, ActivityListener activities, BuildMemo memo) {
         return Files.createDirectories(folder.resolve(kind)).resolve(key);
     }
 
+    /** Marks an entry as just used, so that it is the last to be pruned. Another command may have pruned it already. */
+    public static void touch(Path entry) {
+        entry.toFile().setLastModified(System.currentTimeMillis());
+    }
+
     /** Removes what was not used for long, and everything that killed processes left behind. */
     void prune() throws IOException {
         prune(place("builds", ""), "", KEPT_BUILDS, LONGEST_RUN);

@@ -175,6 +175,8 @@ public final class FastStart {
                 return List.of();
             }
         }
+        Cache.touch(archive);
+        Cache.touch(checksum);
         return List.of("-XX:SharedArchiveFile=" + archive);
     }
 

@@ -249,6 +249,26 @@ class BuildTest {
         assertFalse(Arrays.equals(damaged, Files.readAllBytes(archive())));
     }
 
+    /** A simulated test only uses the archive, and would not make it again. */
+    @Tag("slow")
+    @Test
+    void anArchiveInUseOutlastsYoungerOnes() throws IOException {
+        copyArchives();
+        Build build = builder.build(copyOfEcho());
+        Path archive = archive();
+        for (File file : archive.getParent().toFile().listFiles()) {
+            Files.setLastModifiedTime(file.toPath(), FileTime.fromMillis(0));
+        }
+        for (int i = 1; i <= 20; i++) {
+            Files.setLastModifiedTime(Files.createFile(archive.resolveSibling("other" + i)),
+                    FileTime.from(i, TimeUnit.DAYS));
+        }
+        builder.command(build);
+        builder.build(script); // a new build prunes the cache
+        assertFalse(Files.exists(archive.resolveSibling("other1")));
+        assertTrue(builder.command(build).contains("-XX:SharedArchiveFile=" + archive));
+    }
+
     @Tag("slow")
     @Test
     void whateverBecomesOfTheArchiveNothingOfItReachesStdout() throws IOException {
