@@ -47,6 +47,8 @@ final class ValueFollower implements Journal {
     private final Map<String, Integer> origins = new HashMap<>();
     private final Map<Long, Object> additions = new HashMap<>();
     private final Map<Long, Transit> underWay = new HashMap<>();
+    /** Gossip often sends one long body to many peers, so the last one is not parsed again. */
+    private Content lastSent = new Content("", new int[0], "", List.of());
 
     /** A place in the bodies of one type of message. What one pass finds out about it holds for the next. */
     static final class Field {
@@ -60,9 +62,12 @@ final class ValueFollower implements Journal {
     }
 
     /** @param news the values in it that its receiver lacked when it was sent */
-    private record Transit(Carrier message, int[] clock, Life receiver, List<News> news) { }
+    private record Transit(Carrier message, int[] clock, List<Mention> news) { }
 
-    private record News(Value value, Field field) { }
+    /** What a body holds if its sender has this clock. */
+    private record Content(String body, int[] clock, String type, List<Mention> mentions) { }
+
+    private record Mention(Value value, Field field) { }
 
     ValueFollower(Field types) {
         this.types = types;
@@ -125,27 +130,42 @@ final class ValueFollower implements Journal {
     }
 
     private void send(long nanos, Event.Send send) {
-        String type = Header.of(send.body()).type();
-        Transit transit = new Transit(new Carrier(send.id(), type, send.src(), nanos), clock(send.src()),
-                life(send.dest()), new ArrayList<>(0));
-        underWay.put(send.id(), transit);
-        try (JsonParser parser = JsonMapper.shared().createParser(send.body())) {
-            parser.nextToken();
-            walk(parser, types.part(type), false, transit);
+        int[] clock = clock(send.src());
+        if (!lastSent.body.equals(send.body()) || !Arrays.equals(lastSent.clock, clock)) {
+            lastSent = parse(send.body(), clock);
         }
+        Life receiver = life(send.dest());
+        List<Mention> news = new ArrayList<>(0);
+        for (Mention mention : lastSent.mentions) {
+            if (!mention.field.isRefuted
+                    && (receiver.arrivalOf(mention.value).isEmpty() || receiver.doubted.contains(mention.value))) {
+                mention.field.isFollowed = true;
+                news.add(mention);
+            }
+        }
+        underWay.put(send.id(), new Transit(new Carrier(send.id(), lastSent.type, send.src(), nanos), clock, news));
     }
 
-    private void walk(JsonParser parser, Field field, boolean isItem, Transit transit) {
+    private Content parse(String body, int[] clock) {
+        Content content = new Content(body, clock, Header.of(body).type(), new ArrayList<>());
+        try (JsonParser parser = JsonMapper.shared().createParser(body)) {
+            parser.nextToken();
+            walk(parser, types.part(content.type), false, content);
+        }
+        return content;
+    }
+
+    private void walk(JsonParser parser, Field field, boolean isItem, Content content) {
         switch (parser.currentToken()) {
             case START_OBJECT -> {
                 while (parser.nextName() instanceof String name) {
                     parser.nextToken();
                     if (INTEGER.matcher(name).matches()) { // a set may be the keys of a map
-                        see(Long.valueOf(name), field, transit);
+                        see(Long.valueOf(name), field, content);
                     }
                     if (!Header.NAMES.contains(name)) {
                         boolean isData = name.chars().anyMatch(Character::isDigit); // such as the name of a node
-                        walk(parser, field.part(isData ? "" : name), false, transit);
+                        walk(parser, field.part(isData ? "" : name), false, content);
                     }
                     parser.skipChildren();
                 }
@@ -153,25 +173,24 @@ final class ValueFollower implements Journal {
             case START_ARRAY -> {
                 Field rest = field.part(MAX_TUPLE_ITEMS);
                 for (int i = 0; parser.nextToken() != JsonToken.END_ARRAY; i++) {
-                    walk(parser, isItem && i < MAX_TUPLE_ITEMS ? field.part(i) : rest, true, transit);
+                    walk(parser, isItem && i < MAX_TUPLE_ITEMS ? field.part(i) : rest, true, content);
                 }
             }
             case VALUE_NUMBER_INT -> see(parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
-                    ? parser.getBigIntegerValue() : (Object) parser.getLongValue(), field, transit);
-            case VALUE_STRING -> see(parser.getString(), field, transit);
+                    ? parser.getBigIntegerValue() : (Object) parser.getLongValue(), field, content);
+            case VALUE_STRING -> see(parser.getString(), field, content);
             default -> { }
         }
     }
 
-    private void see(Object scalar, Field field, Transit transit) {
+    private void see(Object scalar, Field field, Content content) {
         if (field.isRefuted) {
             return;
         }
-        if (!(values.get(scalar) instanceof Value value) || !value.isKnownAt(transit.clock)) {
+        if (values.get(scalar) instanceof Value value && value.isKnownAt(content.clock)) {
+            content.mentions.add(new Mention(value, field));
+        } else {
             refute(field);
-        } else if (transit.receiver.arrivalOf(value).isEmpty() || transit.receiver.doubted.contains(value)) {
-            field.isFollowed = true;
-            transit.news.add(new News(value, field));
         }
     }
 
@@ -187,7 +206,7 @@ final class ValueFollower implements Journal {
         }
         clocks.put(node, merged);
         Life life = life(node);
-        for (News news : transit.news) {
+        for (Mention news : transit.news) {
             if (life.doubted.contains(news.value)) {
                 life.arrivalOf(news.value).flatMap(Arrival::field).filter(first -> first != news.field)
                         .ifPresent(this::refute);

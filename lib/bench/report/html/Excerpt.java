@@ -6,6 +6,7 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.format.Json;
+import bench.net.Header;
 import bench.net.Message;
 import bench.report.explain.Explanations;
 import tools.jackson.databind.json.JsonMapper;
@@ -167,8 +168,8 @@ public final class Excerpt {
                 .put("left out", "%,d characters".formatted(send.body().length())).toString());
     }
 
-    public static String type(Event.Send send) {
-        return Json.tree(send.body()).path("type").asString("");
+    private static String type(Event.Send send) {
+        return Header.of(send.body()).type();
     }
 
     /** The operation with the first items of its value, as many as fit. A set stays a list, as the page needs it. */
