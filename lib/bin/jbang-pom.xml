@@ -1,7 +1,7 @@
 <!--
   With this file, lib/bin/jbang lets Maven download JBang. Maven downloads the dependencies of each plugin that it runs,
   so the help of a small plugin is enough. The usual dependency:get would first download over 200 files for itself.
-  lib/bench/BenchJar.java uses it, too, with the bench's libraries in place of the dependency.
+  lib/bench/BenchLibraries.java uses it, too, with the bench's libraries in place of the dependency.
 -->
 <project>
   <modelVersion>4.0.0</modelVersion>

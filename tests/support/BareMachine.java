@@ -41,8 +41,8 @@ record BareMachine(Path folder) {
         assertEquals(0, shell().run("", "cp", "-R", BIN, Files.createDirectories(lib)).status());
         Files.createFile(lib.resolve("Maelstrom.java"));
         Path bench = Files.createDirectory(lib.resolve("bench"));
-        for (String part : List.of("BenchJar.java", "launch", "base/os/Platform.java", "base/os/ShutdownHook.java",
-                "base/io/FileTree.java")) {
+        for (String part : List.of("BenchJar.java", "BenchLibraries.java", "launch", "base/os/Platform.java",
+                "base/os/ShutdownHook.java", "base/io/FileTree.java")) {
             shell().run("", "cp", "-R", BIN.resolveSibling("bench/" + part),
                     Files.createDirectories(bench.resolve(part).getParent()));
         }
