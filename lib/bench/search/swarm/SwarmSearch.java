@@ -173,6 +173,7 @@ public final class SwarmSearch {
             next++;
             progress.update(played, failures.size());
         }
+        pending.values().forEach(run -> run.cancel(false)); // a head start keeps its pool open
         pending.clear();
         return soFar();
     }

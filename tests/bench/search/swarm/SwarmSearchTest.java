@@ -8,6 +8,8 @@ import bench.base.Context;
 import bench.engine.CostModel;
 import bench.run.TestOptions;
 import bench.search.pool.SimulationPool;
+import bench.search.swarm.RunKind;
+import bench.search.swarm.Share;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
 import org.junit.jupiter.api.Tag;
@@ -154,6 +156,30 @@ class SwarmSearchTest {
         }
         try (SimulationPool pool = new SimulationPool(2, () -> scripts.player("plain"))) {
             assertEquals(5, playUntil(search, 5, pool).played());
+        }
+    }
+
+    @Test
+    void aSearchThatHasFailedBeginsNoFurtherRun(@TempDir Path folder) throws Exception {
+        Scripts scripts = Scripts.compile("wrong", """
+                record Echo() {}
+                record EchoOk(int echo) {}
+                void main() { Maelstrom.serve(node -> node.on(Echo.class, _ -> new EchoOk(0))); }""", folder);
+        TestOptions official = Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--time-limit", "2"), 1);
+        AtomicInteger begun = new AtomicInteger();
+        CompletableFuture<SwarmResult> result = new CompletableFuture<>();
+        RunKind counted = new RunKind("counted", official, _ -> {
+            if (begun.incrementAndGet() > 1) {
+                result.join();
+            }
+            return official;
+        }, RunKind.Size.USUAL, OptionalInt.empty());
+        Share share = new Share(Share.Position.MAIN, Share.Split.IN_ORDER, 1, Collections.nCopies(10, counted));
+        SwarmSearch search = new SwarmSearch(official, List.of(share), CostModel.IN_JVM, Optional.empty());
+        try (SimulationPool pool = new SimulationPool(1, () -> scripts.player("wrong"))) {
+            result.complete(search.playAhead(OptionalInt.empty(), pool));
+            assertTrue(result.join().showsBug());
+            assertTrue(pool.submit(_ -> begun.get()).join() <= 2, "one run may begin before the first has counted");
         }
     }
 
