@@ -75,7 +75,7 @@ class DownloadTest {
     }
 
     @Test
-    void theBenchLibrariesAreThoseThatTheBenchDeclares() throws Exception {
+    void thePinnedLibrariesAreThoseThatTheBenchDeclares() throws Exception {
         Shell.Result resolved = Shell.in(Shell.home())
                 .run("", BareMachine.BIN.resolve("jbang"), "info", "classpath", "--deps-only", "lib/bench/Bench.java");
         assertEquals(0, resolved.status(), resolved.err());
