@@ -53,7 +53,7 @@ boolean compile(Path lib, List<Path> sources, List<Path> libraries, Path classes
     try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
         files.setLocationFromPaths(StandardLocation.CLASS_PATH, libraries);
         files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
-        files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of(lib));
+        files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of(lib, lib.resolve("bench")));
         List<String> options = List.of("-g", "-parameters", "-proc:none", "-nowarn", "-implicit:none");
         return compiler.getTask(null, files, null, options, null, files.getJavaFileObjectsFromPaths(sources)).call();
     } catch (IOException e) {
