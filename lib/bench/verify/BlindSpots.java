@@ -14,7 +14,7 @@ import bench.workload.larger.Dimension;
 import bench.workload.larger.Ranges;
 import bench.workload.larger.Sizes;
 
-/** Tells which kinds of bugs a test that has passed could not have found. */
+/** Tells which kinds of bugs a test without a wrong answer could not have found. */
 final class BlindSpots {
 
     /** A bug that shows in one run of ten survives fewer runs in more than one search of ten. */
@@ -23,7 +23,15 @@ final class BlindSpots {
     private BlindSpots() {
     }
 
-    static List<Finding> of(TestRuns runs, TestState passed) {
+    /** A test that only exceeds a limit reports that its search found no wrong answer, and so also what it cut. */
+    static List<Finding> of(TestRuns runs, TestState ended) {
+        if (ended.result().isValid()) {
+            return ofPass(runs, ended);
+        }
+        return ended.result().exceedsOnlyLimits() ? runsLeftOut(ended.search()) : List.of();
+    }
+
+    private static List<Finding> ofPass(TestRuns runs, TestState passed) {
         SearchResult search = passed.search();
         TestSpec spec = runs.test.spec();
         TestOptions test = spec.options();
@@ -36,10 +44,7 @@ final class BlindSpots {
         } else if (!search.showsBug() && search.swarm().get().valid() < FEW_RUNS && spec.randomizedRuns().isEmpty()) {
             found.add(Finding.of(Code.FEW_RUNS).with("runs", search.swarm().get().valid()));
         }
-        int leftOut = search.swarm().map(SwarmResult::leftOut).orElse(0);
-        if (leftOut > 0) {
-            found.add(Finding.of(Code.LARGE_MESSAGES).with("runs", Nouns.count(leftOut, "randomized run")));
-        }
+        found.addAll(runsLeftOut(search));
         int givenUp = search.swarm().map(swarm -> swarm.givenUp() + swarm.remade()).orElse(0);
         if (givenUp > 0) {
             found.add(Finding.of(Code.RUNS_GIVEN_UP).with("runs", Nouns.count(givenUp, "randomized run")));
@@ -61,6 +66,12 @@ final class BlindSpots {
             whyOnlyBetweenSteps(runs).ifPresent(why -> found.add(Finding.of(Code.KILLS_INSIDE_STEPS).with("why", why)));
         }
         return found;
+    }
+
+    private static List<Finding> runsLeftOut(SearchResult search) {
+        int count = search.swarm().map(SwarmResult::leftOut).orElse(0);
+        return count == 0 ? List.of()
+                : List.of(Finding.of(Code.LARGE_MESSAGES).with("runs", Nouns.count(count, "randomized run")));
     }
 
     private static Optional<String> whyOnlyBetweenSteps(TestRuns runs) {

@@ -46,8 +46,7 @@ final class PlanRunner {
             runs.awaitPages();
         }
         TestResult result = state.result().with(state.result().runs().endingWith(state));
-        return Optional.of(runs.finish(result.isValid() ? result.and(BlindSpots.of(runs, state)) : result,
-                state.search()));
+        return Optional.of(runs.finish(result.and(BlindSpots.of(runs, state)), state.search()));
     }
 
     private After carryOut(Step step, TestState state) throws IOException, InterruptedException {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.base.Context;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,16 +38,19 @@ class HeadStartTest {
     }
 
     /** A further thread may begin a run that the budget then leaves out. */
-    @Test
-    void largeMessagesCutTheSameRuns() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"1000, Everything looks good!", "0.1, Invalid: limits"})
+    void largeMessagesCutTheSameRuns(String limit, String verdict) throws IOException {
         String bulky = Files.writeString(folder.resolve("bulky.java"),
                 Files.readString(Shell.home().resolve("tests/benchmarks/nodes/whole_set.java"))
                         .replace("../../..", Shell.home().toString())
                         .replace("record State(", "record State(String padding, ")
                         .replace("new State(", "new State(\"x\".repeat(200_000), ")).toString();
-        String serial = output(1, bulky, "--node-count 2 --time-limit 2");
+        String options = "--node-count 2 --time-limit 2 --max-msgs-per-op " + limit;
+        String serial = output(1, bulky, options);
+        assertTrue(serial.contains(verdict), serial);
         assertTrue(serial.matches("(?s).*Unchecked .*\\d+ randomized runs, left out because these nodes send.*"),
                 serial);
-        assertEquals(serial, output(3, bulky, "--node-count 2 --time-limit 2"));
+        assertEquals(serial, output(3, bulky, options));
     }
 }

@@ -62,6 +62,7 @@ public final class FailurePrinter {
                 .filter(note -> note.finding().kind() != Finding.Kind.FALLBACK)
                 .filter(note -> note.finding().kind() != Finding.Kind.UNCHECKED)
                 .forEach(note -> summary.note(note.title()));
+        summary.unchecked(result.findings());
         if (result.report().isPresent()) {
             summary.file("Report", result.report().get());
         } else {

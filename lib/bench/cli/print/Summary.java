@@ -118,7 +118,7 @@ public final class Summary {
         }
     }
 
-    /** Prints in one line what a pass says nothing about. */
+    /** Prints in one line what a verdict says nothing about. */
     public void unchecked(Explanations findings) {
         figure("Unchecked", findings.with(Finding.Kind.UNCHECKED).stream().map(Explanation::label)
                 .collect(Collectors.joining("; ")).lines().toList());

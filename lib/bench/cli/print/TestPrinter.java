@@ -116,8 +116,8 @@ public final class TestPrinter implements TestListener {
             new FailurePrinter(context.printingTo(console), spec, result).printVerdict();
         } else {
             release();
+            new Summary(context).unchecked(result.findings());
         }
-        new Summary(context).unchecked(result.isValid() ? result.findings() : Explanations.NONE);
         closingLine(result.ending(), result.run().flatMap(RunResult::upstream).isPresent());
         if (spec.testCount() > 1) {
             out.printf("Runs        %d of %d ran, %d passed%n", repetitions + 1, spec.testCount(),
