@@ -63,6 +63,12 @@ final class JournalFacts {
             return replies.stream().flatMap(reply -> reply.arrivals.stream()).findFirst().orElse(size());
         }
 
+        /** Whether the nemesis has its receiver down when it is sent, or at some later time. */
+        boolean meetsKill() {
+            return isKilled(send.dest(), position)
+                    || between(position, size()).anyMatch(event -> kills(event, send.dest()));
+        }
+
         boolean isOvertaken() {
             return !arrivals.isEmpty() && between(position, arrivals.getFirst()).anyMatch(event ->
                     event instanceof Event.Recv(long id, String src, String dest) && id > send.id()
@@ -143,8 +149,12 @@ final class JournalFacts {
     boolean isKilled(String node, int position) {
         Event start = new Event.NodeChange(node, Event.State.STARTED, null);
         return before(position, Event.class).takeWhile(event -> !event.equals(start))
-                .anyMatch(event -> event instanceof Event.Fault fault && fault.begins() && fault.fault().equals("kill")
-                        && fault.target().nodes().contains(node));
+                .anyMatch(event -> kills(event, node));
+    }
+
+    private static boolean kills(Event event, String node) {
+        return event instanceof Event.Fault fault && fault.begins() && fault.fault().equals("kill")
+                && fault.target().nodes().contains(node);
     }
 
     /** The reply that a store gave to the request which arrived at this position. */

@@ -78,7 +78,7 @@ final class TraceOracle {
             case Event.Recv _ -> message.arrivals.getFirst() == at ? "" : "a duplicate";
             case Event.Lost lost when lost.why() == Event.Loss.CUT -> "dropped by the partition";
             case Event.Lost lost when lost.why() == Event.Loss.LOSS -> "dropped";
-            case Event.Lost lost when journal.isKilled(lost.dest(), at) -> "lost: the receiver is down";
+            case Event.Lost _ when message.meetsKill() -> "lost: the receiver is down";
             default -> "still under way at the end";
         };
     }

@@ -98,6 +98,35 @@ class RecordedStepsTest {
         assertFalse(String.join("\n", screen).contains("selected"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "0.1 s  n0 broadcast 1\n0.105 s  kill n1\n0.106 s  restart",
+        "0.05 s  kill n1\n0.1 s  n0 broadcast 1\n1 s  restart"})
+    void aMessageThatMeetsAKillIsLost(String steps) throws IOException {
+        runScript("""
+                node.on(Broadcast.class, request -> {
+                    node.send("n1", new Copy(request.message()));
+                    return new BroadcastOk();
+                });
+                node.hear(Copy.class, (copy, _) -> seen.add(copy.value()));""", steps + "\n11 s  n1 read nil :final?");
+        assertNames("copy value=1 (lost: the receiver is down)", "new Copy");
+    }
+
+    @Test
+    void aCrashDoesNotExecuteTheLinesOfTheStart() throws IOException {
+        run("node.java", """
+                int[] none = {};
+                void main() {
+                    IO.readln();
+                    IO.println("{`src`:`n0`,`dest`:`c0`,`body`:{`type`:`init_ok`,`in_reply_to`:1}}"
+                            .replace('`', '"'));
+                    none[IO.readln().length()]++;
+                }
+                """, "test -w unique-ids --nodes n0 --seed 1v3\n----\n2 s  n0 generate nil");
+        String field = screen.get(row("| int[] none", row("has broken the test", -1)));
+        assertTrue(field.matches(" +1 +1 \\|.*"), String.join("\n", screen));
+    }
+
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"8bc5668", "cb090b7"})

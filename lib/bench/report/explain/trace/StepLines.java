@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.text.Printable;
 import bench.engine.replay.Turn;
 import bench.finding.Frame;
+import bench.history.Event;
 import bench.net.Message;
 import bench.node.stack.Stall;
 import bench.report.explain.SourceExcerpt;
@@ -17,7 +18,8 @@ record StepLines(Replay replay, TurnEntries turns) {
         Stream<Frame> further = Stream.concat(Stream.of(first), fold.reply().stream())
                 .flatMap(entry -> turns.furtherLinesOf(entry).stream());
         Stream<Frame> executed = Stream.concat(fold.turns().stream().flatMap(turn -> turn.lines().stream()), further);
-        Set<Frame> ofStart = first.isInit() || first instanceof Entry.NodeChange ? turns.lines.ofStart() : Set.of();
+        boolean isRestart = first instanceof Entry.NodeChange change && change.event.state() == Event.State.STARTED;
+        Set<Frame> ofStart = first.isInit() || isRestart ? turns.lines.ofStart() : Set.of();
         return Stream.of(stackOf(first).stream(), executed, fold.reply().stream().flatMap(it -> stackOf(it).stream()),
                 ofStart.stream()).flatMap(lines -> lines).distinct().toList();
     }

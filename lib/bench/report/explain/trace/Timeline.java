@@ -43,6 +43,7 @@ final class Timeline {
     private final Map<String, Entry.NodeChange> starts = new HashMap<>();
     private final Map<List<String>, Long> newestArrivals = new HashMap<>();
     private final Map<String, Entry.Fault> activeFaults = new HashMap<>();
+    private final Map<String, Entry.Fault> lastKills = new HashMap<>();
     /** The time of each event, by its position. */
     private final long[] times;
     private Entry.Moment now = new Entry.Moment(-1, 0);
@@ -60,6 +61,8 @@ final class Timeline {
             read(event);
         });
         this.times = allTimes.build().toArray();
+        messages.values().stream().filter(this::isLostWithoutFault)
+                .forEach(message -> message.fate = new MessageEntry.Lost(message.moment(), Optional.empty()));
         entries.sort(Comparator.comparingLong(Entry::position));
     }
 
@@ -165,10 +168,16 @@ final class Timeline {
     }
 
     private void lose(MessageEntry message, Event.Loss why) {
-        boolean isFault = why != Event.Loss.DEAD || activeFaults.containsKey("kill" + List.of(message.dest));
         if (!message.hasArrived()) { // otherwise this is its duplicate
-            message.fate = new MessageEntry.Lost(now, isFault ? Optional.of(why) : Optional.empty());
+            message.fate = new MessageEntry.Lost(now, Optional.of(why));
         }
+    }
+
+    /** A kill is recorded after the messages that it drops, so only the whole journal can tell. */
+    private boolean isLostWithoutFault(MessageEntry message) {
+        Entry.Fault kill = lastKills.get(message.dest);
+        return message.loss().equals(Optional.of(Event.Loss.DEAD))
+                && (kill == null || kill.end.filter(end -> end.position() < message.begin.position()).isPresent());
     }
 
     /** The lines that directly follow an error are mostly its details. */
@@ -197,8 +206,11 @@ final class Timeline {
                 || fault.target() instanceof FaultTarget.Nodes hit && !hit.nodes().isEmpty();
         endFault(fault.fault());
         if (fault.begins() && !(fault.target() instanceof Partition partition && partition.isEmpty())) {
-            activeFaults.put(isOutage ? fault.fault() + fault.target().nodes() : fault.fault(),
-                    add(new Entry.Fault(fault, now)));
+            Entry.Fault entry = add(new Entry.Fault(fault, now));
+            activeFaults.put(isOutage ? fault.fault() + fault.target().nodes() : fault.fault(), entry);
+            if (fault.fault().equals("kill")) {
+                fault.target().nodes().forEach(node -> lastKills.put(node, entry));
+            }
         }
     }
 
