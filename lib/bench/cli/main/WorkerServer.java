@@ -9,6 +9,7 @@ import bench.base.term.TerminalStream;
 import bench.base.term.Tty;
 import bench.check.Status;
 import bench.cli.print.ActivityPrinter;
+import bench.cli.watch.ReferenceJob;
 import bench.cli.watch.ScreenJob;
 import bench.cli.watch.WarmUp;
 import bench.cli.watch.WatchJob;
@@ -19,6 +20,7 @@ import bench.history.Journal;
 import bench.node.jvm.AbandonedThreads;
 import bench.program.BuildMemo;
 import bench.run.TestOptions;
+import bench.search.pool.HeapTrimmer;
 import bench.search.pool.SeedPool;
 import bench.search.pool.SeedPool.SeedJob;
 import bench.search.pool.WorkerMessage;
@@ -45,6 +47,7 @@ public final class WorkerServer {
 
     private final Context process;
     private final WarmUp warmUp;
+    private final HeapTrimmer heap = new HeapTrimmer();
     private volatile Future<?> warmUpRound = CompletableFuture.completedFuture(null);
 
     /** An empty element stands for the end of stdin. */
@@ -73,6 +76,7 @@ public final class WorkerServer {
                 send(new Spoiled());
             }
             send(answer(job.get()));
+            heap.afterJob();
         }
         reader.await();
         return Status.VALID.status();
@@ -87,6 +91,7 @@ public final class WorkerServer {
             }
             round.run();
             Thread.interrupted();
+            heap.afterJob();
         }
         return jobs.take();
     }
@@ -135,6 +140,7 @@ public final class WorkerServer {
                 warmUp.expect(test.spec());
                 yield test.run(jobContext(Optional.empty()), this::send).toJson();
             }
+            case ReferenceJob ours -> ours.run(jobContext(Optional.empty()));
             case BatchTest test -> test.run(jobContext(Optional.empty()), BuildMemo.NONE, () -> { }).toJson();
             case SeedJob seed -> runSeed(seed);
             default -> throw new IllegalArgumentException("unknown job: " + job);

@@ -44,6 +44,11 @@ final class AppendingView implements CourseView {
     }
 
     @Override
+    public WatchRunner runner() {
+        return runner;
+    }
+
+    @Override
     public Callable<TestResult> begin(Exercise tested, Callable<TestSpec> spec, Trigger trigger) {
         exercise = tested;
         isBrief = trigger == Trigger.LEVEL;

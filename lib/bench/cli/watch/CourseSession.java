@@ -12,7 +12,6 @@ import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.Progress;
 import bench.course.ProgressFiles;
-import bench.course.ReferenceRun;
 import bench.course.RunRetention;
 import bench.course.Solution;
 import bench.engine.RunFlag;
@@ -211,7 +210,8 @@ final class CourseSession implements WatchLoop.Session {
         loop.submit(() -> solution.source(context), source -> {
             view.show(out -> new CoursePrinter(out).solution(solution, source));
             printer.otherSolutions(solution);
-            loop.submit(() -> ReferenceRun.of(context, solution, seed), ours -> printer.comparison(own, ours));
+            loop.submit(() -> view.runner().run(new ReferenceJob(solution, seed)),
+                    ours -> printer.comparison(own, ours.test()));
         });
     }
 

@@ -22,6 +22,8 @@ interface CourseView extends AutoCloseable {
     /** Where short answers are printed, such as a hint. */
     Context context();
 
+    WatchRunner runner();
+
     /** Says that a test begins, and returns what makes it on another thread. */
     Callable<TestResult> begin(Exercise exercise, Callable<TestSpec> spec, Trigger trigger);
 

@@ -14,7 +14,6 @@ import bench.cli.watch.ScreenJob.Account;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.Progress;
-import bench.course.ReferenceRun;
 import bench.finding.Finding;
 import bench.report.explain.trace.Trace;
 import bench.search.pool.WorkerMessage;
@@ -60,6 +59,11 @@ final class ScreenView implements CourseView {
     @Override
     public Context context() {
         return context;
+    }
+
+    @Override
+    public WatchRunner runner() {
+        return runner;
     }
 
     @Override
@@ -128,8 +132,8 @@ final class ScreenView implements CourseView {
             chosen = chosen.map(summary::then);
         }
         if (bytes > 0 && !referenceBytes.containsKey(tested.level())) {
-            loop.submit(() -> ReferenceRun.of(context, tested.solution(), 1),
-                    ours -> referenceBytes.put(tested.level(), ours.runs().bytesPerOperation()));
+            loop.submit(() -> runner.run(new ReferenceJob(tested.solution(), 1)),
+                    ours -> referenceBytes.put(tested.level(), ours.bytesPerOperation()));
         }
     }
 

@@ -41,6 +41,11 @@ public final class WatchRunner implements AutoCloseable {
                 : TestResult.fromJson(worker.run(job, Worker.NO_TIMEOUT));
     }
 
+    ReferenceJob.Result run(ReferenceJob job) throws IOException, InterruptedException {
+        String json = context.isDebugged() ? job.run(context) : worker.run(job, Worker.NO_TIMEOUT);
+        return ReferenceJob.Result.fromJson(json);
+    }
+
     @Override
     public void close() {
         worker.close();

@@ -1,6 +1,7 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.Context;
@@ -37,8 +38,9 @@ class WorkerTest {
                 OutputStream.nullOutputStream(), 1, Context.NodeLimits.DEFAULT));
     }
 
-    private Worker workerIn(Context context) {
-        return new Worker(context.with(Context.JAVA_OPTIONS, "-Dbench.patience=3"), command -> {
+    private Worker workerIn(Context context, String... javaOptions) {
+        String options = "-Dbench.patience=3 " + String.join(" ", javaOptions);
+        return new Worker(context.with(Context.JAVA_OPTIONS, options), command -> {
             started.add(Children.start(command));
             return started.getLast();
         }, Worker.Purpose.TESTS, _ -> { });
@@ -70,6 +72,17 @@ class WorkerTest {
         assertEquals(Status.REFUSED, test("", "does not compile"));
         assertEquals(Status.INVALID, test("", bug));
         assertEquals(1, started.size());
+    }
+
+    @Test
+    void theGarbageOfEarlierJobsDoesNotGrowTheHeap() throws Exception {
+        worker = workerIn(Contexts.in(folder), "-Xms96m", "-Xmx2g", "-Xlog:gc:file=gc.log");
+        for (int job = 0; job < 40; job++) {
+            assertEquals(Status.VALID, test("", "byte[][] history = new byte[10][1_000_000];"));
+        }
+        int peakMegabytes = Pattern.compile("\\((\\d+)M\\)").matcher(Files.readString(folder.resolve("gc.log")))
+                .results().mapToInt(capacity -> Integer.parseInt(capacity.group(1))).max().orElseThrow();
+        assertTrue(peakMegabytes < 800, peakMegabytes + " MB"); // all that garbage is about 1,800 MB
     }
 
     @ParameterizedTest
