@@ -30,7 +30,8 @@ record BenchLibraries(Path lib, Path repository) {
         List<Library> pinned = Files.readAllLines(lib.resolve("bench/libraries.sha256")).stream()
                 .map(line -> line.split(" +")).map(fields -> new Library(fields[0], Path.of(fields[1]))).toList();
         List<Path> local = pinned.stream().map(library -> repository.resolve(library.path)).toList();
-        if (!local.stream().allMatch(Files::exists) && !IS_WINDOWS && isOnPath("mvn")) {
+        boolean needsDownload = !local.stream().allMatch(Files::exists);
+        if (needsDownload && !IS_WINDOWS && isOnPath("mvn")) {
             downloadWithMaven(pinned, work);
         }
         List<Path> available = local.stream().allMatch(Files::exists) ? local : resolveWithJBang(pinned);
@@ -43,6 +44,9 @@ record BenchLibraries(Path lib, Path repository) {
                 fail("will not use " + jar + ": its checksum is wrong. Delete it, and try again");
             }
             jars.add(jar);
+        }
+        if (needsDownload) {
+            System.err.println("maelstrom: the libraries are downloaded; compiling the bench");
         }
         return jars;
     }
