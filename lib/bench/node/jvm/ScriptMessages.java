@@ -42,9 +42,10 @@ final class ScriptMessages {
     }
 
     /** Reads a line that any helper sends, with what the script has printed in front of it. */
-    StdoutLine read(String line) {
+    StdoutLine read(String printed, String line) {
         StdoutLine known = formatted;
         formatted = null;
-        return known != null && known.text().equals(line) ? known : StdoutLine.parse(line);
+        return known != null && printed.isEmpty() && known.text().equals(line) ? known
+                : StdoutLine.parse(printed + line);
     }
 }

@@ -239,7 +239,7 @@ final class ScriptNode extends SimulatedNode {
                 if (stacks.isPresent()) {
                     stacks.get().sent((String) args[0]);
                 }
-                StdoutLine line = messages.read(console.takeUnfinished() + args[0]);
+                StdoutLine line = messages.read(console.takeUnfinished(), (String) args[0]);
                 blockedReplies.noteSent(line);
                 around.output().hear(line);
                 yield null;
