@@ -6,6 +6,7 @@
 // The argument adds more traffic. "correct" adds none; "chatty", "flood" and "retry" are wasteful, but correct;
 // "storm", "pingpong", "leak" and "append" are bugs. The nodes in Go and Python have "correct", "storm" and "leak".
 // With the bugs "self", "selfping" and "everyone", a node also sends to itself.
+// With the bug "resend", a handler and a timer send the same type of message.
 
 record Topology() {}
 record TopologyOk() {}
@@ -58,6 +59,10 @@ void learn(long value) {
         node.send(node.id(), new Ping(0));
     } else if (mode.equals("everyone")) {
         node.nodes().forEach(each -> node.send(each, new Forward(value))); // floods
+    } else if (mode.equals("resend")) {
+        node.peers().forEach(peer -> node.send(peer, new Ack(value)));
+        node.after(5_000, () ->
+                node.every(100, () -> node.peers().forEach(peer -> node.send(peer, new Ack(value))))); // repeats
     }
 }
 

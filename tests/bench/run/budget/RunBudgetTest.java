@@ -44,6 +44,7 @@ class RunBudgetTest {
             3b | storm    | Forward only new values  | forwards
             3d | storm    | Forward only new values  | forwards
             3b | leak     | Start a repeating timer  | ticks
+            3b | resend   | Start a repeating timer  | repeats
             3c | pingpong | Check what makes the     | returns
             3b | append   | A message needs each     | ticks
             4  | leak     | Start a repeating timer  | ticks

@@ -3,6 +3,7 @@ package bench.report.explain.log;
 import module java.base;
 import bench.base.text.Printable;
 import bench.base.text.Times;
+import bench.history.Cause;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.net.Message;
@@ -26,7 +27,8 @@ final class RunawayExplainer implements Journal {
     /** By the number of a message to the node, the hash of its body without ids. Bodies may not fit into memory. */
     private final Map<Long, Integer> incoming = new HashMap<>();
     private final Map<String, Integer> countsByType = new TreeMap<>();
-    private final Map<String, Event.Send> examplesByType = new HashMap<>();
+    private final Map<Origin, Integer> countsByOrigin = new LinkedHashMap<>();
+    private final Map<Origin, Event.Send> examples = new HashMap<>();
     private final Map<Forward, Integer> forwards = new LinkedHashMap<>();
     /** Whether the node has passed each body back to where it came from. */
     private boolean onlyBounces = true;
@@ -40,6 +42,10 @@ final class RunawayExplainer implements Journal {
 
     /** A body, without its ids, that the node passed on because it had received it. */
     private record Forward(String dest, String body) {
+    }
+
+    /** A handler and a timer often send the same type of message, from different lines. */
+    private record Origin(String type, boolean isTimer) {
     }
 
     private RunawayExplainer(NodeFailure failure, MessageGraph graph) {
@@ -88,9 +94,16 @@ final class RunawayExplainer implements Journal {
             selfLoops++;
         }
         String type = Printable.brief(message.type());
-        if (countsByType.merge(type, 1, Integer::sum) <= EXAMPLE_NUMBER) {
-            examplesByType.put(type, send);
+        countsByType.merge(type, 1, Integer::sum);
+        Origin origin = new Origin(type, send.attribution().owner() == Cause.TIMER);
+        if (countsByOrigin.merge(origin, 1, Integer::sum) <= EXAMPLE_NUMBER) {
+            examples.put(origin, send);
         }
+    }
+
+    private Optional<Event.Send> exampleOf(String type) {
+        return countsByOrigin.keySet().stream().filter(origin -> origin.type.equals(type))
+                .max(Comparator.comparing(countsByOrigin::get)).map(examples::get);
     }
 
     private Explanation story() {
@@ -107,7 +120,7 @@ final class RunawayExplainer implements Journal {
             lines.add(String.format(Locale.ROOT, "%s sent a message to itself %,d times, each time because of an "
                     + "earlier one from itself.", failure.node(), selfLoops));
         }
-        List<Long> example = type.map(examplesByType::get).map(Event.Send::id).stream().toList();
+        List<Long> example = type.flatMap(this::exampleOf).map(Event.Send::id).stream().toList();
         return new Explanation(failure.toFinding(), lines.getFirst(), lines,
                 List.of(hint(circulating.isPresent()))).withMessages(example);
     }
