@@ -49,7 +49,7 @@ class HeadStartTest {
         String options = "--node-count 2 --time-limit 2 --max-msgs-per-op " + limit;
         String serial = output(1, bulky, options);
         assertTrue(serial.contains(verdict), serial);
-        assertTrue(serial.matches("(?s).*Unchecked .*\\d+ randomized runs, left out because these nodes send.*"),
+        assertTrue(serial.matches("(?s).*Unchecked .*\\d+ randomized runs, left out once these nodes had sent.*"),
                 serial);
         assertEquals(serial, output(3, bulky, options));
     }
