@@ -79,7 +79,8 @@ class InterruptTest {
     }
 
     /**
-     * The node answers wrongly, and holds up the shrinker when that tries it alone.
+     * The node answers wrongly, and holds up the shrinker when that tries it alone. It always answers init, because a
+     * worker that starts late probes a single node, too.
      *
      * @param seed      as the command that repeats the failure has it
      * @param hasFailed a Python condition that is false until a run has failed
@@ -87,7 +88,8 @@ class InterruptTest {
     private void assertPrintsSmallestFailure(String command, String seed, String hasFailed) throws Exception {
         Python.assumeSimulated();
         Files.writeString(folder.resolve("node.py"), Python.ECHO.replace("    print(", """
-                    if len(body.get("node_ids", "two")) == 1 and %s:
+                    if "node_ids" in body: holds_up = len(body["node_ids"]) == 1 and %s
+                    elif holds_up:
                         open("shrinking", "w").close()
                         while True: pass
                     if "echo" in body: open("answered", "w").close()
