@@ -92,7 +92,7 @@ final class Observation {
     /** How much virtual time a JVM takes to start depends on the machine, so the times of processes are left out. */
     private static String checksum(TableRow command, Path history) throws IOException {
         String text = Files.readString(history);
-        boolean hasProcesses = command.needsPreloadedLibrary() && !command.hasAny("--sim-version 2");
+        boolean hasProcesses = command.needsPreloadedLibrary() && command.simVersion() == 1;
         String fixed = hasProcesses ? text.replaceAll(":time \\d+, ", "") : text;
         return HexFormat.of().formatHex(Cache.sha256().digest(fixed.getBytes(StandardCharsets.UTF_8)), 0,
                 CHECKSUM_BYTES);

@@ -1,63 +1,40 @@
 import module java.base;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the commands of the table gave at one commit. Its file has each command after a {@code $}, and then a line for
- * each field of its {@link Observation}.
+ * What the commands of the table gave at one release.
  *
- * @param observations by the text of the command
+ * @param observations each {@link Observation}, by the text of its command
  */
-record ReleaseRecord(String commit, SequencedMap<String, JsonNode> observations) {
-
-    private static final Path FOLDER = TableRow.FOLDER.resolve("records");
-    private static final String PROMPT = "$ ";
-    private static final String SUFFIX = ".txt";
+record ReleaseRecord(Release release, SequencedMap<String, JsonNode> observations) {
 
     static List<ReleaseRecord> all() throws IOException {
-        List<ReleaseRecord> records = new ArrayList<>();
-        for (Path file : Releases.files(FOLDER)) {
-            records.add(read(file.getFileName().toString().replace(SUFFIX, "")));
-        }
-        return records;
+        return RecordFiles.KEPT.read();
     }
 
     static ReleaseRecord read(String commit) throws IOException {
-        SequencedMap<String, JsonNode> observations = new LinkedHashMap<>();
-        for (String line : Files.readAllLines(FOLDER.resolve(commit + SUFFIX))) {
-            if (line.startsWith(PROMPT)) {
-                observations.put(line.substring(PROMPT.length()), JsonMapper.shared().createObjectNode());
-            } else if (!line.isEmpty()) {
-                String[] field = line.split(" ", 2);
-                ((ObjectNode) observations.lastEntry().getValue())
-                        .set(field[0], JsonMapper.shared().readTree(field[1]));
-            }
-        }
-        return new ReleaseRecord(commit, observations);
+        return all().stream().filter(record -> record.commit().equals(commit)).findFirst().orElseThrow();
     }
 
-    /** A record without commands if the commit has none yet. */
-    static ReleaseRecord readOrEmpty(String commit) throws IOException {
-        return Files.exists(FOLDER.resolve(commit + SUFFIX)) ? read(commit)
-                : new ReleaseRecord(commit, new LinkedHashMap<>());
+    String commit() {
+        return release.commit();
     }
 
     JsonNode of(TableRow command) {
         return Objects.requireNonNull(observations.get(command.toString()), () -> "There is no record of '"
-                + command + "'. Make it with: lib/bin/jbang tests/tools/Run.java RecordRelease " + commit);
+                + command + "'. Make it with: lib/bin/jbang tests/tools/Run.java RecordRelease " + commit());
     }
 
-    /** False if the command has an option of a later release. This one then has promised nothing about it. */
+    /** False if the command has an option or a version of a later release, about which this one promised nothing. */
     boolean knows(TableRow command) {
-        return !of(command).has(Observation.UNKNOWN_OPTION);
+        return command.simVersion() <= release.simVersion() && !of(command).has(Observation.UNKNOWN_OPTION);
     }
 
     /** The differences from this release that no correction explains, and the corrections that explain nothing. */
     List<String> complaints(TableRow command, JsonNode now, List<Correction> corrections) {
         List<Difference> differences =
                 knows(command) ? ObservationComparison.differences(command, of(command), now) : List.of();
-        List<Correction> listed = corrections.stream().filter(each -> each.releases().contains(commit))
+        List<Correction> listed = corrections.stream().filter(each -> each.releases().contains(commit()))
                 .filter(each -> each.commands().contains(command.toString())).toList();
         Stream<String> unexplained = differences.stream()
                 .filter(difference -> listed.stream().noneMatch(correction -> correction.explains(difference)))
@@ -65,14 +42,6 @@ record ReleaseRecord(String commit, SequencedMap<String, JsonNode> observations)
         Stream<String> unused = listed.stream()
                 .filter(correction -> differences.stream().noneMatch(correction::explains))
                 .map(correction -> "this is listed as corrected, but nothing has changed: " + correction.wrongResult());
-        return Stream.concat(unexplained, unused).map(complaint -> commit + ": " + complaint).toList();
-    }
-
-    void write() throws IOException {
-        List<String> blocks = new ArrayList<>();
-        observations.forEach((command, seen) -> blocks.add(seen.propertyStream()
-                .map(field -> field.getKey() + " " + field.getValue() + "\n")
-                .collect(Collectors.joining("", PROMPT + command + "\n", ""))));
-        Files.writeString(Files.createDirectories(FOLDER).resolve(commit + SUFFIX), String.join("\n", blocks));
+        return Stream.concat(unexplained, unused).map(complaint -> commit() + ": " + complaint).toList();
     }
 }

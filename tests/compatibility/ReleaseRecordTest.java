@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -100,6 +101,14 @@ class ReleaseRecordTest {
                 assertEquals(Set.of(), unrecorded, release);
             }
         }
+    }
+
+    @Test
+    void recordsAreReadAsTheyWereWritten(@TempDir Path folder) throws IOException {
+        List<ReleaseRecord> records = ReleaseRecord.all();
+        ((ObjectNode) records.get(1).of(SEEDED)).putNull("status").remove("engine");
+        new RecordFiles(folder).write(records);
+        assertEquals(records, new RecordFiles(folder).read());
     }
 
     private static void addFinding(ObjectNode observation, String severity) {

@@ -1,4 +1,6 @@
 import module java.base;
+import bench.base.shell.Arguments;
+import bench.scenario.SeedText;
 
 /**
  * A line of {@code commands.txt}: variables, and then the arguments of {@code maelstrom}.
@@ -56,6 +58,11 @@ record TableRow(List<String> words, boolean isRefused) {
         return Stream.of(options).anyMatch(option -> indexOf(option) >= 0);
     }
 
+    /** The version of the simulator that the row names, or else 1. */
+    int simVersion() {
+        return new Arguments(SeedText.expand(arguments())).value("--sim-version").map(Integer::valueOf).orElse(1);
+    }
+
     /** Commands with many runs refuse {@code --json}. */
     boolean acceptsJson() {
         return !hasAny("--seeds", "--exhaustive", "--check-determinism");
@@ -72,7 +79,7 @@ record TableRow(List<String> words, boolean isRefused) {
 
     /** Whether the nodes may be processes in virtual time, which takes Linux and a C compiler. */
     boolean needsPreloadedLibrary() {
-        return words.stream().anyMatch(word -> word.matches("(plain\\w*|guava)\\.java"));
+        return words.stream().anyMatch(word -> word.matches("(plain\\w*|guava)\\.(java|sh)"));
     }
 
     @Override

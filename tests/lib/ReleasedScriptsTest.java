@@ -23,13 +23,18 @@ class ReleasedScriptsTest {
             "txn", "-w txn-rw-register --node-count 2 --concurrency 2n --rate 100 --time-limit 5 --nemesis partition "
                     + "--consistency-models read-committed");
 
-    static List<Path> releases() {
+    static List<Release> releases() {
         return Releases.all();
+    }
+
+    static Stream<Path> foldersWithScripts() {
+        return releases().stream().map(Release::folder)
+                .filter(folder -> Releases.files(folder).stream().anyMatch(ReleasedScriptsTest::isJava));
     }
 
     @Tag("slow")
     @ParameterizedTest
-    @MethodSource("releases")
+    @MethodSource("foldersWithScripts")
     void everyScriptStillWorks(Path release, @TempDir Path classes) throws IOException {
         List<Path> scripts = Releases.files(release).stream().filter(ReleasedScriptsTest::isJava).toList();
         List<Path> included = Files.exists(release.resolve("lib")) ? Releases.files(release.resolve("lib"))
@@ -48,17 +53,14 @@ class ReleasedScriptsTest {
         assertEquals(Map.of(), failed);
     }
 
-    /** A repository may have its helper for ever, and get a new bench. */
+    /** So the test above covers each release, also where its folder leaves a script out. */
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("releases")
-    void anEarlierHelperRunsOnTodaysBench(Path release, @TempDir Path folder) throws IOException {
-        List<Path> files = Stream.concat(Stream.of(release.resolve("echo.java"), release.resolve("unique_ids.java")),
-                helper(release, folder).stream()).toList();
-        Scripts compiled = Scripts.compile(files, Files.createDirectory(folder.resolve("classes")));
-        for (String name : List.of("echo", "unique_ids")) {
-            Scripts.Run run = compiled.run(name, List.of(CHALLENGES.get(name).split(" ")), 1);
-            assertEquals(Status.VALID, run.ending(), () -> run.complaints().toString());
+    void theKeptScriptsAreThoseOfTheCommit(Release release, @TempDir Path folder) throws IOException {
+        unpack(release, ":(glob)*.java", folder);
+        for (String name : CHALLENGES.keySet()) {
+            assertEquals(Files.readString(folder.resolve(name + ".java")), Files.readString(release.script(name)));
         }
     }
 
@@ -66,21 +68,23 @@ class ReleasedScriptsTest {
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("releases")
-    void theCommandRunsAScriptWithItsEarlierHelper(Path release, @TempDir Path folder) throws IOException {
+    void theCommandRunsAScriptWithItsEarlierHelper(Release release, @TempDir Path folder) throws IOException {
         Path lib = Files.createDirectories(folder.resolve("lib"));
         for (Path file : helper(release, folder)) {
             if (!file.getParent().equals(lib)) {
                 Files.copy(file, lib.resolve(file.getFileName()));
             }
         }
-        Files.copy(release.resolve("echo.java"), folder.resolve("echo.java"));
-        assertEchoes(folder);
+        for (String name : List.of("echo", "unique_ids")) {
+            Files.copy(release.script(name), folder.resolve(name + ".java"));
+            assertPasses(folder, name);
+        }
     }
 
     @Test
     void theHelperIsOneFile(@TempDir Path folder) throws IOException {
         copy(folder, "echo.java", "lib/Maelstrom.java");
-        assertEchoes(folder);
+        assertPasses(folder, "echo");
     }
 
     @Tag("slow")
@@ -91,7 +95,7 @@ class ReleasedScriptsTest {
                 .replace("//SOURCES lib/Maelstrom.java", "//SOURCES lib/Maelstrom.java lib/MaelstromKv.java")
                 .replace("new EchoOk(request.echo())", "new EchoOk(echo(node.linKv(), request))")
                 + "Object echo(MaelstromKv store, Echo request) { return store.readOr(1, request.echo()); }\n");
-        assertEchoes(folder);
+        assertPasses(folder, "echo");
     }
 
     /** A Maven project has the helper in a package, and its other packages see only what is public. */
@@ -135,23 +139,27 @@ class ReleasedScriptsTest {
         }
     }
 
-    /** The folder's echo.java passes on the bench. */
-    private static void assertEchoes(Path folder) {
-        Shell.Result result = MaelstromCommand.run(folder, "test", "-w", "echo", "--bin", "echo.java", "--node-count",
-                "1", "--time-limit", "1", "--seed", "1");
+    /** The folder's copy of one of the six solutions passes on the bench. */
+    private static void assertPasses(Path folder, String name) {
+        Shell.Result result = MaelstromCommand.run(folder,
+                "test --bin %s.java %s --seed 1v3".formatted(name, CHALLENGES.get(name)).split(" "));
         assertEquals(0, result.status(), result::toString);
     }
 
     /** A helper that has the same host as an older one is only in the history of this repository. */
-    private static List<Path> helper(Path release, Path folder) {
-        if (Files.exists(release.resolve("helper"))) {
-            return Releases.files(release.resolve("helper"));
+    private static List<Path> helper(Release release, Path folder) {
+        if (Files.exists(release.folder().resolve("helper"))) {
+            return Releases.files(release.folder().resolve("helper"));
         }
+        unpack(release, "lib/Maelstrom*.java", folder);
+        return Releases.files(folder.resolve("lib"));
+    }
+
+    private static void unpack(Release release, String files, Path folder) {
         Shell.assumeThereIs("git", "tar");
         Shell.Result unpacked = Shell.in(Shell.home()).run("", "sh", "-c",
-                "git archive \"$1\" 'lib/Maelstrom*.java' | tar -xf - -C \"$2\"", "sh", release.getFileName(), folder);
-        assumeTrue(unpacked.status() == 0, "this clone has no commit " + release.getFileName());
-        return Releases.files(folder.resolve("lib"));
+                "git archive \"$1\" \"$2\" | tar -xf - -C \"$3\"", "sh", release.commit(), files, folder);
+        assumeTrue(unpacked.status() == 0, "this clone has no commit " + release.commit());
     }
 
     private static boolean isJava(Path file) {

@@ -3,29 +3,38 @@
 //
 //     lib/bin/jbang tests/tools/Run.java RecordRelease COMMIT
 //
-// Commands that the record already has are not run again, so delete the file after a change to the nodes or to what is
-// observed. It needs git, Linux and a C compiler.
+// The commit must be in tests/support/Releases.java. Commands that the record already has are not run again, so after a
+// change to the nodes or to what is observed, delete all records and make each again. It needs git, Linux and a C
+// compiler.
 
 import bench.base.Context;
 import bench.base.io.TemporaryFolder;
 import tools.jackson.databind.JsonNode;
 
 void main(String... args) throws IOException {
-    if (args.length != 1) {
-        System.err.println("Name one commit, such as d6180f2c");
+    List<ReleaseRecord> records = ReleaseRecord.all();
+    List<String> commits = records.stream().map(ReleaseRecord::commit).toList();
+    if (args.length != 1 || !commits.contains(args[0])) {
+        System.err.println("Name one of the releases " + String.join(", ", commits));
         System.exit(2);
     }
-    String commit = args[0];
-    ReleaseRecord known = ReleaseRecord.readOrEmpty(commit);
+    int index = commits.indexOf(args[0]);
+    records.set(index, complete(records.get(index)));
+    RecordFiles.KEPT.write(records);
+}
+
+ReleaseRecord complete(ReleaseRecord known) throws IOException {
+    List<TableRow> commands = TableRow.allCommands().stream()
+            .filter(command -> command.simVersion() <= known.release().simVersion()).toList();
     SequencedMap<String, JsonNode> observations = new LinkedHashMap<>();
     try (TemporaryFolder checkout = TemporaryFolder.create("checkout-");
             TemporaryFolder work = TemporaryFolder.create("record-")) {
         Path home = checkout.path();
-        succeed(Shell.in(Shell.home()), "git", "archive", "--output", home.resolve("files.tar"), commit);
+        succeed(Shell.in(Shell.home()), "git", "archive", "--output", home.resolve("files.tar"), known.commit());
         succeed(Shell.in(home), "tar", "-xf", "files.tar");
         succeed(Shell.in(home), home.resolve("lib/bin/maelstrom"), "version"); // builds the bench
         CommandSandbox sandbox = new CommandSandbox(work.path(), home, (shell, words) -> maelstrom(home, shell, words));
-        for (TableRow command : TableRow.allCommands()) {
+        for (TableRow command : commands) {
             JsonNode seen = known.observations().get(command.toString());
             if (seen == null) {
                 seen = sandbox.observe(command);
@@ -34,7 +43,7 @@ void main(String... args) throws IOException {
             observations.put(command.toString(), seen);
         }
     }
-    new ReleaseRecord(commit, observations).write();
+    return new ReleaseRecord(known.release(), observations);
 }
 
 /** On several processors, --seeds may run beyond the first failure. A command in the tests' JVM sees only one, too. */

@@ -3,7 +3,7 @@ package bench.base;
 /** The version of this project, and that of the files that it stores. */
 public final class Version {
 
-    /** Counts the releases: it is one more than the folders in {@code tests/released}. */
+    /** Counts the releases: it is one more than the earlier ones in {@code tests/support/Releases.java}. */
     public static final String PROJECT = "11";
 
     /** What files and lines of JSON name as their {@value #FIELD}. Without one, they are of the oldest shape. */
