@@ -25,10 +25,12 @@ final class CommandSandbox {
         }
         Files.copy(home.resolve("lib/Maelstrom.java"),
                 Files.createDirectory(folder.resolve("lib")).resolve("Maelstrom.java"));
+        Scripts.compile(List.of(folder.resolve("plain_threads.java")), folder.resolve("classes")); // for plain_start.sh
         for (String program : List.of("upstream/maelstrom", "bin/dot", "bin/git", "bin/gnuplot")) {
             Shell.program(folder.resolve(program), "exit 0");
         }
-        this.shell = withoutUpstream(Shell.in(this.folder).with("CI", "false"));
+        this.shell = withoutUpstream(Shell.in(this.folder).with("CI", "false")
+                .with("JAVA_HOME", System.getProperty("java.home")));
     }
 
     /** Hides upstream Maelstrom in all three places where the bench looks for it. */

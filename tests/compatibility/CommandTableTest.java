@@ -68,6 +68,12 @@ class CommandTableTest {
                 .filter(command -> releases.stream().noneMatch(release -> release.knows(command))).toList());
     }
 
+    @Test
+    void eachVersionOfTheSimulatorHasSeededCommands() throws IOException {
+        assertEquals(IntStream.rangeClosed(1, Releases.all().getLast().simVersion()).boxed().toList(), acceptedRows()
+                .stream().filter(TableRow::isSeeded).map(TableRow::simVersion).distinct().sorted().toList());
+    }
+
     private static List<TableRow> acceptedRows() throws IOException {
         return TableRow.all().stream().filter(row -> !row.isRefused()).toList();
     }

@@ -1,11 +1,13 @@
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import module java.base;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.rules.SimVersion;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.scenario.CommandReader;
@@ -15,16 +17,22 @@ import bench.search.pool.SimulationPool;
 import bench.search.swarm.SwarmPlan;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A seed of a released version keeps its search and its run. Each line in the folder {@code runs} has a node, the
  * options of a test, and what they gave. {@code REWRITE=1} completes new lines, and changes no result.
  */
+@Order(1)
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class RecordedRunsTest {
 
     private static final String ARROW = " => ";
@@ -37,10 +45,16 @@ class RecordedRunsTest {
         String of(Player player, TestOptions test) throws InterruptedException;
     }
 
+    /** Users get the latest version from any commit, so it needs records as soon as it exists. */
+    static IntStream versions() {
+        return IntStream.rangeClosed(1, SimVersion.LATEST);
+    }
+
     /** A soak goes on beyond the end of a plan, so the checksum covers twice its length. */
-    @Test
-    void searchesPlanTheSameRuns() throws Exception {
-        compare("plans.txt", (player, official) -> {
+    @ParameterizedTest
+    @MethodSource("versions")
+    void searchesPlanTheSameRuns(int version) throws Exception {
+        compare("plans.txt", version, (player, official) -> {
             StringJoiner summary = new StringJoiner(" ");
             for (CostModel costs : CostModel.values()) {
                 SwarmPlan plan = SwarmSearch.of(official, player, costs).plan();
@@ -54,9 +68,10 @@ class RecordedRunsTest {
         });
     }
 
-    @Test
-    void costlyNodesGetTheSamePartOfTheirPlan() throws Exception {
-        compare("budgets.txt", (player, official) -> {
+    @ParameterizedTest
+    @MethodSource("versions")
+    void costlyNodesGetTheSamePartOfTheirPlan(int version) throws Exception {
+        compare("budgets.txt", version, (player, official) -> {
             SwarmSearch search = SwarmSearch.of(official, player, CostModel.IN_JVM);
             try (SimulationPool pool = new SimulationPool(1, () -> player)) {
                 SwarmResult result = search.play(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> { });
@@ -66,9 +81,10 @@ class RecordedRunsTest {
         });
     }
 
-    @Test
-    void runsAndTheirScenariosHaveTheSameEvents() throws Exception {
-        compare("histories.txt", (player, test) -> {
+    @ParameterizedTest
+    @MethodSource("versions")
+    void runsAndTheirScenariosHaveTheSameEvents(int version) throws Exception {
+        compare("histories.txt", version, (player, test) -> {
             Digest drawn = new Digest();
             Digest replayed = new Digest();
             RecordedRun run = RecordedRun.of(test, player, drawn);
@@ -77,22 +93,17 @@ class RecordedRunsTest {
         });
     }
 
-    private void compare(String name, Summary summary) throws IOException, InterruptedException {
-        Path file = Shell.home().resolve("tests/compatibility/runs").resolve(name);
-        List<String> lines = Files.readAllLines(file);
+    private void compare(String name, int version, Summary summary) throws IOException, InterruptedException {
+        List<String> lines = linesOf(name, version);
+        assertFalse(lines.isEmpty(), name + " has no records of version " + version);
         List<Executable> comparisons = new ArrayList<>();
-        for (int i = 0; i < lines.size(); i++) {
-            String line = lines.get(i);
-            if (line.isBlank() || line.startsWith("#")) {
-                continue;
-            }
+        for (String line : lines) {
             String input = line.split(ARROW)[0];
             List<String> arguments = List.of(input.split(" "));
-            String actual = input + ARROW + summary.of(player(arguments.getFirst()),
+            String actual = input + ARROW + summary.of(player(arguments.getFirst(), version),
                     CommandReader.parse(arguments.subList(1, arguments.size())));
             if (TestSwitch.REWRITE.isOn() && line.equals(input)) {
-                lines.set(i, actual);
-                Files.write(file, lines);
+                replace(name, line, actual);
             } else {
                 comparisons.add(() -> assertEquals(line, actual));
             }
@@ -100,11 +111,21 @@ class RecordedRunsTest {
         assertAll(name, comparisons);
     }
 
-    private Player player(String script) throws IOException {
+    private static synchronized List<String> linesOf(String name, int version) throws IOException {
+        return TableRow.linesOf("runs/" + name).stream().filter(line -> TableRow.parse(line).simVersion() == version)
+                .toList();
+    }
+
+    private static synchronized void replace(String name, String line, String completed) throws IOException {
+        Path file = TableRow.FOLDER.resolve("runs", name);
+        Files.write(file, Files.readAllLines(file).stream().map(each -> each.equals(line) ? completed : each).toList());
+    }
+
+    private Player player(String script, int version) throws IOException {
         if (!players.containsKey(script)) {
             Path file = Shell.home().resolve(script);
             String name = file.getFileName().toString().replace(".java", "");
-            players.put(script, script.startsWith("tests/races/") ? RacyNode.named(name).build(folder, 2)
+            players.put(script, script.startsWith("tests/races/") ? RacyNode.named(name).build(folder, version)
                     : Scripts.compile(List.of(file), Files.createTempDirectory(folder, name)).player(name));
         }
         return players.get(script);

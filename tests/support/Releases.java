@@ -17,7 +17,8 @@ final class Releases {
             new Release("7103c79e", 1),
             new Release("7b68b538", 1),
             new Release("d6180f2c", 1),
-            new Release("db319b3d", 2));
+            new Release("db319b3d", 2),
+            new Release("ec4c7c62", 3));
 
     private Releases() {
     }

@@ -4,13 +4,13 @@ import module java.base;
 
 /**
  * The values of {@code --sim-version}, each with the rules that it adds to the version before it. A seed must keep its
- * run, so a released row never changes. Whatever changes a history or a search, or adds a check, needs a new rule.
+ * run, and all these rows are released, so none may change. Whatever changes a history or a search, or adds a check,
+ * needs a new rule in a new row.
  */
 public enum SimVersion {
     V1,
     V2(Rule.STAGGER_STARTS, Rule.THREADS_IN_JVM, Rule.CHECK_CONCURRENT_MODIFICATION, Rule.CHECK_HIGHEST_OFFSET,
             Rule.CAP_RUNS, Rule.FEW_OFFICIAL_REPEATS, Rule.LARGER_RUNS),
-    /** Not released yet, so it takes the new rules. */
     V3(Rule.START_SCRIPTS_IN_JVM, Rule.STALL_ANYWHERE, Rule.SIMULATE_JDK_MONITORS, Rule.YIELD_IN_RETRY_LOOPS,
             Rule.LOGGING_IN_JVM, Rule.EXACT_FALLBACK, Rule.INIT_BEFORE_DELAYED, Rule.AIMED_FAULTS,
             Rule.CHECK_FINAL_WRITES, Rule.AUDIT_COMMITS, Rule.READ_ONLY_FINAL_POLLS, Rule.READ_RECENT_WRITES,

@@ -21,7 +21,7 @@ import bench.workload.larger.Dimension;
 
 /**
  * All kinds of randomized runs of a test. Soak files depend on them, so a new or changed kind needs a {@link Rule} of
- * the latest version. A cap is a few times the runs that any node of {@code tests/broken} needs in {@code Detections}.
+ * a new version. A cap is a few times the runs that any node of {@code tests/broken} needs in {@code Detections}.
  *
  * @param hasShortIds whether the node's random ids look too short, so that a duplicate is within reach
  */

@@ -12,14 +12,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which version each command runs, and that whatever names a run also names its version. */
+/** Which commands run an older version, and that whatever names a run also names its version. */
 class SimVersionTest {
 
     private static final String LATEST = "v" + SimVersion.LATEST;
     private static final String IDS = "test -w unique-ids --node-count 2 --time-limit 2 --rate 50 --bin BUGGY";
     private static final Map<String, String> FILES = Map.of("ECHO", "echo.java", "BROADCAST", "broadcast.java",
             "BUGGY", "tests/broken/ids_by_counting.java", "SOAK_1", "tests/compatibility/d6180f2c_soak.jsonl",
-            "SOAK_2", "tests/compatibility/db319b3d_soak.jsonl");
+            "SOAK_2", "tests/compatibility/db319b3d_soak.jsonl", "SOAK_3", "tests/compatibility/ec4c7c62_soak.jsonl");
 
     @TempDir
     private Path folder;
@@ -171,11 +171,11 @@ class SimVersionTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
+    @ValueSource(ints = {1, 2, 3})
     void aReleasedSoakGoesOnWithItsOwnRuns(int version) throws IOException {
         Files.copy(file("SOAK_" + version), folder.resolve("old"));
         Shell.Result continued = run(0, "soak 3c 4 --runs 11 --out old");
-        assertTrue(continued.err().contains("an earlier version began"), continued.err());
+        assertEquals(version < SimVersion.LATEST, continued.err().contains("earlier version"), continued.err());
         assertEquals("2", find("Speed +(\\d+) runs", continued.out()));
 
         run(0, "soak 3c 4 --runs 11 --out again --sim-version " + version);
