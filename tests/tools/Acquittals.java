@@ -1,4 +1,4 @@
-//RUNTIME_OPTIONS -Djdk.virtualThreadScheduler.parallelism=1 -Djdk.trackAllThreads=false -XX:+UseSerialGC
+//RUNTIME_OPTIONS -Djdk.trackAllThreads=false -XX:+UseSerialGC
 
 import bench.program.ShellWords;
 import bench.rules.SimVersion;
@@ -17,10 +17,7 @@ import bench.search.swarm.SwarmSearch;
 //     lib/bin/jbang tests/tools/Run.java Acquittals [--sim-version N] [--seeds N] [runs] [folders and files ...]
 //
 // A search keeps to its budget, as in `maelstrom challenge`. With a number of runs, it makes all runs of its plan and
-// at least that many, whatever they cost. To use more processors, run several folders side by side.
-
-static final List<String> CORRECT_NODES = List.of(".", "lib/records", "lib/examples", "tests/good");
-static final String BUGGY_EXAMPLE = "lucky_counter.java";
+// at least that many, whatever they cost. Each processor searches one node at a time.
 
 int simVersion;
 int seeds;
@@ -31,26 +28,36 @@ void main(String... args) throws Exception {
     simVersion = arguments.takeOption("--sim-version", SimVersion.LATEST);
     seeds = arguments.takeOption("--seeds", 1);
     runs = arguments.takeNumber();
-    List<String> places = arguments.restOr(CORRECT_NODES);
+    List<NodeAtLevel> nodes = NodeAtLevel.correctIn(arguments.restOr(List.of()));
+    ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors(),
+            Thread.ofPlatform().daemon().factory());
+    Queue<Future<List<SwarmResult>>> searches = new ArrayDeque<>();
+    nodes.forEach(node -> searches.add(threads.submit(() -> searchWithEachSeed(node))));
     boolean allPass = true;
     IO.println("| node | level | runs | failed searches |");
     IO.println("| --- | --- | ---: | ---: |");
-    for (String place : places) {
-        for (NodeAtLevel node : NodeAtLevel.in(place)) {
-            if (!node.file().endsWith(BUGGY_EXAMPLE)) {
-                allPass &= passes(node);
-            }
-        }
+    for (NodeAtLevel node : nodes) {
+        allPass &= report(node, SimulationPool.await(searches.remove()));
     }
     System.exit(allPass ? 0 : 1);
 }
 
-boolean passes(NodeAtLevel node) throws IOException, InterruptedException {
-    BuiltNode built = node.build();
+List<SwarmResult> searchWithEachSeed(NodeAtLevel node) throws IOException, InterruptedException {
+    BuiltNode built = build(node);
     List<SwarmResult> results = new ArrayList<>();
     for (int seed = 1; seed <= seeds; seed++) {
         results.add(search(built, node.test().with(TestOption.SIM_VERSION, simVersion).withSeed(seed)));
     }
+    return results;
+}
+
+/** All nodes share one builder. */
+synchronized BuiltNode build(NodeAtLevel node) throws IOException {
+    return node.build();
+}
+
+/** Prints a node's row and its failures. Returns whether it has passed. */
+boolean report(NodeAtLevel node, List<SwarmResult> results) throws IOException {
     long failed = results.stream().filter(result -> result.showsBug() || result.warning().isPresent()).count();
     IO.println("| %s | %s | %d | %d/%d |".formatted(node.file(), node.level(),
             results.stream().mapToInt(SwarmResult::played).sum(), failed, seeds));

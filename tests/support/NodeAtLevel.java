@@ -17,6 +17,8 @@ import bench.run.TestOptions;
  */
 record NodeAtLevel(Path file, Optional<Challenge> challenge) {
 
+    private static final List<String> CORRECT_FOLDERS = List.of(".", "lib/records", "lib/examples", "tests/good");
+    private static final String BUGGY_EXAMPLE = "lucky_counter.java";
     private static final Pattern LEVEL = Pattern.compile("(?m)^(?://|#) level: ([1-9][a-e]?)\\b");
     private static final Pattern TEST = Pattern.compile("(?m)^(?://|#) test: ");
     /** The levels of the correct alternatives in lib/examples/README.md. */
@@ -38,6 +40,18 @@ record NodeAtLevel(Path file, Optional<Challenge> challenge) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The correct nodes in these files and folders, or without any, all of this repository. */
+    static List<NodeAtLevel> correctIn(List<String> places) throws IOException {
+        Path home = Path.of("").toAbsolutePath().relativize(Shell.home());
+        List<String> everywhere = CORRECT_FOLDERS.stream().map(folder -> home.resolve(folder).toString()).toList();
+        List<NodeAtLevel> nodes = new ArrayList<>();
+        for (String place : places.isEmpty() ? everywhere : places) {
+            nodes.addAll(in(place));
+        }
+        nodes.removeIf(node -> node.file.endsWith(BUGGY_EXAMPLE));
+        return nodes;
     }
 
     /** The node in this file, or those in this folder. Ends the tool if there is none. */
