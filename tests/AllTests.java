@@ -4,12 +4,14 @@
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //COMPILE_OPTIONS -J-XX:TieredStopAtLevel=1
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
-//SOURCES runner/BenchBuild.java runner/Coverage.java runner/TestBuild.java runner/TestPart.java runner/TestProject.java
+//SOURCES runner/BenchBuild.java runner/Coverage.java runner/SlowGroup.java runner/TestBuild.java
+//SOURCES runner/TestPart.java runner/TestProject.java
 
 // Runs the short part of the tests, which needs only a JDK: every test that is not tagged as slow.
 //   lib/bin/jbang tests/AllTests.java
-// Or the slow part, both parts, or only the named classes and methods:
+// Or the slow part, one of its groups in runner/SlowGroup.java, both parts, or only the named classes and methods:
 //   lib/bin/jbang tests/AllTests.java slow
+//   lib/bin/jbang tests/AllTests.java slow:gate
 //   lib/bin/jbang tests/AllTests.java --all
 //   lib/bin/jbang tests/AllTests.java VerdictsTest LinesTest#noLineOfCodeIsLongerThan120Characters
 // The word quick stands for the tests of the helper, of the scripts, and of what people type and save, and the word go
@@ -38,7 +40,7 @@ void main(String... arguments) throws Exception {
     List<String> names = Stream.of(arguments).filter(argument -> !OPTIONS.contains(argument)).toList();
     List<String> forLauncher = Stream.of(arguments).filter(argument -> !argument.equals(COVERAGE)).toList();
     TestProject project = TestProject.find();
-    TestPart part = new TestPart(project.testClasses(), names);
+    TestPart part = new TestPart(project, names);
     for (String name : part.unknownClasses()) {
         System.err.println("There is no test class " + name);
         System.exit(2);
@@ -84,8 +86,8 @@ Optional<Path> pythonFolder() throws IOException {
 }
 
 int run(List<String> moreOptions, List<String> arguments) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xms2g", "-Xmx2g",
-            "-XX:MaxTenuringThreshold=1", "-XX:MetaspaceSize=512m",
+    List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xms2g",
+            "-Xmx" + TestProject.cores() + "g", "-XX:MaxTenuringThreshold=1", "-XX:MetaspaceSize=512m",
             "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages", "-XX:+UseSerialGC",
             "--enable-native-access=ALL-UNNAMED", "-Dslf4j.internal.verbosity=ERROR"));
     command.addAll(TestProject.jvmOptions());

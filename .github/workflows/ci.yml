@@ -7,8 +7,13 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-24.04, macos-latest] # this Ubuntu image has Chromium, which apt-get offers only as a snap
+        part: [gate, core, commands, programs, correct-nodes, portability, newest-go]
+        exclude:
+          - { os: macos-latest, part: correct-nodes } # Python runs in virtual time only on Linux
+          - { os: macos-latest, part: portability } # a Mac has clang and the tools of BSD anyway
+          - { os: macos-latest, part: newest-go } # see go-on-macos
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 60
+    timeout-minutes: 45 # twice what the longest part takes on two slow cores
     steps:
       - uses: actions/checkout@v7
         with:
@@ -18,7 +23,9 @@ jobs:
           distribution: temurin
           java-version: 25
       - run: command -v shellcheck || brew install shellcheck
-      - run: .ci/run
+      - uses: mamba-org/setup-micromamba@v2
+        if: matrix.part == 'newest-go'
+      - run: .ci/run ${{ matrix.part }}
   # The manual says "JDK 25 or newer", and many people install the newest.
   newest-jdk:
     runs-on: ubuntu-24.04

@@ -15,7 +15,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
  * Runs the tests that {@code tests/AllTests.java} has compiled: the short part, or those of the named classes,
  * methods and tags.
  *
- * <p>Four classes run at a time, because half of them mostly wait for processes; the tests of a class run one by one.
+ * <p>Several classes run at a time; the tests of a class run one by one.
  */
 final class TestLauncher {
 
@@ -27,7 +27,7 @@ final class TestLauncher {
             "junit.jupiter.execution.parallel.mode.classes.default", "concurrent",
             "junit.jupiter.execution.parallel.config.executor-service", "WORKER_THREAD_POOL",
             "junit.jupiter.execution.parallel.config.strategy", "fixed",
-            "junit.jupiter.execution.parallel.config.fixed.parallelism", "4",
+            "junit.jupiter.execution.parallel.config.fixed.parallelism", Integer.toString(TestProject.parallelism()),
             "junit.jupiter.execution.timeout.default", "20 m",
             "junit.jupiter.execution.timeout.thread.mode.default", "SEPARATE_THREAD");
 
@@ -51,7 +51,7 @@ final class TestLauncher {
     }
 
     /** @param arguments the names for a {@link TestSelection}, and perhaps {@code --verbose} */
-    static void main(String... arguments) throws URISyntaxException {
+    static void main(String... arguments) throws IOException, URISyntaxException {
         try {
             Stream.of(TestSwitch.values()).forEach(TestSwitch::isOn);
         } catch (IllegalArgumentException e) {
@@ -78,10 +78,10 @@ final class TestLauncher {
     }
 
     /** Runs the named ones among these tests, and returns the exit status. */
-    int run(LauncherDiscoveryRequestBuilder tests, List<String> arguments) {
+    int run(LauncherDiscoveryRequestBuilder tests, List<String> arguments) throws IOException {
         List<String> names = arguments.stream().filter(argument -> !argument.equals(TestPart.VERBOSE)).toList();
         Launcher launcher = LauncherFactory.create();
-        TestSelection selection = new TestSelection(names);
+        TestSelection selection = new TestSelection(new TestPart(TestProject.find(), names));
         TestPlan plan = launcher.discover(tests.filters(selection).build());
         if (!selection.unmatched().isEmpty()) {
             out.println("There is no test " + String.join(", ", selection.unmatched()));

@@ -65,7 +65,7 @@ class TestLauncherTest {
         }
     }
 
-    private int launch(String methods, boolean requiresTools) {
+    private int launch(String methods, boolean requiresTools) throws IOException {
         return new TestLauncher(new PrintStream(printed, true), requiresTools, 0).run(
                 LauncherDiscoveryRequestBuilder.request().selectors(selectClass(Sample.class))
                         .configurationParameter(SAMPLE, "true"),
@@ -82,18 +82,20 @@ class TestLauncherTest {
             passes needsRoot    | true  | 0 | 1 passed, 0 failed, 1 skipped
             needsTool needsRoot | false | 1 | No test has run
             """)
-    void theStatusSaysWhetherTheNamedTestsWereChecked(String methods, boolean requiresTools, int status, String text) {
+    void theStatusSaysWhetherTheNamedTestsWereChecked(String methods, boolean requiresTools, int status, String text)
+            throws IOException {
         assertEquals(status, launch(methods, requiresTools), printed::toString);
         assertTrue(printed.toString().contains(text), printed::toString);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ''    | passes           | Left out: 4 slow test methods. To run them: lib/bin/jbang
-            slow  | takesLong        | 1 passed, 0 failed
-            --all | passes takesLong | 2 passed, 0 failed
+            ''        | passes           | Left out: 4 slow test methods. To run them: lib/bin/jbang
+            slow:core | takesLong        | 1 passed, 0 failed
+            slow      | takesLong        | 1 passed, 0 failed
+            --all     | passes takesLong | 2 passed, 0 failed
             """)
-    void aTestIsInTheShortPartUnlessItIsTaggedAsSlow(String part, String ran, String lastLine) {
+    void aTestIsInTheShortPartUnlessItIsTaggedAsSlow(String part, String ran, String lastLine) throws IOException {
         new TestLauncher(new PrintStream(printed, true), false, 3).run(LauncherDiscoveryRequestBuilder.request()
                         .selectors(selectMethod(Sample.class, "passes"), selectMethod(Sample.class, "takesLong"))
                         .configurationParameter(SAMPLE, "true"), List.of(("--verbose " + part).split(" ")));
@@ -103,14 +105,14 @@ class TestLauncherTest {
     }
 
     @Test
-    void aClassGetsOneLine() {
+    void aClassGetsOneLine() throws IOException {
         launch("passes takesLong", false);
         assertLinesMatch(List.of("\\[1/1] ✓ .*Sample: 2 passed \\(.* s\\)", "", "2 passed, 0 failed"),
                 printed.toString().lines().toList());
     }
 
     @Test
-    void aFailureIsExplainedAtTheEndWithTheCommandThatRepeatsIt() {
+    void aFailureIsExplainedAtTheEndWithTheCommandThatRepeatsIt() throws IOException {
         launch("passes fails needsRoot", false);
         assertLinesMatch(List.of("\\[1/1] ✗ .*Sample: 1 passed, 1 failed, 1 skipped .*", ">> the skipped test >>",
                 "✗ TestLauncherTest$Sample: fails()", ".*<3> but was: <2>", ">> the stack >>",

@@ -3,13 +3,12 @@ import module java.base;
 /**
  * Decides which test classes must be compiled for the arguments of {@code AllTests.java}.
  *
- * <p>A slow class may name further libraries in {@code //DEPS} lines. It is then compiled only if its name or one of
- * its tags is given, so that the short part downloads nothing that it does not use.
+ * <p>A slow class may name further libraries in {@code //DEPS} lines. It is then compiled only if its name, its group
+ * or one of its tags is given, so that the short part downloads nothing that it does not use.
  *
- * @param classes the file of each test class, by the name of the class
- * @param names   tags, {@code --all}, classes, and methods as {@code Class#method}
+ * @param names tags, {@code --all}, the arguments of {@link SlowGroup}s, classes, and methods as {@code Class#method}
  */
-record TestPart(Map<String, Path> classes, List<String> names) {
+record TestPart(TestProject project, List<String> names) {
 
     static final String SLOW = "slow";
     static final String ALL = "--all";
@@ -18,23 +17,38 @@ record TestPart(Map<String, Path> classes, List<String> names) {
     /** The system property that takes {@link #uncompiledMethods} to the tests' JVM. */
     static final String UNCOMPILED_PROPERTY = "tests.uncompiled";
 
-    private static final Set<String> GROUPS = Set.of(ALL, SLOW, "quick", "go");
+    private static final Set<String> TAGS = Set.of(ALL, SLOW, "quick", "go");
     private static final Pattern SLOW_CLASS = Pattern.compile("(?m)^@Tag\\(\"slow\"\\)");
     private static final Pattern TEST_METHOD = Pattern.compile("(?m)^ +@(Parameterized|Repeated)?Test\\b");
 
     boolean hasSlowPart() {
+        return hasAllSlowTests() || SlowGroup.arguments().stream().anyMatch(names::contains);
+    }
+
+    private boolean hasAllSlowTests() {
         return names.contains(SLOW) || names.contains(ALL);
     }
 
-    List<String> unknownClasses() {
+    /** The classes in the named groups of slow tests, each with the argument that names its group. */
+    Map<String, String> groupsByClass() throws IOException {
+        Map<String, String> groups = new HashMap<>();
+        project.testClasses().forEach((name, file) -> SlowGroup.of(project, file).map(SlowGroup::argument)
+                .filter(names::contains).ifPresent(group -> groups.put(name, group)));
+        return groups;
+    }
+
+    List<String> unknownClasses() throws IOException {
+        Map<String, Path> classes = project.testClasses();
         return namedClasses().filter(name -> !classes.containsKey(name)).toList();
     }
 
     List<Path> sources() throws IOException {
-        Set<Path> sources = new TreeSet<>(namedClasses().map(classes::get).toList());
-        if (names.isEmpty() || names.stream().anyMatch(GROUPS::contains)) {
+        Map<String, Path> classes = project.testClasses();
+        Set<Path> sources = new TreeSet<>(
+                Stream.concat(namedClasses(), groupsByClass().keySet().stream()).map(classes::get).toList());
+        if (names.isEmpty() || names.stream().anyMatch(TAGS::contains)) {
             for (Path file : classes.values()) {
-                if (hasSlowPart() || !isSlowWithLibraries(file) || hasNamedTag(file)) {
+                if (hasAllSlowTests() || !isSlowWithLibraries(file) || hasNamedTag(file)) {
                     sources.add(file);
                 }
             }
@@ -44,7 +58,7 @@ record TestPart(Map<String, Path> classes, List<String> names) {
 
     /** The number of test methods in the classes that are not among the {@link #sources}. */
     long uncompiledMethods() throws IOException {
-        Set<Path> uncompiled = new HashSet<>(classes.values());
+        Set<Path> uncompiled = new HashSet<>(project.testClasses().values());
         sources().forEach(uncompiled::remove);
         long count = 0;
         for (Path file : uncompiled) {
@@ -54,7 +68,8 @@ record TestPart(Map<String, Path> classes, List<String> names) {
     }
 
     private Stream<String> namedClasses() {
-        return names.stream().filter(name -> !GROUPS.contains(name)).map(name -> name.replaceFirst("(?<=.)#.*", ""));
+        return names.stream().filter(name -> !TAGS.contains(name) && !SlowGroup.arguments().contains(name))
+                .map(name -> name.replaceFirst("(?<=.)#.*", ""));
     }
 
     private boolean hasNamedTag(Path file) throws IOException {

@@ -9,8 +9,8 @@ class TestPartTest {
 
     private final TestProject project = new TestProject(Shell.home());
 
-    private TestPart part(String... names) throws IOException {
-        return new TestPart(project.testClasses(), List.of(names));
+    private TestPart part(String... names) {
+        return new TestPart(project, List.of(names));
     }
 
     @Test
@@ -25,6 +25,12 @@ class TestPartTest {
     void theSlowPartCompilesEveryClass() throws IOException {
         assertEquals(Set.copyOf(project.testClasses().values()), Set.copyOf(part("slow").sources()));
         assertEquals(0, part("slow").uncompiledMethods());
+    }
+
+    @Test
+    void aGroupCompilesOnlyItsOwnClasses() throws IOException {
+        assertEquals(Stream.of("LayersTest", "ExpectedOutputTest", "RecordedRunsTest").map(project.testClasses()::get)
+                .toList(), part("slow:gate").sources());
     }
 
     @Test

@@ -7,6 +7,9 @@ import module java.base;
  */
 record TestProject(Path home) {
 
+    /** Each core takes a gigabyte of heap, and with more, the longest class would decide the time anyway. */
+    private static final int MAX_CORES = 8;
+
     /** The project that contains the working directory. */
     static TestProject find() {
         return Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
@@ -14,9 +17,19 @@ record TestProject(Path home) {
                 .orElseThrow(() -> new IllegalStateException("Run this command inside the repository"));
     }
 
+    /** The cores that the tests plan for. Some tests need two threads that run at once. */
+    static int cores() {
+        return Math.clamp(Runtime.getRuntime().availableProcessors(), 2, MAX_CORES);
+    }
+
+    /** How many test classes run at a time. Half of them mostly wait for processes. */
+    static int parallelism() {
+        return 2 * cores();
+    }
+
     /** The options that results depend on. */
     static List<String> jvmOptions() throws IOException {
-        return List.of("-Djdk.virtualThreadScheduler.parallelism=2", "-Djdk.trackAllThreads=false",
+        return List.of("-Djdk.virtualThreadScheduler.parallelism=" + cores(), "-Djdk.trackAllThreads=false",
                 "-XX:-OmitStackTraceInFastThrow",
                 // The root locale, as in the bench, whose commands run in this JVM.
                 "-Duser.language=", "-Duser.script=", "-Duser.country=",

@@ -7,17 +7,19 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
 /**
- * Selects tests by the names {@code Class}, {@code Class#method}, {@code tag} and {@code --all}. No names select the
- * short part, which is every test without the tag {@code slow}.
+ * Selects tests by the names {@code Class}, {@code Class#method}, {@code tag}, {@code slow:group} and {@code --all}.
+ * No names select the short part, which is every test without the tag {@code slow}.
  */
 final class TestSelection implements PostDiscoveryFilter {
 
     private final List<String> names;
+    private final Map<String, String> groupsByClass;
     private final Set<String> discovered = new HashSet<>();
     private int leftOut;
 
-    TestSelection(List<String> names) {
-        this.names = names;
+    TestSelection(TestPart part) throws IOException {
+        this.names = part.names();
+        this.groupsByClass = part.groupsByClass();
     }
 
     @Override
@@ -27,6 +29,9 @@ final class TestSelection implements PostDiscoveryFilter {
         if (test.getSource().orElse(null) instanceof MethodSource method) {
             own.add(className(method));
             own.add(name(method));
+            if (own.contains(TestPart.SLOW) && groupsByClass.get(className(method)) instanceof String group) {
+                own.add(group);
+            }
         }
         discovered.addAll(own);
         boolean isSelected = names.isEmpty() ? !own.contains(TestPart.SLOW) : names.stream().anyMatch(own::contains);

@@ -21,7 +21,7 @@ trap 'rm -rf "$work"' EXIT
 mkdir "$work/lib"
 mistakes=0
 
-shellcheck --external-sources --format gcc .ci/run lib/bin/common.sh lib/bin/jbang lib/bin/maelstrom \
+shellcheck --external-sources --format gcc .ci/* lib/bin/common.sh lib/bin/jbang lib/bin/maelstrom \
   tests/tools/*.sh || mistakes=1
 
 libraries=$(lib/bin/jbang --quiet info classpath --deps-only lib/bench/Bench.java)
