@@ -31,8 +31,8 @@ record Specimen(Path file, List<String> options, String crime) {
             try {
                 Path classes = Files.createTempDirectory("specimens");
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> FileTree.delete(classes)));
-                return Scripts.compile(Stream.of("good", "broken").flatMap(folder -> in(folder).stream())
-                        .map(Specimen::file).toList(), classes);
+                return Scripts.compile(Stream.of("good", "broken").flatMap(folder -> scripts(folder).stream())
+                        .toList(), classes);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

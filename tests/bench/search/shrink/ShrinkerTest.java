@@ -15,36 +15,16 @@ import bench.search.shrink.Evidence;
 import bench.search.shrink.ShrinkResult;
 import bench.search.shrink.Shrinker;
 import bench.search.shrink.Timetable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Shrinking leaves few operations, also where the failure needs one particular message to be lost or late. */
 class ShrinkerTest {
-    private static final int FEW_OPERATIONS = 12;
     private static final Evidence NO_PROOF = new Evidence(new TreeSet<>(), Set.of(), 0, Set.of(),
             () -> Timetable.NONE);
-
-    /** Three bugs need many operations: one hits every fiftieth, one forgets after twenty, and one is chance. */
-    static List<Specimen> broken() {
-        Set<String> needMany = Set.of("kafka_lost_write", "broadcast_of_the_newest", "ids_by_luck");
-        return Specimen.in("broken").stream().filter(each -> !needMany.contains(each.name())).toList();
-    }
 
     private static ShrinkResult shrink(TestOptions failing, Player player) {
         return CounterexampleSearch.withWork(RecordedRun.of(failing, player), player, (_, _) -> { }, CostModel.IN_JVM)
                 .shrink().orElseThrow();
-    }
-
-    @Tag("slow")
-    @ParameterizedTest
-    @MethodSource("broken")
-    void leavesFewOperationsAndKeepsTheFailure(Specimen broken) {
-        Player player = Specimen.compiled().player(broken.name());
-        ShrinkResult result = shrink(broken.conviction().options(), player);
-        assertTrue(broken.conviction().run().outcome().failsLike(player.play(result.after(), Journal.NOBODY)));
-        assertTrue(result.operationsAfter() <= FEW_OPERATIONS, result.operationsAfter() + " operations");
     }
 
     /** Leaving out any earlier operation gives the lost message another number. */
@@ -57,10 +37,11 @@ class ShrinkerTest {
     }
 
     private static TestOptions oneOfTwentyIsLost() {
-        String work = IntStream.rangeClosed(1, 20).mapToObj(value -> "%d ms  n0 broadcast %1$d\n".formatted(10 * value))
+        String work = IntStream.rangeClosed(1, 20)
+                .mapToObj(value -> "%d ms  n0 broadcast %d\n".formatted(1_000 + 10 * value, 10 * value))
                 .collect(Collectors.joining());
-        return Scripts.parse(Scripts.scenario("test -w broadcast --nodes n0,n1 --seed 1\n----\n" + work
-                + "11 s  n1 read nil :final?\nlose n0 -> n1 #17"));
+        return Scripts.parse(Scripts.scenario("test -w broadcast --nodes n0,n1 --seed 1v3\n----\n" + work
+                + "12 s  n1 read nil :final?\nlose n0 -> n1 #17"));
     }
 
     @Test
@@ -166,7 +147,7 @@ class ShrinkerTest {
     @Test
     void stopsWhenItsBudgetIsUsedUp() {
         List<TestOptions> tried = new ArrayList<>();
-        TestOptions large = broken().getFirst().conviction().scenario();
+        TestOptions large = Specimen.in("broken").getFirst().conviction().scenario();
         assertEquals(large, new Shrinker(candidate -> {
             tried.add(candidate);
             return Optional.empty();

@@ -6,18 +6,11 @@ import module java.base;
 import bench.course.Catalogue;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
-import bench.history.Journal;
 import bench.program.ShellWords;
 import bench.run.TestOptions;
-import bench.run.result.Reason;
 import bench.scenario.CommandReader;
 import bench.scenario.CommandWriter;
-import bench.scenario.Scenario;
-import bench.search.RecordedRun;
 import bench.search.pool.SimulationPool;
-import bench.search.shrink.CounterexampleSearch;
-import bench.search.shrink.Fairness;
-import bench.search.shrink.ShrinkResult;
 import bench.search.swarm.SwarmPlan;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
@@ -36,11 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LargerRunsTest {
 
     private static final int SEEDS = 10;
-    private static final int SHRUNK_SEEDS = 2;
     /** The ends of the ranges come within this many runs. */
     private static final int EARLY = 12;
-    private static final List<String> CORRECT = List.of("tests/good/broadcast_in_small_batches.java",
-            "tests/good/counter_refuses_when_busy.java", "tests/good/kafka_with_short_polls.java",
+    private static final List<String> SOLUTIONS = List.of(
             "lib/examples/retry.java", "lib/examples/one_store.java", "txn.java");
 
     private static Scripts scripts;
@@ -50,9 +41,7 @@ class LargerRunsTest {
 
     @BeforeAll
     static void compile(@TempDir Path classes) throws IOException {
-        Stream<String> pairs = buggy().stream().flatMap(node ->
-                Stream.of(node.file().toString(), "tests/good/" + node.twin().orElseThrow() + ".java"));
-        scripts = Scripts.compile(Stream.concat(pairs, CORRECT.stream()).map(Shell.home()::resolve).toList(), classes);
+        scripts = Scripts.compile(SOLUTIONS.stream().map(Shell.home()::resolve).toList(), classes);
     }
 
     static List<Specimen> buggy() {
@@ -67,32 +56,16 @@ class LargerRunsTest {
         }
     }
 
+    /** ShrunkFailuresTest shrinks these bugs, and tests/tools/Acquittals.java searches their fixed versions. */
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("buggy")
-    void eachSeedDetectsTheBugAndTheTwinPasses(Specimen buggy) throws InterruptedException {
-        Player player = scripts.player(buggy.name());
-        Player twin = scripts.player(buggy.twin().orElseThrow());
-        TestOptions official = Scripts.parse(buggy.options(), 1).withLatestSimVersion();
-        assertFalse(search(twin, official, OptionalInt.empty()).showsBug());
+    void eachSeedDetectsTheBug(Specimen buggy) throws InterruptedException {
+        Player player = Specimen.compiled().player(buggy.name());
         for (int seed = 1; seed <= SEEDS; seed++) {
-            SwarmResult result = search(player, official.withSeed(seed), OptionalInt.empty());
-            assertTrue(result.showsBug(), "seed " + seed);
-            if (seed <= SHRUNK_SEEDS) {
-                assertShrinks(result.failure().orElseThrow().run(), player, twin, buggy.neededOperations().get());
-            }
+            assertTrue(search(player, Scripts.parse(buggy.options(), seed), OptionalInt.empty()).showsBug(),
+                    "seed " + seed);
         }
-    }
-
-    private static void assertShrinks(RecordedRun large, Player buggy, Player twin, int needed) {
-        ShrinkResult shrunk = CounterexampleSearch.withWork(large, buggy, (_, _) -> { }, CostModel.IN_JVM).shrink()
-                .orElseThrow();
-        String stored = new Scenario("", shrunk.after(), List.of(), "").write();
-        TestOptions small = Scripts.parse(Scripts.scenario(stored));
-        assertTrue(shrunk.operationsAfter() <= 2 * needed, shrunk.operationsAfter() + " operations\n" + stored);
-        assertTrue(Fairness.isFair(small, large.test().settings().nodes()), stored);
-        assertTrue(large.result().failsLike(buggy.play(small, Journal.NOBODY)), stored);
-        assertEquals(Reason.valid(), twin.play(small, Journal.NOBODY).reason(), stored);
     }
 
     @Tag("slow")
@@ -101,7 +74,9 @@ class LargerRunsTest {
         "kafka_with_short_polls, 5a", "txn, 6c", "one_store, 7a"})
     void correctNodesReachEachEndEarlyHoweverSlowly(String script, String level) throws InterruptedException {
         TestOptions official = Catalogue.require(level).test().withSeed(1).withLatestSimVersion();
-        SwarmResult result = search(scripts.player(script), official, OptionalInt.of(EARLY));
+        boolean isSolution = SOLUTIONS.stream().anyMatch(file -> file.endsWith(script + ".java"));
+        Player player = (isSolution ? scripts : Specimen.compiled()).player(script);
+        SwarmResult result = search(player, official, OptionalInt.of(EARLY));
         assertFalse(result.showsBug());
         Sizes ends = official.ranges().ends().only(each -> each != Dimension.SERVICE_LATENCY);
         assertEquals(ends, result.reached().only(ends::has));
@@ -128,20 +103,21 @@ class LargerRunsTest {
     @Tag("slow")
     @Test
     void aLevelSaysWhatItsFailureNeeded() {
-        Shell.Result result = MaelstromCommand.run(folder, "challenge", "5b", segments(), "--search-seed", "1");
+        JsonResult result = JsonResult.run(folder, "challenge", "5b", segments(), "--search-seed", "1");
         assertEquals(1, result.status());
-        assertTrue(result.out().contains("the failure needed a log of 21 messages"), result::out);
+        assertTrue(result.finding("needed-sizes").toString().contains("21 messages"), result::toString);
     }
 
     @Tag("slow")
     @Test
     void aPlainTestOnlyWarnsWithACommandThatFails() {
-        Shell.Result result = MaelstromCommand.run(folder, "test", "-w", "kafka", "--node-count", "1", "--rate", "100",
+        JsonResult result = JsonResult.run(folder, "test", "-w", "kafka", "--node-count", "1", "--rate", "100",
                 "--time-limit", "3", "--search-seed", "1", "--other-runs", "5", "--bin", segments());
         assertEquals(0, result.status());
-        assertTrue(result.out().contains("beyond this test's sizes"), result::out);
+        assertTrue(result.codes().contains("wide-run-fails"), result::toString);
         assertFalse(Files.exists(folder.resolve(".maelstrom-failures")));
-        String repeat = result.out().lines().filter(line -> line.startsWith("Repeat")).findFirst().orElseThrow();
+        String repeat = result.output().out().lines().filter(line -> line.startsWith("Repeat")).findFirst()
+                .orElseThrow();
         List<String> words = ShellWords.split("the output", repeat);
         assertEquals(1, MaelstromCommand.run(folder, words.stream().skip(2).toArray(String[]::new)).status());
     }
@@ -176,8 +152,7 @@ class LargerRunsTest {
         Shell.Result result = MaelstromCommand.run(folder, "test", "-w", "g-set", "--node-count", "1", "--time-limit",
                 "3", "--search-seed", "1", "--other-runs", "4", "--bin", "costly.java");
         assertEquals(0, result.status(), result::toString);
-        assertTrue(result.out().contains("Reached     up to 4 requests at once on a node, sets of 275 values"),
-                result::out);
-        assertTrue(result.out().contains("Unchecked   sets of 1,100 values"), result::out);
+        assertTrue(result.out().matches("(?s).*\nReached [^\n]* 4 requests[^\n]* 275 values.*"), result::out);
+        assertTrue(result.out().matches("(?s).*\nUnchecked [^\n]* 1,100 values.*"), result::out);
     }
 }
