@@ -25,13 +25,43 @@ shellcheck --external-sources --format gcc .ci/* lib/bin/common.sh lib/bin/jbang
   tests/tools/*.sh || mistakes=1
 
 libraries=$(lib/bin/jbang --quiet info classpath --deps-only lib/bench/Bench.java)
+checkstyle_jars=$(lib/bin/jbang --quiet info classpath "$checkstyle")
 find_jdk # there is one now: JBang has run
+
+# Prints the Java files that are newer than the commit `old`. What earlier releases offered stays as it was.
+new_files() {
+  {
+    git log --reverse --topo-order --format= --find-renames -l0 --name-status "$old..HEAD" -- '*.java'
+    git diff --find-renames -l0 --name-status HEAD -- '*.java'
+    git ls-files --others --exclude-standard -- '*.java' | awk '{ print "A\t" $0 }'
+  } | awk -F '\t' '
+    $1 == "A" { new[$2] = 1 }
+    $1 == "D" { delete new[$2] }
+    $1 ~ /^R/ && $2 in new { delete new[$2]; new[$3] = 1 }
+    END { for (file in new) if (file !~ /^tests\/released\//) print file }'
+}
+
+check_style() {
+  if ! git cat-file -e "$old" 2>/dev/null; then
+    echo "lint: Checkstyle is left out, because this clone has no commit $old (git fetch --unshallow gets it)" >&2
+    return
+  fi
+  status=0
+  new_files | tr '\n' '\0' | xargs -0 "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xms1g -cp "$checkstyle_jars" \
+    com.puppycrawl.tools.checkstyle.Main -c tests/tools/checkstyle.xml >"$work/found" || status=1
+  sed "/^Starting audit/d; /^Audit done/d; s|$PWD/||" "$work/found"
+  return "$status"
+}
+
+# Checkstyle takes about as long as all compilers together, and each of them uses only one core.
+check_style &
+style_check=$!
 
 # Compiles files into the folder $1 and lets every warning count, but for one: nobody serializes an exception.
 compile() {
   classes=$work/$1
   shift
-  "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -Xlint:all,-serial -Werror -proc:none \
+  "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -Xlint:all,-serial -Werror -proc:none \
     -cp "$libraries:$work/lib" -d "$classes" "$@" || mistakes=1
 }
 
@@ -53,23 +83,5 @@ for program in tests/tools/*.java tests/benchmarks/*.java; do
 done
 lib/bin/jbang --quiet tests/tools/Run.java --compile "$@" || mistakes=1
 
-if ! git cat-file -e "$old" 2>/dev/null; then
-  echo "lint: Checkstyle is left out, because this clone has no commit $old (git fetch --unshallow gets it)" >&2
-  exit "$mistakes"
-fi
-# What earlier releases offered stays as it was.
-{
-  git log --reverse --topo-order --format= --find-renames -l0 --name-status "$old..HEAD" -- '*.java'
-  git diff --find-renames -l0 --name-status HEAD -- '*.java'
-  git ls-files --others --exclude-standard -- '*.java' | awk '{ print "A\t" $0 }'
-} | awk -F '\t' '
-  $1 == "A" { new[$2] = 1 }
-  $1 == "D" { delete new[$2] }
-  $1 ~ /^R/ && $2 in new { delete new[$2]; new[$3] = 1 }
-  END { for (file in new) if (file !~ /^tests\/released\//) print file }' >"$work/new"
-if [ -s "$work/new" ]; then
-  tr '\n' '\0' <"$work/new" | xargs -0 lib/bin/jbang --quiet run --main com.puppycrawl.tools.checkstyle.Main \
-    "$checkstyle" -c tests/tools/checkstyle.xml >"$work/found" || mistakes=1
-  sed "/^Starting audit/d; /^Audit done/d; s|$PWD/||" "$work/found"
-fi
+wait "$style_check" || mistakes=1
 exit "$mistakes"
