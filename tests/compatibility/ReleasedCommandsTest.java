@@ -46,7 +46,7 @@ class ReleasedCommandsTest {
     @MethodSource("preloadedCommands")
     void otherJavaProgramsRunAsTheyRan(TableRow command) throws IOException {
         Shell.assumeThereIs("cc");
-        compareWithReleases(command, outsideThisJvm.observe(command));
+        compareWithReleases(command, (command.hasAny("guava.java") ? outsideThisJvm : sandbox).observe(command));
     }
 
     private static void compareWithReleases(TableRow command, JsonNode now) throws IOException {
