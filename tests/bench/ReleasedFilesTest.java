@@ -158,8 +158,7 @@ class ReleasedFilesTest {
         StoredRun run = runs(SECOND).getFirst();
         replace(run.folder().resolve("test.edn"), "{:engine", "{:version 2, :engine");
         String complaint = assertThrows(Version.Newer.class, () -> run.report(Contexts.installation())).getMessage();
-        assertTrue(complaint.endsWith("test.edn was written by a newer version of maelstrom: it has format 2, and this "
-                + "one knows 1"), complaint);
+        assertTrue(complaint.matches(".*test\\.edn \\D+2\\D+1"), complaint);
         Path ledger = Files.copy(SECOND.resolve("ledger.jsonl"), folder.resolve("ledger.jsonl"));
         replace(ledger, "\"faults\":25", "\"faults\":25,\"version\":2");
         String before = Files.readString(ledger);

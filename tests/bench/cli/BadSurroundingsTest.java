@@ -3,6 +3,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
+import bench.finding.Code;
+import bench.finding.Finding;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
@@ -27,7 +29,7 @@ class BadSurroundingsTest {
                 "sim", "--node-count", "1", "--time-limit", "100000");
         assertEquals(255, result.status(), result.out() + result.err());
         String said = result.out() + result.err();
-        assertTrue(said.contains("no longer fits in memory") || said.contains("OutOfMemoryError"), said);
+        assertTrue(said.contains("in memory") || said.contains("OutOfMemoryError"), said);
     }
 
     /** What is done on a disk of 1 MB. */
@@ -61,7 +63,8 @@ class BadSurroundingsTest {
             assertEquals("", result.err());
             List<String> notes = result.out().lines().filter(line -> line.contains("No space left on device")).toList();
             assertEquals(1, notes.size(), result.out());
-            assertTrue(notes.getFirst().contains("not all files could be written"), result.out());
+            String notStored = CodeText.of(Finding.of(Code.NOT_STORED).with("error", "ERROR"));
+            assertTrue(Stream.of(notStored.split("ERROR")).allMatch(notes.getFirst()::contains), result.out());
             assertTrue(result.out().endsWith("\nEverything looks good! ヽ(‘ー`)ノ\n"), result.out());
         });
     }
@@ -74,7 +77,7 @@ class BadSurroundingsTest {
                 Files.write(disk.resolve("large"), new byte[(1 << 20) - free]);
                 Shell.Result refused = MaelstromCommand.alone(Shell.in(disk), "new", "my_echo.java");
                 assertEquals(255, refused.status(), refused.out());
-                assertEquals("maelstrom: my_echo.java cannot be written: No space left on device\n", refused.err());
+                assertTrue(refused.err().matches("maelstrom: my_echo.java .*No space left on device\n"), refused.err());
                 assertTrue(Files.notExists(disk.resolve("my_echo.java")), "" + free);
             }
             Files.delete(disk.resolve("large"));
@@ -89,7 +92,7 @@ class BadSurroundingsTest {
                 Shell.home().resolve("echo.java").toString(), "--check-determinism", "--seed", Integer.toString(seed),
                 "--time-limit", "2")).forEach(run -> {
                     assertEquals(0, run.status(), run.out() + run.err());
-                    assertTrue(run.out().contains("Deterministic: two runs of seed "), run.out());
+                    assertTrue(run.out().contains("Deterministic: "), run.out());
                 });
     }
 }

@@ -106,7 +106,7 @@ class InterruptTest {
             terminal.press("C-c");
             terminal.type("echo ended with $?");
             String screen = terminal.await("ended with 130");
-            assertTrue(screen.matches("(?s).*a run had already failed.*Shrunk +operations \\d+ to 1,.*✗ .*\"no\".*"
+            assertTrue(screen.matches("(?s).*already failed.*Shrunk +operations \\d+ to 1,.*✗ .*\"no\".*"
                     + "Repeat +maelstrom test -w echo .*--seed " + seed + " .*"), screen);
         }
     }
@@ -145,7 +145,7 @@ class InterruptTest {
             String plain = screen.replaceAll("\\s+", " "); // a long line is wrapped, and one may follow our keys
             assertTrue(plain.matches(".*Seeds 1\\.\\.100000: \\d+ valid, [1-9]\\d* invalid .*"), screen);
             assertTrue(plain.matches(".*Interrupted after [1-9]\\d* of 100,000 seeds\\. .*"), screen);
-            assertFalse(screen.contains("a test that broke"), screen);
+            assertFalse(screen.contains("that broke"), screen);
         }
     }
 

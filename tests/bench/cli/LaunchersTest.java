@@ -1,4 +1,5 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -91,7 +92,7 @@ class LaunchersTest {
         List<Shell.Result> runs = Background.atOnce(2, _ -> fresh.run("", maelstrom, "--help"));
         List<String> said = runs.stream().flatMap(run -> run.err().lines())
                 .filter(line -> line.startsWith("maelstrom: ")).toList(); // whoever comes second waits, and says so
-        assertEquals(List.of("maelstrom: building the bench (once; it can take a minute)"), said);
+        assertLinesMatch(List.of("maelstrom: building .*"), said);
         assertEquals(List.of(first.out(), first.out()), runs.stream().map(Shell.Result::out).toList());
         assertTrue(Files.notExists(abandoned.getParent()), "a killed build has left something");
         soak.destroy();

@@ -139,7 +139,7 @@ class MachinesTest {
 
     @ParameterizedTest
     @CsvSource({"93baab61cd5805f4fc9496527b2842af9ae45a5281e67b50d185ca76ec4fe85c, 0, the new JDK",
-            "0123, 1, its checksum is wrong"})
+            "0123, 1, checksum"})
     void withoutJavaAnIntactReleaseOfJBangInstallsIt(String sha256, int status, String printed) throws IOException {
         machine.program("bin/java", "exit 1");
         machine.program("bin/curl", "touch jbang.zip");

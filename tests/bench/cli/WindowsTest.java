@@ -25,7 +25,7 @@ class WindowsTest {
 
     private static final String WINDOWS = "-Dos.name=Windows 11";
     private static final String SEPARATOR = "\0";
-    private static final String REFUSAL = "does not work on Windows. Use WSL";
+    private static final String REFUSAL = "[^\n]*Windows[^\n]*WSL";
 
     @TempDir
     Path folder;
@@ -127,7 +127,7 @@ class WindowsTest {
             Files.createSymbolicLink(jdk.resolve(part), real.resolve(part));
         }
         List<String> printed = commands(java("-Djava.home=" + jdk), "prefetch", "soak 1 --runs 2");
-        assertMatches("0: JBang is not on the PATH.*building echo.java.*This machine is ready.*", printed.getFirst());
+        assertMatches("0: JBang [^\n]*PATH.*building echo.java.*is ready.*", printed.getFirst());
         assertFalse(printed.getFirst().contains("Maelstrom"), printed.getFirst());
         assertMatches("0: .*", printed.getLast());
     }
@@ -137,7 +137,7 @@ class WindowsTest {
         List<String> printed = commands(java(), "init ~/glomers", "test -w broadcast --bin 'jbang broadcast.java'");
         assertMatches("0: .*cd /d " + Pattern.quote(folder + "/glomers") + "\n.*", printed.getFirst());
         assertTrue(Files.exists(folder.resolve("glomers/echo.java")) && Files.notExists(folder.resolve("work/~")));
-        assertMatches("254: .*cmd knows only double quotes.*", printed.getLast());
+        assertMatches("254: .*cmd .*double quotes.*", printed.getLast());
     }
 
     @Test
@@ -147,7 +147,7 @@ class WindowsTest {
                 java().stream()).toList();
         String test = "test -w echo --bin " + Files.createFile(folder.resolve("echo.java"));
         for (String text : commands(java, test + " --nemesis kill_partition", test + " --nemesis kill partition")) {
-            assertMatches("254: .*unless it is in quotes: --nemesis 'kill,partition'\n", text);
+            assertMatches("254: .* --nemesis 'kill,partition'\n", text);
         }
     }
 
@@ -155,7 +155,7 @@ class WindowsTest {
     void aCloneWithoutJBangIsToldToInstallIt() {
         Shell.Result result = run(shell().with("PATH", BareMachine.BIN), Shell.SHORT_LIVED_JAVA, WINDOWS,
                 "lib/bench/BenchJar.java", "lib", folder.resolve("build"), folder.resolve("repository"));
-        assertMatches("maelstrom: [^\n]*Install JBang[^\n]* the zip of a release\n", result.err());
+        assertMatches("maelstrom: [^\n]*Install JBang[^\n]* zip [^\n]*\n", result.err());
     }
 
     @ParameterizedTest
@@ -171,7 +171,7 @@ class WindowsTest {
     void aFolderOutsideTheCodePageIsRefusedWithAWayOut(String variable) {
         Shell.Result result = run(shell().with(variable, folder.resolve("Łukasz")), java(), "launch", "lib");
         assertEquals(255, result.status(), result.err());
-        assertMatches(".*maelstrom: Java cannot use .*Łukasz.* Set " + variable + " .*", result.err());
+        assertMatches(".*maelstrom: .*Łukasz.* Set " + variable + " .*", result.err());
     }
 
     @Test

@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.course.Catalogue;
+import bench.finding.Code;
 import bench.workload.Workloads;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -235,7 +236,7 @@ class EngineTableTest {
     /** Every command says so if nodes do not run in the best way. The tests turn Go's race detector off. */
     private static void assertFallbacks(Cell cell, String output) {
         assertShowsIf(cell.kind == ProgramKind.SHELL, "What is lost: (?!a data race)", output);
-        assertShowsIf(cell.kind == ProgramKind.SHELL, "each node is a process", output);
+        assertShowsIf(cell.kind == ProgramKind.SHELL, Pattern.quote(CodeText.of(Code.PROCESSES)), output);
     }
 
     /** A pass says where the nodes ran, and which races it has not searched. */
@@ -244,7 +245,8 @@ class EngineTableTest {
             assertTrue(output.contains("Engine: sim") && output.contains("✓ Valid, also in"), output);
             assertShowsIf(cell.kind.sharesJvm(), "in this JVM", output);
             assertShowsIf(cell.kind.hasSimulatedThreads(), "a missing volatile", output);
-            assertShowsIf(cell.kind == ProgramKind.SHELL, "threads, which are not explored", output);
+            assertShowsIf(cell.kind == ProgramKind.SHELL, Pattern.quote(CodeText.of(Code.THREADS)),
+                    output.replaceAll("\\s+", " "));
         } else {
             assertTrace(cell, output);
         }

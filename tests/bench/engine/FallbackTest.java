@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import bench.base.io.FileTree;
+import bench.finding.Code;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -17,10 +18,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FallbackTest {
 
     private static final String BRIEF = " -w broadcast --node-count 1 --time-limit 1 --rate 50";
-    private static final String OLD_GO = "the patch needs Go 1.21 or newer, and this is go1.20";
-    private static final String NO_RACES = "What is lost: races between goroutines are not explored";
-    private static final String NO_SEEDS = "What is lost: seeds do not repeat a run, there are no randomized runs";
-    private static final String NO_LIBRARY = "runs in virtual time only on Linux";
+    private static final String OLD_GO = "go1.20";
+    private static final String NO_RACES = CodeText.of(Code.PRELOADED_LIBRARY);
+    private static final String NO_SEEDS = CodeText.of(Code.REAL_TIME);
+    private static final String NO_LIBRARY = "only on Linux";
 
     @RegisterExtension
     static final Workplace WORKPLACE = new Workplace();
@@ -87,14 +88,14 @@ class FallbackTest {
     void anUnsupportedGoGetsTheLibraryOnEachCommand(String command) throws IOException {
         assumeLibrary();
         useOldGo("");
-        assertOnce(run(shell, 0, command), "node.go runs with the preloaded library", OLD_GO, NO_RACES);
+        assertOnce(run(shell, 0, command), "Note: node.go ", "Go 1.21", OLD_GO, NO_RACES);
     }
 
     @Test
     void upstreamMaelstromWithoutGnuplotIsNotPassedOverInSilence() throws IOException {
         Shell.program(TOOLS.resolve("maelstrom"), "exit 1");
         String printed = run(shell.with("PATH", TOOLS), 0, "test --once --bin " + Shell.home().resolve("echo.java"));
-        assertOnce(printed, "without gnuplot", "What is lost: the verdict is the bench's own", "Engine: sim");
+        assertOnce(printed, "without gnuplot", CodeText.of(Code.BENCH_ALONE), "Engine: sim");
     }
 
     @Tag("slow")
@@ -117,7 +118,7 @@ class FallbackTest {
         Shell.assumeThereIs("go");
         Files.writeString(folder.resolve("c.go"), "package main\n\nimport \"C\"\n");
         Files.writeString(folder.resolve("go.mod"), "module node\n\ngo 1.21\n");
-        assertOnce(run(shell, 0, "test --bin node.go --once" + BRIEF), "Engine: sim", "it uses cgo, in node", NO_RACES);
+        assertOnce(run(shell, 0, "test --bin node.go --once" + BRIEF), "Engine: sim", "cgo, in node", NO_RACES);
     }
 
     @Tag("slow")
@@ -158,7 +159,7 @@ class FallbackTest {
                 export GOEXPERIMENT=none # so that the failure is recorded for a toolchain that no other test uses
                 case "$*" in build*faketime*) echo 'runtime/rand.go:7:2: undefined: m0' >&2; exit 1 ;; esac
                 [ "$1" = env ] || unset GOEXPERIMENT""");
-        String[] reason = {"the patch does not compile with go1.", "rand.go:7:2: undefined: m0"};
+        String[] reason = {"compile with go1.", "rand.go:7:2: undefined: m0"};
         assertOnce(run(shell, 0, "test --bin node.go --once" + BRIEF), reason);
         assertOnce(run(shell, 0, "version"), reason);
     }
@@ -203,7 +204,7 @@ class FallbackTest {
     void aScriptThatStaysInTheJvmIsToldWhy() throws IOException {
         writeScript("//JAVA_OPTIONS --add-modules java.sql", "");
         assertOnce(run(withoutLibrary, 0, "test --bin own.java -w echo --node-count 1 --time-limit 2 --seeds 1..1"),
-                "all nodes share this JVM", NO_LIBRARY, "--add-modules", "a seed may not repeat");
+                CodeText.of(Code.SHARED_JVM), NO_LIBRARY, "--add-modules", "may not repeat");
     }
 
     @Tag("slow")
@@ -211,7 +212,7 @@ class FallbackTest {
     void aScriptThatCannotShareTheJvmRunsInRealTime() throws IOException {
         writeScript("", "LockSupport.parkNanos(1);");
         String test = "test --bin own.java -w echo --node-count 1 --time-limit 1 --rate 50 --sim-version 1";
-        assertOnce(run(withoutLibrary, 0, test), "Engine: live", "needs a process for each node", NO_LIBRARY, NO_SEEDS);
+        assertOnce(run(withoutLibrary, 0, test), "Engine: live", "needs a process", NO_LIBRARY, NO_SEEDS);
         assertOnce(run(withoutLibrary, 254, test + " --engine sim"), "LockSupport.parkNanos", NO_LIBRARY);
         assertOnce(run(withoutLibrary, 0, test.replace("--sim-version 1", "--once")), "Engine: sim (in this JVM");
     }

@@ -53,11 +53,18 @@ class SourceLinesTest {
 
     @TempDir
     private Path folder;
+    private JsonResult lastRun;
 
     private String run(String scenario, String bin) throws IOException {
         Files.writeString(folder.resolve("run.scenario"), scenario);
-        return MaelstromCommand.runImpatiently(Shell.in(folder), "test", "--scenario", "run.scenario", "--bin", bin)
-                .out();
+        lastRun = JsonResult.of(arguments -> MaelstromCommand.runImpatiently(Shell.in(folder), arguments),
+                "test", "--scenario", "run.scenario", "--bin", bin);
+        return lastRun.output().out();
+    }
+
+    private void assertNoSourceLines(String reason) {
+        String note = lastRun.finding("no-source-lines").get("title").asString();
+        assertTrue(note.contains(reason) && lastRun.output().out().contains(note), lastRun::toString);
     }
 
     private String runPythonEcho(String body) throws IOException {
@@ -102,7 +109,7 @@ class SourceLinesTest {
         Files.move(folder.resolve("src"), folder.resolve(".hidden"));
         String out = run(LOST_IN_A_PARTITION.replace("--seed", "--sim-version 2 --seed"), "node.jar");
         assertTrue(out.contains("n0.MEMORY.elements: +7"), out);
-        assertTrue(out.contains("No source lines are shown, because the source files of this build"), out);
+        assertNoSourceLines("source files");
     }
 
     @Tag("slow")
@@ -141,7 +148,7 @@ class SourceLinesTest {
         Python.assumeSimulated();
         Path program = Files.writeString(folder.resolve("node.py"), Python.ECHO.replace("    print(",
                 "    if 'echo' in body: json.loads(body['echo'])\n    print("));
-        assertNames(run(TWO_ECHOES, "python3 node.py"), "The log points to", program, "if 'echo' in body");
+        assertNames(run(TWO_ECHOES, "python3 node.py"), "log points", program, "if 'echo' in body");
     }
 
     @Tag("slow")
@@ -149,7 +156,7 @@ class SourceLinesTest {
     @EnabledOnOs(OS.LINUX)
     void aMessageToNobodyShowsTheLineThatSentIt() throws IOException {
         String out = runPythonEcho("print(json.dumps({'src': 'n0', 'dest': 'n9', 'body': {}}), flush=True)");
-        assertNames(out, "n0 printed the line that Maelstrom does not accept at", folder.resolve("node.py"), "'n9'");
+        assertNames(out, "n0 printed", folder.resolve("node.py"), "'n9'");
     }
 
     @Tag("slow")
@@ -168,8 +175,7 @@ class SourceLinesTest {
                     }
                 }
                 """);
-        assertNames(run(TWO_ECHOES, "main.go"), "n0 printed the line that Maelstrom does not accept at", program,
-                "got a message");
+        assertNames(run(TWO_ECHOES, "main.go"), "n0 printed", program, "got a message");
     }
 
     @Test
@@ -189,7 +195,7 @@ class SourceLinesTest {
                 }
                 """.formatted(Shell.home().resolve("lib/Maelstrom.java")));
         String out = run(TWO_ECHOES, "waits.java");
-        assertNames(out, "2 handlers of n0 wait at", script, "node.waitUntil");
+        assertNames(out, "2 handlers of n0", script, "node.waitUntil");
         assertFalse(out.contains("for time to pass"), "an idle timer is not stuck: " + out);
     }
 
@@ -208,7 +214,7 @@ class SourceLinesTest {
     @EnabledOnOs(OS.LINUX)
     void pythonShowsWhoWaitsForALock() throws IOException {
         String out = runPythonEcho("lock.acquire()");
-        assertNames(out, "1 thread of n0 waits at", folder.resolve("node.py"), "lock.acquire()");
+        assertNames(out, "1 thread of n0", folder.resolve("node.py"), "lock.acquire()");
         assertTrue(out.contains(" for a lock."), out);
         assertFalse(out.contains("waits at node.py:5"), "an idle writer is not stuck: " + out);
     }
@@ -217,7 +223,7 @@ class SourceLinesTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void pythonShowsALoopThatNeverWaits() throws IOException {
-        assertNames(runPythonEcho("while True: pass"), "n0 was running at", folder.resolve("node.py"), "while True: p");
+        assertNames(runPythonEcho("while True: pass"), "n0 was running", folder.resolve("node.py"), "while True: p");
     }
 
     @Tag("slow")
@@ -228,7 +234,7 @@ class SourceLinesTest {
         Files.writeString(folder.resolve("node.py"), unnamedHandler(
                 "reply(request, type='echo_ok', echo=os.environ.get('PYTHONPATH', ''))"));
         String out = run(TWO_ECHOES, "python3 node.py");
-        assertTrue(out.contains("the replay that records stacks differed from this run"), out);
+        assertNoSourceLines("differed");
         assertFalse(out.contains("node.py:"), out);
     }
 
@@ -277,8 +283,8 @@ class SourceLinesTest {
                     body = {"type": request["body"]["type"] + "_ok", "in_reply_to": request["body"]["msg_id"]}
                     print(json.dumps({"src": "n0", "dest": request["src"], "body": body}), flush=True)
                 """);
-        String out = run(TWO_ECHOES, "python3 node.py");
-        assertTrue(out.contains("because the same lines send all types of message"), out);
+        run(TWO_ECHOES, "python3 node.py");
+        assertNoSourceLines("same lines");
     }
 
     @Tag("slow")
@@ -334,7 +340,7 @@ class SourceLinesTest {
 
         String out = run(TWO_ECHOES.replace("--nodes n0", "--nodes n0,n1"), "python3 node.py");
 
-        assertTrue(out.contains("before the crash came from n0 at 0.10 s: {\"type\":\"fatal\"}"), out);
+        assertTrue(out.matches("(?s).*crash [^\n]*n0 at 0.10 s: \\{\"type\":\"fatal\"}.*"), out);
         assertNames(out, "n0 → n1", program, "sys.exit");
     }
 

@@ -94,7 +94,8 @@ class RecordingTest {
         recording.close();
         assertEquals(3, Files.readAllLines(folder.resolve("journal.jsonl")).size());
         assertEquals(List.of(), told(recording));
-        assertEquals("the journal has more than 100 characters", recording.failure().orElseThrow().getMessage());
+        String reason = recording.failure().orElseThrow().getMessage();
+        assertTrue(reason.contains(" 100 characters"), reason);
     }
 
     @Test

@@ -93,7 +93,7 @@ class ClockBackTest {
         Shell.Result result = run(List.of("test", "-w", "echo", "--bin", "/bin/sh", "--engine", "live"),
                 "--nemesis", "clock-back");
         assertEquals(254, result.status());
-        assertTrue((result.out() + result.err()).contains("--engine sim gives each node its own"), result.err());
+        assertTrue((result.out() + result.err()).contains("--engine sim"), result.err());
     }
 
     @Test

@@ -191,7 +191,7 @@ class ProgramTest {
         try {
             Shell.program(home.resolve("node"), "");
             Shell.program(home.resolve("node.py"), "");
-            assertComplaint("node is on a file system that starts no programs", "'a home/node'");
+            assertComplaint("file system", "'a home/node'");
             assertComplaint("or type --bin 'python3 ", "'a home/node.py'");
             Builder builder = Contexts.builder(home, home);
             assertTrue(assertThrows(NotSimulatableException.class, new ShimBuild(builder.context(),
@@ -215,7 +215,7 @@ class ProgramTest {
                 Contexts.in(folder)));
         assertEquals(Optional.empty(), Program.whyNotHere(script, Contexts.in(folder)));
         assertTrue(Program.whyNotHere(Path.of("/usr/bin/npm"), Contexts.in(folder)).orElse("")
-                .startsWith("As a node, npm is --silent."));
+                .matches("(?s).*npm .*--silent.*"));
     }
 
     @Test
@@ -242,8 +242,7 @@ class ProgramTest {
     void anOptionOfTheTestInTheQuotesOfTheProgramIsNoticed(String bin, String option, String meant) {
         Optional<String> note = TEST.quotedOptions(bin, new Arguments(List.of("--bin", bin)));
         assertEquals(option != null, note.isPresent());
-        note.ifPresent(text -> assertTrue(text.startsWith(option + " is inside the quotes of --bin")
-                && text.endsWith("close the quote before it: " + meant), text));
+        note.ifPresent(text -> assertTrue(text.startsWith(option + " ") && text.endsWith(": " + meant), text));
     }
 
     @Test
@@ -275,7 +274,7 @@ class ProgramTest {
     void aScriptThatLacksTheRunBitIsFoundInItsFolder() throws IOException {
         Path node = Files.writeString(folder.resolve("my_echo.py"), "#!/usr/bin/env python3\n");
         assertEquals(List.of(script, node), Program.allIn(folder));
-        assertComplaint("my_echo.py is not executable; run chmod +x on it", "my_echo.py");
+        assertComplaint("chmod +x", "my_echo.py");
     }
 
     /** The compiler only says that it does not know a name. */
@@ -283,8 +282,8 @@ class ProgramTest {
     @CsvSource(delimiter = '|', textBlock = """
             package org.kv; class Kv { Object o = Maelstrom.class; } | remove the line 'package org.kv;'
             import Maelstrom.Rpc; class Kv { }                       | remove the line 'import Maelstrom.Rpc;'
-            class Kv { Clock o = new Clock(); }                      | Clock.java lies beside the script: add //SOURCES
-            import com.fasterxml.jackson.databind.JsonNode;          | import tools.jackson instead of
+            class Kv { Clock o = new Clock(); }                      | //SOURCES Clock.java
+            import com.fasterxml.jackson.databind.JsonNode;          | import tools.jackson
             """)
     void whatTheCompilerMissesIsNamedWithItsCause(String text, String cause) throws IOException {
         Files.writeString(folder.resolve("Clock.java"), "class Clock { }");

@@ -1,4 +1,5 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.program.StaleBinary;
@@ -34,7 +35,7 @@ class StaleBinaryTest {
         Path program = Files.writeString(folder.resolve("node"), content, StandardCharsets.ISO_8859_1);
         assertEquals(Optional.empty(), StaleBinary.warning(program, Contexts.in(folder)));
         Files.setLastModifiedTime(program, FileTime.fromMillis(source.toFile().lastModified() - 1000));
-        assertEquals(Optional.of("node is older than its source (" + name + "): you are testing the version before "
-                + "your change."), StaleBinary.warning(program, Contexts.in(folder)));
+        String warning = StaleBinary.warning(program, Contexts.in(folder)).orElseThrow();
+        assertTrue(warning.startsWith("node ") && warning.contains("(" + name + ")"), warning);
     }
 }

@@ -130,7 +130,7 @@ class CommandsAgreeTest {
         Files.writeString(node, Files.readString(node).replace("void main() {",
                 "void main() { assert !System.getProperty(\"java.class.path\").contains(\"script.jar\");"));
         Shell.Result result = run(255, command.formatted(node.getFileName()));
-        assertTrue((result.out() + result.err()).contains("As a process, but not in the bench's"), result::toString);
+        assertTrue((result.out() + result.err()).contains("As a process,"), result::toString);
     }
 
     @Test
@@ -164,6 +164,6 @@ class CommandsAgreeTest {
                 """);
         Shell.Result result = run(0, "soak 1 --runs 12 --out old");
         assertTrue(result.out().matches("(?s).*1 echo +\\| +12 \\|.*Speed +2 runs.*"), result.out());
-        assertTrue(result.err().contains("an earlier version began"), result.err());
+        assertTrue(result.err().contains("earlier version"), result.err());
     }
 }

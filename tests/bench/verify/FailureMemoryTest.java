@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.course.Catalogue;
 import bench.engine.EngineKind;
+import bench.finding.Code;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
 import bench.verify.TestService;
@@ -18,6 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 class FailureMemoryTest {
 
     private static final String TEST = "test --bin node.java -w broadcast --node-count 5 --time-limit 60 --rate 0.2";
+    private static final String STILL_FAILS = CodeText.of(Code.REMEMBERED_RUN_FAILS);
+    private static final String FIXED = CodeText.of(Code.REMEMBERED_FAILURE_FIXED);
+    private static final String SCENARIO_FAILS = CodeText.of(Code.REMEMBERED_SCENARIO_FAILS);
 
     @TempDir
     private Path folder;
@@ -48,9 +52,9 @@ class FailureMemoryTest {
         run(1, TEST + " --search-seed 1 --other-runs 200");
         assertEquals(List.of("command", "scenario"),
                 remembered().stream().map(file -> file.toString().replaceFirst(".*\\.", "")).toList());
-        assertTrue(run(1, TEST + " --other-runs 1").contains("The remembered run still fails: "));
+        assertTrue(run(1, TEST + " --other-runs 1").contains(STILL_FAILS));
         write("broadcast.java");
-        assertTrue(run(0, TEST + " --other-runs 1").contains("✓ The remembered failure is fixed"));
+        assertTrue(run(0, TEST + " --other-runs 1").contains("✓ " + FIXED));
         assertFalse(Files.exists(folder.resolve(".maelstrom-failures")));
     }
 
@@ -65,7 +69,7 @@ class FailureMemoryTest {
             Files.writeString(Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"))
                     .resolve("lin-kv-%08x.command".formatted(List.of(stored.split(" ")).hashCode())),
                     stored + " --seed 1");
-            assertTrue(run(0, test.formatted("cas,read") + " --bin node.java").contains("failure is fixed"), order);
+            assertTrue(run(0, test.formatted("cas,read") + " --bin node.java").contains(FIXED), order);
         }
     }
 
@@ -82,7 +86,7 @@ class FailureMemoryTest {
                 0.3 s  n1 read nil
                 """);
         String out = run(0, "challenge 3b node.java --other-runs 1");
-        assertFalse(out.contains("still fails"), out);
+        assertFalse(out.contains(STILL_FAILS) || out.contains(SCENARIO_FAILS), out);
         assertFalse(Files.exists(kept));
     }
 
@@ -101,7 +105,7 @@ class FailureMemoryTest {
                 10.002 s  n1 read nil :final?
                 """);
         run(1, "test --bin node.java --scenario " + kept.resolve("3b.scenario"));
-        assertTrue(run(0, "challenge 3b node.java --other-runs 1").contains("failure is fixed"));
+        assertTrue(run(0, "challenge 3b node.java --other-runs 1").contains(FIXED));
     }
 
     /** The fix tells only half of the peers, and so needs more nodes than the bug did. */
@@ -118,11 +122,11 @@ class FailureMemoryTest {
                 3 s  heal
                 30 s  n1 read nil :final?
                 """);
-        assertTrue(run(0, "challenge 3b node.java --other-runs 1").contains("the remembered scenario still fails"));
+        assertTrue(run(0, "challenge 3b node.java --other-runs 1").contains(SCENARIO_FAILS));
 
         Files.copy(Shell.home().resolve("tests/broken/RingMessages.java"), folder.resolve("RingMessages.java"));
         write("tests/good/broadcast_around_a_ring.java");
-        assertTrue(run(0, "challenge 3b node.java --other-runs 1").contains("failure is fixed"));
+        assertTrue(run(0, "challenge 3b node.java --other-runs 1").contains(FIXED));
     }
 
     /** The node never ends its turn if it has a peer, so the simulator gives up on the remembered run alone. */
@@ -139,10 +143,11 @@ class FailureMemoryTest {
         Shell.Result result = MaelstromCommand.runImpatiently(Shell.in(folder), "challenge", "1", "node.py",
                 "--other-runs", "1");
         assertEquals(0, result.status(), result.out() + result.err());
-        assertTrue(result.out().contains("passed, with a warning: the replay of the remembered failure had no verdict"),
-                result.out());
-        assertTrue(result.out().contains("had no verdict. It stays in .maelstrom-failures/node.py\n"), result.out());
-        assertFalse(result.out().contains("is fixed"), result.out());
+        String undecided = CodeText.of(Code.REMEMBERED_RUN_UNDECIDED);
+        assertTrue(result.out().contains("warning: " + undecided), result.out());
+        assertTrue(result.out().lines().anyMatch(line -> line.contains(undecided)
+                && line.endsWith(" .maelstrom-failures/node.py")), result.out());
+        assertFalse(result.out().contains(FIXED), result.out());
         assertTrue(Files.exists(command));
     }
 
@@ -163,11 +168,11 @@ class FailureMemoryTest {
 
         Files.delete(remembered().getLast());
         Files.writeString(remembered().getLast(), "test -w broadcast --node-count 5 --time-limit 2 --seed 1\n");
-        assertTrue(run(1, "challenge 3c node.java").contains("still fails: .maelstrom-failures/node.java/3c.2."));
+        assertTrue(run(1, "challenge 3c node.java").contains(STILL_FAILS + ": .maelstrom-failures/node.java/3c.2."));
         assertEquals(List.of("3c.2.command", "3c.2.scenario", "3c.command"), names(), "it has not been replayed");
 
         write("broadcast.java");
-        assertEquals(2, run(0, "challenge 3c node.java --other-runs 1").split("failure is fixed").length);
+        assertEquals(2, run(0, "challenge 3c node.java --other-runs 1").split(Pattern.quote(FIXED)).length);
         assertFalse(Files.exists(folder.resolve(".maelstrom-failures")));
     }
 
@@ -199,10 +204,10 @@ class FailureMemoryTest {
         Path memory = folder.resolve(".maelstrom-failures/node.java");
         assertEquals(List.of(memory.resolve("3c.command"), memory.resolve("3c.scenario")), remembered());
         String again = run(1, "challenge 3c node.java");
-        assertTrue(again.contains("--seed 7") && again.contains("still fails"), again);
+        assertTrue(again.contains("--seed 7") && again.contains(STILL_FAILS), again);
 
         Files.writeString(remembered().getFirst(), "nonsense\n");
-        assertTrue(run(254, "challenge 3c node.java").contains("3c.command: expected a command such as"));
+        assertTrue(run(254, "challenge 3c node.java").contains("3c.command: expected"));
         assertTrue(Files.exists(remembered().getFirst()));
     }
 }

@@ -3,6 +3,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.Context;
+import bench.finding.Code;
+import bench.finding.Finding;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +30,7 @@ class HeadStartTest {
     @ParameterizedTest
     @CsvSource(textBlock = """
             broadcast.java,             --other-runs 8,                     Everything looks good!
-            broadcast.java,             --other-runs 8 --max-msgs-per-op 1, the limit is 1
+            broadcast.java,             --other-runs 8 --max-msgs-per-op 1, limit is 1
             lib/examples/flooding.java, --other-runs 8 --nemesis partition, Invalid: lost
             """)
     void theOutputIsTheSame(String node, String options, String verdict) throws IOException {
@@ -49,8 +51,8 @@ class HeadStartTest {
         String options = "--node-count 2 --time-limit 2 --max-msgs-per-op " + limit;
         String serial = output(1, bulky, options);
         assertTrue(serial.contains(verdict), serial);
-        assertTrue(serial.matches("(?s).*Unchecked .*\\d+ randomized runs, left out once these nodes had sent.*"),
-                serial);
+        String leftOut = CodeText.of(Finding.of(Code.LARGE_MESSAGES).with("runs", "randomized runs"));
+        assertTrue(serial.matches("(?s).*Unchecked .*\\d+ " + Pattern.quote(leftOut) + ".*"), serial);
         assertEquals(serial, output(3, bulky, options));
     }
 }

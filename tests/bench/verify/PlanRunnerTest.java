@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.finding.Code;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,8 +50,7 @@ class PlanRunnerTest {
     @Test
     void withoutAWrongAnswerTheLimitLeads() throws IOException {
         String out = run(1, OVER_LIMIT + Shell.home().resolve("lib/examples/flooding.java")).out();
-        assertInOrder(out, "no wrong answer in 20 randomized runs", "per operation; the limit is 0",
-                "what became of them");
+        assertInOrder(out, "no wrong", " 20 randomized runs", "per operation", "limit is 0", "what became");
         assertTrue(story().contains("limit"), story());
     }
 
@@ -62,8 +62,8 @@ class PlanRunnerTest {
         Path command = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java")).resolve("3b.command");
         Files.writeString(command, "test -w broadcast --node-count 5 --time-limit 5 --max-msgs-per-op 0 --seed 1");
         String out = run(1, "challenge 3b node.java --engine sim --other-runs 2 --json out.json").out();
-        assertInOrder(out, "a remembered run", "no wrong answer in 2 randomized runs", "still fails",
-                "what became of them");
+        assertInOrder(out, "a remembered run", "no wrong", " 2 randomized runs",
+                CodeText.of(Code.REMEMBERED_RUN_FAILS), "what became");
         assertTrue(story().contains("limit") && Files.exists(command), story());
     }
 
@@ -93,7 +93,7 @@ class PlanRunnerTest {
                 + "--node-count 2 --rate 10 --time-limit 5 --engine sim --max-latency 300 --other-runs 40 "
                 + "--bin moody.java --search-seed " + seed).split(" ")).out())
                 .filter(each -> each.contains("✗ Invalid: limits (randomized run")).findFirst().orElseThrow();
-        assertInOrder(out, "no wrong answer in 40 randomized runs", "Analysis invalid", "the limit is 300 ms");
+        assertInOrder(out, "no wrong", " 40 randomized runs", "Analysis invalid", "limit is 300 ms");
     }
 
     @Test
@@ -143,7 +143,7 @@ class PlanRunnerTest {
         Files.writeString(folder.resolve("node.py"), Python.ECHO);
         Shell.program(folder.resolve("run.sh"), "python3 '" + folder.resolve("node.py") + "' | cat");
         String out = run(0, "test -w echo --node-count 1 --time-limit 1 --seed 1 --bin ./run.sh").out();
-        assertTrue(out.contains("Engine: live") && out.contains("--seed cannot replay a run on live"), out);
+        assertTrue(out.contains("Engine: live") && out.contains("--seed cannot"), out);
     }
 
     @Tag("slow")

@@ -34,8 +34,8 @@ class LenientTextTest {
     void anOlderEncodingIsNamedWithFileAndLine() {
         var unreadable = assertThrows(LenientText.Unreadable.class, () ->
                 LenientText.decode("my.scenario", ("test\n" + TEXT).getBytes(Charset.forName("windows-1252"))));
-        assertEquals("my.scenario, line 2: it is not in UTF-8, but in an older encoding such as Windows-1252: save it "
-                + "as UTF-8", unreadable.getMessage());
+        String message = unreadable.getMessage();
+        assertTrue(message.matches("my.scenario, line 2: .*Windows-1252.*UTF-8.*"), message);
     }
 
     /** The dashes of options, blanks and quotation marks as web pages, mail and phones make them. */

@@ -146,6 +146,6 @@ class ComparisonTest {
         assertTrue(mistake.getMessage().endsWith("…"), mistake.getMessage());
         Files.writeString(file, "\nnull\n");
         mistake = assertThrows(IllegalArgumentException.class, () -> new ComparisonTable(Optional.of(file)));
-        assertTrue(mistake.getMessage().contains("line 2: it is not a comparison: null"), mistake.getMessage());
+        assertTrue(mistake.getMessage().matches(".*line 2: .*: null.*"), mistake.getMessage());
     }
 }

@@ -110,8 +110,8 @@ class CatalogueTest {
     @Test
     void whatIsWrongIsNamedWithItsLine() {
         var mistake = assertThrows(IllegalArgumentException.class, () -> tests("{\n  \"shell\": {\n  oops\n}}"));
-        assertTrue(mistake.getMessage().endsWith("devbox.json, line 3: here stands oops where a name in double quotes "
-                + "belongs"), mistake.getMessage());
+        assertTrue(mistake.getMessage().matches(".*devbox.json, line 3: .*oops.*double quotes.*"),
+                mistake.getMessage());
     }
 
     // ---- the test line of a script ----

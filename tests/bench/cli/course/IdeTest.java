@@ -79,6 +79,6 @@ class IdeTest {
         Files.writeString(folder.resolve("kafka.java"), Files.readString(
                 Shell.home().resolve("lib/examples/owner_logs.java")).replace("../Maelstrom", "lib/Maelstrom"));
         String error = MaelstromCommand.run(folder, "challenge", "5b", "kafka.java").err();
-        assertTrue(error.contains("lib/Maelstrom.java is of an earlier version. Replace it with "), error);
+        assertTrue(error.matches("(?s).*lib/Maelstrom.java [^\n]*earlier version[^\n]*Replace.*"), error);
     }
 }

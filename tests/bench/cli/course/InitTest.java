@@ -104,13 +104,13 @@ class InitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"work, rust, there are starters in", "notes, java, notes is a file"})
+    @CsvSource({"work, rust, starters", "notes, java, notes .*file"})
     void badInputIsRefusedInOneLine(String folder, String language, String reason) throws IOException {
         Files.createFile(parent.resolve("notes"));
         Shell.Result result = MaelstromCommand.run(parent, "init", folder, "--language", language);
         assertEquals(Status.REFUSED.status(), result.status());
         assertEquals(1, result.err().lines().count(), result.err());
-        assertTrue(result.err().contains(reason), result.err());
+        assertTrue(Pattern.compile(reason).matcher(result.err()).find(), result.err());
         assertFalse(Files.isDirectory(parent.resolve(folder)));
     }
 }

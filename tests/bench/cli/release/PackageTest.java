@@ -142,7 +142,7 @@ class PackageTest {
         assertEquals(0, written.status(), written.err());
         Shell.Result run = there.run("", maelstrom, "test", "--bin", "my_echo.java", "--time-limit", "1");
         assertEquals(1, run.status(), run.out() + run.err());
-        assertTrue(run.out().contains("which got error 10: TODO."), run.out());
+        assertTrue(run.out().contains("error 10: TODO"), run.out());
         assertFalse(Files.exists(folder.resolve("calls")), "a program that needs the network was called");
     }
 
@@ -170,7 +170,7 @@ class PackageTest {
                 "lib='" + home + "/lib'; find_jdk && echo \"$JAVA_HOME\"").out());
         Shell.Result refused = withoutJava().run("", maelstrom, "package", "--with-java");
         assertEquals(254, refused.status());
-        assertTrue(refused.err().matches("Java \\d+ in .*/lib/java has no jlink, .*: install a whole JDK\n"),
+        assertTrue(refused.err().matches("Java \\d+ .*/lib/java .*jlink.*JDK\n"),
                 refused.err());
     }
 
@@ -192,7 +192,7 @@ class PackageTest {
         Shell.Result run = judgeWithoutJdk(withoutJava().with("JAVA_HOME", jre), home.resolve("lib/java").toString());
         assertTrue(run.out().contains("Everything looks good!"), run.out() + run.err());
         assertEquals(254, run.status(), run.err());
-        assertTrue(run.err().contains("/jre is a JRE, without a compiler: install the JDK"), run.err());
+        assertTrue(run.err().matches("(?s).*/jre [^\n]*JRE[^\n]*JDK.*"), run.err());
     }
 
     /** Judges a node in Python, and then one in Java, in namespaces where this folder and all JDKs are hidden. */

@@ -17,7 +17,7 @@ class PrefetchTest {
         Builder builder = new Builder(Contexts.printingTo(out, Contexts.in(folder)),
                 Contexts.cache(folder.resolve("cache")), Shell.home().resolve("lib/bin/jbang"));
         assertEquals(Status.VALID, new Prefetch(builder, null).check()); // it does not need upstream Maelstrom
-        assertTrue(out.toString().contains("This machine is ready"), out.toString());
+        assertTrue(out.toString().contains("is ready"), out.toString());
         assertTrue(Files.notExists(folder.resolve("store")));
     }
 }

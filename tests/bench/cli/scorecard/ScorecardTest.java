@@ -65,7 +65,7 @@ class ScorecardTest {
         Shell.Result result = MaelstromCommand.runWithProcesses(Shell.in(folder), "scorecard", "ada", "bob",
                 "--engine", "sim", "--patience", "1");
         assertEquals(255, result.status(), result::toString);
-        assertTrue(result.out().contains("The test did not finish within 1 s."), result::toString);
+        assertTrue(result.out().contains("within 1 s"), result::toString);
     }
 
     @Test

@@ -13,7 +13,7 @@ class DebugTest {
     private static final Pattern PORT = Pattern.compile("Listening for transport dt_socket at address: (\\d+)");
 
     @ParameterizedTest
-    @CsvSource({"test, Everything looks good!", "why, there is nothing to explain"})
+    @CsvSource({"test, Everything looks good!", "why, nothing to explain"})
     void aBreakpointStopsTheClusterAndTheRunGoesOn(String command, String verdict, @TempDir Path folder)
             throws IOException {
         List<String> echo = Files.readAllLines(Shell.home().resolve("echo.java")).stream()

@@ -11,7 +11,7 @@ class OtherDebuggersTest {
 
     /** Waits at its first request for longer than a client has patience otherwise. */
     private static final String NODE = """
-            echo 'Listening for a debugger on port 5678'
+            echo 'port 5678'
             while IFS= read -r line; do
               case $line in *'"echo":'*) [ -n "$stopped" ] || sleep 6; stopped=true ;; esac
               printf '%s\\n' "$line" | sed -E 's/.*"src":"([^"]+)","dest":"([^"]+)","body":\\{"type":"([a-z]+)"(.*),\
@@ -25,7 +25,7 @@ class OtherDebuggersTest {
         Shell.Result run = MaelstromCommand.run(folder, "test", "-w", "echo", "--bin", "./node.sh", "--node-count", "1",
                 "--time-limit", "1", "--rate", "2", "--nemesis", "pause", "--debug");
         assertEquals(0, run.status(), run.out() + run.err());
-        assertTrue(run.out().contains("Listening for a debugger on port 5678"), run.out());
+        assertTrue(run.out().contains("port 5678"), run.out());
         assertTrue(run.out().matches("(?s).*Operations +(all )?\\d+ answered.*"), run.out());
     }
 }

@@ -76,7 +76,7 @@ class WatchTest {
             save("my_echo.java", RIGHT);
             terminal.await("Changed     nothing");
             terminal.press("n");
-            terminal.await("--seed 8 repeats this run");
+            terminal.await("--seed 8 ");
             terminal.await("n next seed (9)");
             terminal.press("q");
             terminal.await("ended with 1");
@@ -89,7 +89,7 @@ class WatchTest {
         save("node.sh", "while read -r line; do echo \"$line\"; done");
         try (Terminal terminal = watch("-w echo --bin 'sh node.sh' --engine sim")) {
             String screen = terminal.await(READY);
-            assertTrue(screen.contains("(--engine live runs it in real time.)"), screen);
+            assertTrue(screen.contains("--engine live"), screen);
             terminal.press("q");
             terminal.await("ended with 254");
         }

@@ -1,5 +1,6 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -74,6 +75,10 @@ class SubmissionFinderTest {
                 .collect(Collectors.joining(", "));
     }
 
+    private void assertNotes(String... patterns) {
+        assertLinesMatch(List.of(patterns), notes);
+    }
+
     @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -116,8 +121,7 @@ class SubmissionFinderTest {
         write("handlers/echo.py", "");
         write("kafka_5c.py", NODE.formatted("send_ok"));
         assertEquals("kafka_5c.py: 5c, main.py: 1 4 5a 5b", find());
-        assertEquals(List.of("handlers/echo.py was not tested: it does not answer init, and another program serves "
-                + "its workload."), notes);
+        assertNotes("handlers/echo.py .*init.*another program.*");
     }
 
     @Tag("slow")
@@ -221,8 +225,7 @@ class SubmissionFinderTest {
             write(name, NODE.formatted("send_ok"));
         }
         assertEquals("kafka.py: 5a 5b, kafka_5c.py: 5c, ruby/src/kafka.rb: 5a 5b 5c", find());
-        assertEquals(List.of("g_set.py was not tested: no challenge of fly.io has its workload.",
-                "old/kafka.py was not tested: other programs take its levels."), notes);
+        assertNotes("g_set.py .*no challenge.*", "old/kafka.py .*other programs.*");
     }
 
     @Tag("slow")
@@ -274,8 +277,7 @@ class SubmissionFinderTest {
         write("go.mod", "module unique\n"); // also a package of Go 1.23
         write("_kafka.go", "package main\nfunc main() {}");
         assertEquals("main.go: 2", find());
-        assertEquals(List.of("echo.go was not tested: the program of its package does not answer requests of echo."),
-                notes);
+        assertNotes("echo.go .*package.* echo.*");
     }
 
     @Tag("slow")
@@ -306,7 +308,7 @@ class SubmissionFinderTest {
         write("datomic.py", node);
         write("store.py", node.replace("[7]", "[7] if 'append' in line else 7"));
         assertEquals("store.py: 6a 6b 6c", find());
-        assertEquals(List.of("datomic.py was not tested: no challenge of fly.io has its workload."), notes);
+        assertNotes("datomic.py .*no challenge.*");
     }
 
     @Tag("slow")
@@ -318,7 +320,7 @@ class SubmissionFinderTest {
         assertEquals("demo/ruby/echo.rb: 1", find());
         write("counter.py", NODE.formatted("add_ok"));
         assertEquals("counter.py: 4", find());
-        assertEquals(List.of("demo was not tested: it has the demos of upstream Maelstrom."), notes);
+        assertNotes("demo .*upstream.*");
     }
 
     @Tag("slow")
@@ -341,7 +343,7 @@ class SubmissionFinderTest {
         Shell.program(folder.resolve(".bin/cmake"),
                 "echo 'node.c: undefined reference to serve'; echo 'collect2: error: ld returned 1'; exit 1");
         assertEquals("", find());
-        assertEquals("CMakeLists.txt could not be built: node.c: undefined reference to serve", notes.getFirst());
+        assertLinesMatch(List.of("CMakeLists.txt [^:]*: node.c: undefined reference to serve"), notes.subList(0, 1));
     }
 
     @Tag("slow")
@@ -353,8 +355,7 @@ class SubmissionFinderTest {
             write(name, "#!/usr/bin/env mojo0\n" + NODE.formatted("add_ok")).toFile().setExecutable(true);
         }
         assertEquals("echo.py: 1", find());
-        assertEquals(List.of("first.py was not tested: it needs mojo0, which is not on the PATH. The same holds for "
-                + "second.py."), notes);
+        assertNotes("first.py .*mojo0.*PATH.* second.py.*");
     }
 
     @Tag("slow")
@@ -377,8 +378,7 @@ class SubmissionFinderTest {
                 exit 1""");
         write("main.rb", "# answers init_ok");
         find();
-        assertEquals(List.of("main.rb was not tested: it exits with status 1 as it starts: cannot load oj (LoadError) "
-                + "(main.rb:3)"), notes);
+        assertNotes("main.rb .*status 1 [^:]*: cannot load oj \\(LoadError\\) \\(main.rb:3\\)");
     }
 
     @Tag("slow")
@@ -395,7 +395,7 @@ class SubmissionFinderTest {
         Python.assumeInstalled();
         write("main.py", "import sys # init_ok\nsys.exit('\\033[31merror\\033[0m: no module\\n  0: <unknown>')");
         find();
-        assertEquals(List.of("main.py was not tested: it exits with status 1 as it starts: error: no module"), notes);
+        assertNotes("main.py .*status 1 [^:]*: error: no module");
     }
 
     @Tag("slow")
@@ -417,8 +417,7 @@ class SubmissionFinderTest {
                 exit 101""");
         write("src/echo.py", NODE.formatted("echo_ok"));
         find();
-        assertEquals(List.of("echo-node was not tested: it exits with status 101 as it starts: panic: no argument "
-                + "(main.rs:3)"), notes);
+        assertNotes("echo-node .*status 101 [^:]*: panic: no argument \\(main.rs:3\\)");
     }
 
     @Tag("slow")
@@ -439,8 +438,7 @@ class SubmissionFinderTest {
         assertEquals("bin/echo-node: 1 refused", find());
         write("src/echo.py", NODE.formatted("echo_ok"));
         assertEquals("src/echo.py: 1", find());
-        assertEquals(List.of("bin/echo-node was not tested: it exits with status 2 as it starts: cannot open "
-                + "/Users/me/echo.py"), notes);
+        assertNotes("bin/echo-node .*status 2 [^:]*: cannot open /Users/me/echo.py");
     }
 
     @Tag("slow")
@@ -481,8 +479,7 @@ class SubmissionFinderTest {
         Shell.program(folder.resolve(".bin/venv-python"), "echo 'no such environment' >&2; exit 1");
         write("echo.py", "#!/usr/bin/env venv-python\n" + NODE.formatted("echo_ok")).toFile().setExecutable(true);
         assertEquals("echo.py: 1", find());
-        assertEquals(List.of("echo.py was started in another way, because its usual command exits with status 1 as it "
-                + "starts: no such environment"), notes);
+        assertNotes("echo.py .*another way.*status 1 [^:]*: no such environment");
     }
 
     @Tag("slow")
@@ -563,8 +560,7 @@ class SubmissionFinderTest {
         write("messages.py", "FIELD = 'in_reply_to'");
         write("protocol.py", "FIELD = 'in_reply_to'");
         assertEquals("main.py: 1", find());
-        assertEquals(List.of("messages.py was not tested: it does not answer init. It may be a library, or need an "
-                + "argument. The same holds for protocol.py."), notes);
+        assertNotes("messages.py .*init.*library.* protocol.py.*");
     }
 
     @Tag("slow")
@@ -585,12 +581,11 @@ class SubmissionFinderTest {
         write("src/main/java/app/Node.java", "package app;\nclass Node { void main() {} }");
         write("gradlew", "echo 'Starting'; echo 'src/main/java/app/Node.java:2: error: cannot find symbol'; exit 1");
         assertEquals("", find());
-        assertEquals(List.of("build.gradle could not be built: src/main/java/app/Node.java:2: error: cannot find "
-                + "symbol"), notes);
+        assertNotes("build.gradle [^:]*: src/main/java/app/Node.java:2: error: cannot find symbol");
 
         write("gradlew", "printf '* What went wrong:\\n%s is too old\\n\\nBUILD FAILED in 5s\\n' $JAVA_HOME; exit 1");
         find();
-        assertEquals(List.of("build.gradle could not be built: * What went wrong: /users/jdk is too old"), notes);
+        assertNotes("build.gradle [^:]*: \\* What went wrong: /users/jdk is too old");
 
         Files.writeString(Shell.program(folder.resolve(".bin/app"), ""), "#!/usr/bin/env python3\n"
                 + NODE.formatted("add_ok"));
@@ -609,8 +604,7 @@ class SubmissionFinderTest {
         write("node.c", "int main(void) { return 0; }");
         write("Makefile", "all:\n\tcc -o kafka node.c\n\ttouch installed\n");
         assertEquals("", find());
-        assertEquals(List.of("Makefile could not be built: make may do more than compile (touch installed), so "
-                + "build it yourself"), notes);
+        assertNotes("Makefile .*\\(touch installed\\).*");
         assertFalse(Files.exists(folder.resolve("installed")));
 
         write("Makefile", "all:\n\t$(MAKE) --version; touch installed\n");
@@ -677,7 +671,7 @@ class SubmissionFinderTest {
         Shell.program(folder.resolve(".bin/cargo"),
                 "printf 'error: no matching package found\\nsearched package name: ulid\\n' >&2; exit 101");
         find();
-        assertEquals(List.of("Cargo.toml could not be built: error: no matching package found: ulid"), notes);
+        assertNotes("Cargo.toml [^:]*: error: no matching package found: ulid");
     }
 
     @Tag("slow")
@@ -697,10 +691,10 @@ class SubmissionFinderTest {
         Context context = Contexts.in(folder);
         Path program = folder.resolve("target/debug/ids");
         Files.setLastModifiedTime(source, FileTime.fromMillis(program.toFile().lastModified() + 1000));
-        assertTrue(StaleBinary.warning(program, context).orElseThrow().startsWith("target/debug/ids is older than"));
+        assertTrue(StaleBinary.warning(program, context).orElseThrow().startsWith("target/debug/ids "));
 
         write("src/bin/echo.rs", "fn main() { missing() }");
         assertEquals("src/bin/echo.rs: 1 refused, target/debug/ids: 2", find());
-        assertTrue(notes.getFirst().startsWith("Cargo.toml could not be built: src/bin/echo.rs:1:"), notes.getFirst());
+        assertTrue(notes.getFirst().matches("Cargo.toml [^:]*: src/bin/echo.rs:1:.*"), notes.getFirst());
     }
 }

@@ -1,4 +1,5 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
 import module java.base;
 import bench.base.Context;
@@ -73,6 +74,6 @@ class GraderTest {
                 Duration.ofSeconds(5), GradeListener.NONE).results();
         assertEquals(List.of("3b broken", "3c valid"),
                 results.stream().map(result -> result.test() + " " + result.ending()).toList());
-        assertEquals(List.of("The test did not finish within 5 s."), results.getFirst().story());
+        assertLinesMatch(List.of(".*within 5 s.*"), results.getFirst().story());
     }
 }

@@ -127,10 +127,10 @@ class InstallTest {
                 .getParent() + ":" + System.getenv("PATH")); // compiling Go's library twice takes half a minute
         Builder online = new Builder(Contexts.printingTo(out, withoutGo), cache, Shell.home().resolve("lib/bin/jbang"));
         assertEquals(List.of(broken), new Prefetch(online, maelstrom("/nothing")).run());
-        assertTrue(out.toString().matches("(?s).*nowhere.java.* 404 .*do not need it.*\\RNot built: a_broken.java "
-                + "\\(the reason is above\\). All other scripts are ready.\\R"), out.toString());
+        assertTrue(out.toString().matches("(?s).*nowhere.java.* 404 .*not need.*: a_broken.java [^\n]*ready.\\R"),
+                out.toString());
 
-        assertTrue(out.toString().matches("(?s).*cannot use the patched runtime.*Races will not be checked.*"));
+        assertTrue(out.toString().matches("(?s).*cannot .*patched runtime.*Races .*"));
 
         Builder offline = new Builder(Contexts.in(home), cache, Path.of("/nowhere/jbang"));
         assertEquals("hello\n", Shell.in(folder).run("", offline.launcher(offline.build(script))).out());
@@ -143,7 +143,7 @@ class InstallTest {
         RealMaelstrom.mark(Map.of("PATH", "/usr/bin"), environment, wrapper);
         InstallException e = assertThrows(InstallException.class,
                 () -> RealMaelstrom.mark(environment, new HashMap<>(), wrapper));
-        assertTrue(e.getMessage().startsWith(wrapper + " is not upstream Maelstrom: it starts this bench."));
+        assertTrue(e.getMessage().startsWith(wrapper + " is not upstream"));
     }
 
     @Test
@@ -171,6 +171,6 @@ class InstallTest {
         Shell.Result result = MaelstromCommand.alone(Shell.in(folder).with("PATH", tar.getParent())
                 .with("XDG_CACHE_HOME", folder).with("JAVA_TOOL_OPTIONS",
                         "-Dhttps.proxyHost=localhost -Dhttps.proxyPort=" + server.getAddress().getPort()), "install");
-        assertTrue(result.err().contains("without tar and bzip2: bzip2: not found"), result.err());
+        assertTrue(result.err().contains("tar and bzip2: bzip2: not found"), result.err());
     }
 }

@@ -100,7 +100,7 @@ class JepsenEngineTest {
         Shell without = shell.with("PATH", bin);
         assertFalse(isDefault(without));
         Shell.Result version = MaelstromCommand.run(without, "version");
-        assertTrue(version.out().contains("without gnuplot, git and dot: install gnuplot, git and graphviz"),
+        assertTrue(version.out().matches("(?s).* gnuplot, git and dot[^\n]* gnuplot, git and graphviz.*"),
                 version.out());
         Shell.program(bin.resolve("gnuplot"), "");
         Shell.program(bin.resolve("dot"), "");

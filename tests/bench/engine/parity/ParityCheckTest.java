@@ -3,6 +3,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.finding.Code;
+import bench.finding.Mistake;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,7 +21,7 @@ class ParityCheckTest {
     private static final String TEST = "-w echo --node-count 1 --time-limit 2 --bin node.java ";
     private static final String ONCE = "test " + TEST + "--sim-version 2 --seed 1";
     private static final String SEARCH = "test " + TEST + "--engine sim --search-seed 1 --other-runs 1";
-    private static final String PROCESSES = "each node is a process here";
+    private static final String PROCESSES = CodeText.of(Code.PROCESSES);
 
     @TempDir
     private Path folder;
@@ -86,7 +88,7 @@ class ParityCheckTest {
         Stream.of(parts).forEach(part -> assertTrue(printed.contains(part), printed));
     }
 
-    private static void assertOnProcesses(String printed, String reason) {
+    private static void assertOnProcesses(String printed, String... reason) {
         assertEquals(2, printed.split(PROCESSES, -1).length, printed);
         assertHas(printed, reason);
     }
@@ -124,7 +126,7 @@ class ParityCheckTest {
         write(Form.SCRIPT, read, "");
         assertInJvm(run(255, ONCE));
         Files.createFile(folder.resolve("timeout.txt"));
-        assertOnProcesses(run(255, ONCE), "NoSuchFileException: timeout.txt. A node starts in the temporary folder");
+        assertOnProcesses(run(255, ONCE), "NoSuchFileException: timeout.txt", "temporary folder");
         write(Form.SCRIPT, "", read);
         assertOnProcesses(run(1, SEARCH), "NoSuchFileException");
     }
@@ -159,8 +161,9 @@ class ParityCheckTest {
     void whatSimulatedProcessesDoNotShowNeedsRealTime() throws IOException {
         write(Form.SCRIPT, "", "if (!shared && System.getenv(\"LD_PRELOAD\") == null) return 0;");
         assertHas(run(1, ONCE), "Engine: live", "wrongly answers echo");
-        assertHas(run(255, SEARCH), "behaves differently as a process");
-        assertHas(run(255, "soak 1 node.java --runs 1"), "behaves differently as a process");
+        String differs = Mistake.Type.DIFFERS_AS_PROCESS.with("").toString();
+        assertHas(run(255, SEARCH), differs);
+        assertHas(run(255, "soak 1 node.java --runs 1"), differs);
     }
 
     /** A busy machine, a timeout, chance, the time between requests, and the order of threads. */
@@ -182,7 +185,7 @@ class ParityCheckTest {
         write(Form.ORDINARY, "", "if (!shared) return null;");
         String printed = run(0, ONCE);
         assertInJvm(printed);
-        assertHas(printed, "as a process, which did not serve all requests");
+        assertHas(printed, CodeText.of(Code.NO_PARITY));
     }
 
     @Test

@@ -36,6 +36,7 @@ class StateBudgetTest {
         JsonNode failing = findings.at("/0/trace/steps").valueStream().toList().getLast();
         assertEquals(6, failing.path("changed-at").path("n0.texts[900]: none → \"seen\"").path("line").asInt(), screen);
         assertEquals("node.java", findings.at("/0/source/0/file").asString());
-        assertTrue(findings.at("/1/title").asString().contains("fields are read only for the main steps"), screen);
+        assertEquals("source-lines-missing", findings.at("/1/code").asString(), screen);
+        assertTrue(findings.at("/1/title").asString().contains("main steps"), screen);
     }
 }

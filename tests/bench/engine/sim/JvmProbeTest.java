@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.engine.EngineKind;
 import bench.engine.sim.JvmProbe;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.program.Program;
 import bench.program.discover.WatchedFiles;
 import bench.program.java.Build;
@@ -26,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class JvmProbeTest {
 
     private static final String JAVA = Build.Jdk.current().java().toString();
-    private static final String PROCESSES = "each node is a process here";
+    private static final String PROCESSES = CodeText.of(Code.PROCESSES);
     /** It is never connected. */
     private static final String SOCKET = "new java.net.Socket().close();";
 
@@ -179,13 +181,13 @@ class JvmProbeTest {
     @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            thin.jar                                  | --seed 1 | For one JVM, use --sim-version
+            thin.jar                                  | --seed 1 | use --sim-version
             JAVA --add-modules java.sql -jar thin.jar | --once   | the options --add-modules java.sql
             JAVA --add-modules java.sql -jar thin.jar | --debug  | the options --add-modules java.sql
-            other/bin/java -jar thin.jar              | --once   | asks for the JDK in
-            ./run.sh                                  | --once   | type in its place: 'java -jar
-            ./run.sh                                  | --seed 1 | a shell script that does nothing else
-            thin.jar socket                           | --once   | uses Socket at Echo.java:7
+            other/bin/java -jar thin.jar              | --once   | JDK in
+            ./run.sh                                  | --once   | : 'java -jar
+            ./run.sh                                  | --seed 1 | With --sim-version
+            thin.jar socket                           | --once   | Socket at Echo.java:7
             """)
     void aProgramThatNeedsProcessesIsToldWhy(String bin, String options, String reason) throws IOException {
         Shell.assumeThereIs("cc");
@@ -203,7 +205,7 @@ class JvmProbeTest {
         Shell.assumeThereIs("cc");
         build("if (count == 30) " + SOCKET);
         String printed = test(0, "thin.jar", "--rate 50 " + options);
-        assertOnce(printed, "uses Socket at Echo.java:7");
+        assertOnce(printed, "Socket at Echo.java:7");
         assertFalse(printed.contains(PROCESSES), printed);
     }
 
@@ -213,7 +215,7 @@ class JvmProbeTest {
         Shell.assumeThereIs("cc");
         build("if (count == 30) " + SOCKET);
         assertOnce(test(0, "thin.jar", "--other-runs 1 --search-seed 1"), "Search 1 randomized run",
-                "also in 0 randomized runs", "1 randomized run, on which the simulator gave up");
+                " 0 randomized runs", CodeText.of(Finding.of(Code.RUNS_GIVEN_UP).with("runs", "1 randomized run")));
     }
 
     @Tag("slow")
@@ -223,7 +225,7 @@ class JvmProbeTest {
         build("var text = new StringBuffer(); synchronized (text) { "
                 + "pool.execute(() -> { if (String.valueOf(text).isEmpty()) System.exit(1); }); "
                 + "Thread.sleep(1); text.append(1); }");
-        assertOnce(test(0, "thin.jar", "--once"), PROCESSES, "needs a monitor inside java.lang.StringBuffer");
+        assertOnce(test(0, "thin.jar", "--once"), PROCESSES, "monitor inside java.lang.StringBuffer");
     }
 
     @Tag("slow")
@@ -237,7 +239,7 @@ class JvmProbeTest {
     void anExceptionInInitLeadsWithItsLine(String statement, String type) throws IOException {
         build(statement + " if (count > 0) continue;");
         String printed = test(255, "thin.jar", "--seed 1v3");
-        assertTrue(printed.contains(", and did not answer init: java.lang." + type)
+        assertTrue(printed.contains(" init: java.lang." + type)
                 && printed.contains("points to Echo.java:7") && printed.contains("> 1 7 |"), printed);
         assertFalse(printed.contains("flushed"), printed);
     }
@@ -273,7 +275,7 @@ class JvmProbeTest {
         Shell.assumeThereIs("cc");
         build("if (count == 30) { %s System.exit(7); }".formatted(SOCKET));
         String printed = test(255, "thin.jar", "--rate 50 --sim-version 2 --seed 1");
-        assertTrue(printed.contains("status 7") && printed.contains("made again with a process"), printed);
+        assertTrue(printed.contains("status 7") && printed.contains(CodeText.of(Code.SOME_PROCESSES)), printed);
     }
 
     @Tag("slow")

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Programs in any language live in virtual time: runs are quick, can be repeated exactly, and made small. */
 @Order(1)
@@ -125,6 +124,24 @@ class SimulationProbeTest {
         return result;
     }
 
+    private JsonResult testAsJson(String bin, List<String> options) {
+        return JsonResult.of(json -> test(bin, options, json));
+    }
+
+    /** Asserts that a test passes in real time, and prints a reason in which this pattern is found. */
+    private void assertValidInRealTime(String bin, List<String> options, String pattern) {
+        JsonResult result = testAsJson(bin, options);
+        assertEquals(0, result.status(), result::toString);
+        assertEquals("live", result.engine(), result::toString);
+        String reason = result.finding("real-time").get("title").asString();
+        assertFinds(pattern, reason);
+        assertTrue(result.output().out().contains(reason), result::toString);
+    }
+
+    private static void assertFinds(String pattern, String text) {
+        assertTrue(Pattern.compile(pattern).matcher(text).find(), text);
+    }
+
     /** All that happened in the last run. */
     private String journal() throws IOException {
         return Files.readString(folder.resolve("store/latest/journal.jsonl"));
@@ -138,7 +155,7 @@ class SimulationProbeTest {
         MissingTool.skipUnless(language != Language.GO || !Shell.in(folder).run("", "sh", "-c", "go version").out()
                 .matches("(?s).* go1\\.(1\\d|2[01])\\D.*"), "go (1.22 or newer)");
         Shell.Result first = valid(language.bin(), IN_A_CUT, "--seed", "7");
-        assertTrue(first.out().startsWith("Engine: sim (virtual time; --seed 7 repeats this run)\n"), first::out);
+        assertTrue(first.out().matches("(?s)Engine: sim \\(virtual time; --seed 7 .*"), first::out);
         String journal = journal();
         valid(language.bin(), IN_A_CUT, "--seed", "7");
         assertEquals(journal, journal());
@@ -242,23 +259,20 @@ class SimulationProbeTest {
         Files.writeString(folder.resolve("run.sh"), pipeline + "\n");
         Shell.Result refused = test("sh run.sh", ECHO, "--engine", "sim");
         assertEquals(254, refused.status(), refused::out);
-        assertTrue(refused.err().contains("passes its messages through a pipeline"), refused::err);
+        assertTrue(refused.err().contains("pipeline"), refused::err);
     }
 
     @Test
     void aStaticProgramRunsInRealTimeAndIsToldWhy() throws IOException {
         compile(List.of("cc", "-static", "-o", "static", "gossip.c", "-lpthread"));
         String bin = built.resolve("static").toString();
-        Shell.Result result = valid(bin, brief(1));
-        assertTrue(result.out().contains("Engine: live (processes, in real time)\n"
-                + "Note: static is linked statically"), result::out);
+        assertValidInRealTime(bin, brief(1), "^static .*statically");
         Shell.Result refused = test(bin, ECHO, "--engine", "sim");
         assertEquals(254, refused.status());
-        assertTrue(refused.err().contains("static is linked statically, and virtual time needs a program that loads "
-                + "libraries: link it dynamically"), refused::err);
+        assertFinds("static .*statically.*dynamically", refused.err());
         Files.writeString(folder.resolve("run.sh"), bin + "\necho done >&2\n");
         Shell.Result started = test("sh run.sh", ECHO, "--engine", "sim");
-        assertTrue(started.err().contains("starts static, which is linked statically"), started::err);
+        assertFinds("starts static.*statically", started.err());
     }
 
     /** Writes a module in Go with one program, and returns its file. */
@@ -289,15 +303,14 @@ class SimulationProbeTest {
         Files.writeString(folder.resolve("run.sh"), "exec " + folder.resolve("installed") + " \"$@\"\n");
         assertTrue(valid("sh run.sh", broadcast).out().startsWith("Engine: sim "));
         Files.writeString(main, Files.readString(main) + "\n// changed\n");
-        assertTrue(valid("./installed", broadcast).out().contains("Name its source instead, and maelstrom builds it: "
-                + "--bin ./node\n"));
+        assertTrue(valid("./installed", broadcast).out().contains(": --bin ./node\n"));
         assertTrue(valid("./node", broadcast).out().startsWith("Engine: sim "));
         assertTrue(valid("./node/main.go", broadcast).out().startsWith("Engine: sim "));
         assertTrue(valid("go run node/main.go", broadcast).out().startsWith("Engine: sim "));
 
         String advice = new GoBuildInfo("cmd/go", null, List.of(), false, false, List.of())
                 .whyNotCurrent(Contexts.in(folder)); // a start script has called go run
-        assertTrue(advice.contains("Give --bin the source that follows go run"), advice);
+        assertFinds("--bin .*go run", advice);
     }
 
     /** A clock inside Go runs one goroutine at a time, and this one would never let another do its part. */
@@ -338,9 +351,7 @@ class SimulationProbeTest {
                     }
                 }
                 """.formatted(starts));
-        String out = valid("./node", ECHO).out();
-        assertTrue(out.contains("In virtual time, node has computed for more than 2 s of processor time without a "
-                + "break, at main.go:9, before its first message."), out);
+        assertValidInRealTime("./node", ECHO, "node .* 2 s .*main.go:9, .*first message");
         assertEquals(3, Files.readAllLines(starts).size(), "two trials, and the run in real time");
     }
 
@@ -379,7 +390,7 @@ class SimulationProbeTest {
                 """.formatted(folder.resolve("echoed")) + Python.ECHO.replace("    print(",
                 "    if is_first and 'echo' in body: echoed.touch(); body['echo'] = 'wrong'\n    print("));
         String said = test("python3 moody.py", ECHO, "--rate", "20", "--shrink").out();
-        assertTrue(said.contains("This run is not reproducible: it was invalid, and is valid now."), said);
+        assertFinds("not reproducible.* invalid.* valid", said);
     }
 
     @Test
@@ -415,7 +426,7 @@ class SimulationProbeTest {
                     print(json.dumps({"src": "n0", "dest": message["src"], "body": body}), flush=True)
                 """);
         Shell.Result result = test("python3 bare.py", List.of("-w", "broadcast", "--node-count", "1"));
-        assertTrue(result.out().contains("must answer topology with topology_ok"), result::out);
+        assertTrue(result.out().contains("topology_ok"), result::out);
         assertFalse(result.out().contains("real time"), result::out);
     }
 
@@ -457,11 +468,12 @@ class SimulationProbeTest {
                         send(me, "n1" if me == "n0" else "n0", {"type": "ping"})
                 """);
         List<String> echo = List.of("-w", "echo", "--node-count", "2", "--time-limit", "3");
-        Shell.Result result = test("python3 chatty.py", echo);
-        assertEquals(1, result.status(), result::out);
-        assertTrue(result.out().contains("is in a message storm"), result::out);
-        assertTrue(result.out().contains("The test restarts in real time."), result::out);
-        assertFalse(result.out().contains("maelstrom why"), "only the simulator can: " + result.out());
+        JsonResult result = testAsJson("python3 chatty.py", echo);
+        assertEquals(1, result.status(), result::toString);
+        assertEquals("live", result.engine());
+        assertFinds("storm", result.finding("real-time").get("title").asString());
+        assertFinds("restarts", result.output().out());
+        assertFalse(result.output().out().contains("maelstrom why"), "only the simulator can: " + result.output());
     }
 
     @Test
@@ -480,12 +492,11 @@ class SimulationProbeTest {
                             out += line("n1" if me == "n0" else "n0", type="ping") * 3500
                         print(out, end="", flush=True)
                 """);
-        Shell.Result result = MaelstromCommand.run(Shell.in(folder), "challenge", "3e", "--bin", "python3 flood.py",
-                "--once", "--json", "result.json");
-        assertEquals(1, result.status(), result::out);
-        String reason = JsonMapper.shared().readTree(folder.resolve("result.json")).at("/story/0").asString();
-        assertTrue(reason.matches("The nodes flooded the network with .* the limit is 20\\."), reason);
-        assertFalse(result.out().contains("restarts in real time"), result::out);
+        JsonResult result = JsonResult.run(folder, "challenge", "3e", "--bin", "python3 flood.py", "--once");
+        assertEquals(1, result.status(), result::toString);
+        assertEquals("flood", result.codes().getFirst());
+        assertFinds("limit\\D+20\\b", result.json().at("/story/0").asString());
+        assertEquals("sim", result.engine());
     }
 
     /** A JVM warns on stdout if another one has locked its file there. */
@@ -558,8 +569,7 @@ class SimulationProbeTest {
                         time.sleep(0.001)
                 threading.Thread(target=compute, daemon=True).start()
                 """));
-        String out = valid("python3 busy.py", ECHO).out();
-        assertTrue(out.contains("within one second of the simulation"), out);
+        assertValidInRealTime("python3 busy.py", ECHO, "one second");
     }
 
     @Test
@@ -573,8 +583,7 @@ class SimulationProbeTest {
                     child.stdin.write(line)
                     child.stdin.flush()
                 """.formatted(folder));
-        Shell.Result result = valid("python3 parent.py", ECHO);
-        assertTrue(result.out().contains("has started another program that answers for it"), result::out);
+        assertValidInRealTime("python3 parent.py", ECHO, "started .*answers");
     }
 
     /** Scripts in Erlang and Elixir give their name to the virtual machine that runs them. */
@@ -583,9 +592,7 @@ class SimulationProbeTest {
         Shell.assumeThereIs("bash");
         compile(List.of("cc", "-o", "beam.smp", "gossip.c", "-lpthread"));
         Files.writeString(folder.resolve("node.sh"), "exec -a my_node " + built.resolve("beam.smp") + "\n");
-        Shell.Result result = valid("bash node.sh", brief(1));
-        assertTrue(result.out().contains("Engine: live"), result::out);
-        assertTrue(result.out().contains("runs on Erlang's virtual machine"), result::out);
+        assertValidInRealTime("bash node.sh", brief(1), "Erlang");
     }
 
     @Test
@@ -596,9 +603,7 @@ class SimulationProbeTest {
                 server = socket.create_server(("127.0.0.1", 0))
                 client = socket.create_connection(server.getsockname())
                 """ + Python.ECHO);
-        Shell.Result result = valid("python3 connected.py", ECHO);
-        assertTrue(result.out().contains("Engine: live"), result::out);
-        assertTrue(result.out().contains("has connected to another program"), result::out);
+        assertValidInRealTime("python3 connected.py", ECHO, "connected to");
     }
 
     @Tag("go")
@@ -611,7 +616,7 @@ class SimulationProbeTest {
         assertEquals(0, build.status(), build::err);
         Shell.Result refused = test("./racing", ECHO, "--engine", "sim");
         assertEquals(254, refused.status(), refused::out);
-        assertTrue(refused.err().contains("racing looks for data races"), refused::err);
+        assertFinds("racing .*data races", refused.err());
     }
 
     /** It counts on another thread to change a variable, and calls nothing while it waits for that. */
@@ -642,9 +647,6 @@ class SimulationProbeTest {
                 }
                 """);
         compile(List.of("cc", "-o", "spinner", spinner.toString(), "-lpthread"));
-        Shell.Result result = valid(built.resolve("spinner").toString(), ECHO);
-        assertTrue(result.out().contains("Engine: live"), result::out);
-        assertTrue(result.out().contains("has computed for more than 2 s of processor time without a break"),
-                result::out);
+        assertValidInRealTime(built.resolve("spinner").toString(), ECHO, " 2 s .*break");
     }
 }

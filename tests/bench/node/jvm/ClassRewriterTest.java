@@ -1,5 +1,6 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -119,8 +120,7 @@ class ClassRewriterTest {
             """)
     void aSleepIsAMistakeOnlyIfItBlocksAnAwaitedReply(String handler, boolean isMistake) throws IOException {
         List<String> log = log(compile("", "if (peer.equals(\"n1\")) { " + handler + " }"), 1, "n0");
-        assertEquals(isMistake ? List.of("[misuse] script.java:3: Thread.sleep stops all handlers of the node, so the "
-                + "messages that arrive are not handled. Use node.sleep or node.rpc.") : List.of(),
+        assertLinesMatch(isMistake ? List.of("\\[misuse] script.java:3: Thread.sleep .*node.sleep.*") : List.of(),
                 log.stream().filter(line -> !(isMistake && line.startsWith("[blocked] "))).toList());
     }
 

@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.finding.Code;
 import bench.node.jvm.InJvmEligibility;
 import bench.node.jvm.JavaOptions;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +47,7 @@ class InJvmEligibilityTest {
                     }));
                 }
                 """.formatted(Shell.home().resolve("lib/Maelstrom.java")));
-        assertTrue(valid("--once").contains("Note: each node is a process here"));
+        assertTrue(valid("--once").contains(CodeText.of(Code.PROCESSES)));
         assertTrue(valid("--seeds", "1..2").contains("2 valid"));
     }
 

@@ -1,5 +1,5 @@
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.program.NotSimulatableException;
@@ -17,7 +17,7 @@ class MissingCompilerTest {
     void theReasonNamesTheCompiler(@TempDir Path folder) {
         ShimBuild build = new ShimBuild(Contexts.withEnvironment(Map.of("PATH", folder.toString())),
                 Contexts.cache(folder.resolve("cache")));
-        assertEquals("needs a C compiler once, to run in virtual time: install gcc",
-                assertThrows(NotSimulatableException.class, build::library).getMessage());
+        String reason = assertThrows(NotSimulatableException.class, build::library).getMessage();
+        assertTrue(reason.matches(".*C compiler.* gcc"), reason);
     }
 }

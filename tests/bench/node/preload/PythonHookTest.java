@@ -41,7 +41,7 @@ class PythonHookTest {
     /** @param sendToNobody sends `reply`, which is addressed to a node that does not exist */
     private void assertShowsSender(String sendToNobody, String send) throws IOException {
         String out = run("node", "reply = {'src': 'n0', 'dest': 'n9', 'body': dict(body)}; " + sendToNobody, send);
-        assertTrue(out.contains("n0 printed the line that Maelstrom does not accept at node.py:7"), out);
+        assertTrue(out.matches("(?s).*n0 printed [^\n]* node.py:7.*"), out);
         assertTrue(out.contains(STEP_2_RAN_LINE_7), out);
     }
 
@@ -49,7 +49,7 @@ class PythonHookTest {
     @Test
     void aDeadlockIsFoundBelowAFolderWithAnyLetters() throws IOException {
         String out = run("übung-練習-𝛑", "lock.acquire(); lock.acquire()", PRINT);
-        assertTrue(out.contains("waits at node.py:7 for a lock"), out);
+        assertTrue(out.matches("(?s).*waits [^\n]*node.py:7 [^\n]*lock.*"), out);
     }
 
     @ParameterizedTest

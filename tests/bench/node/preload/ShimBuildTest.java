@@ -129,6 +129,6 @@ class ShimBuildTest {
         compile("-o", "node", node, "-lpthread", "-ldl");
         Shell.Result result = echo("./node");
         assertEquals(0, result.status(), () -> result.out() + result.err());
-        assertTrue(result.out().contains("has threads that do not live in virtual time"), result::out);
+        assertTrue(result.out().contains("has threads"), result::out);
     }
 }

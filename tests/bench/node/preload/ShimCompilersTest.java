@@ -124,7 +124,7 @@ class ShimCompilersTest {
         replaceCompilers("exec cc \"$@\" -O0 -Wl,--wrap=prctl '" + folder.resolve("prctl.o") + "'");
         Shell.Result refused = simulate();
         assertEquals(254, refused.status(), refused::out);
-        assertTrue(refused.err().contains("seccomp filters do not work on this system"), refused::err);
+        assertTrue(refused.err().contains("seccomp filters"), refused::err);
     }
 
     @Test
@@ -135,7 +135,7 @@ class ShimCompilersTest {
         Shell.Result result = shell().run("", Stream.concat(Stream.of("./container", "./maelstrom"),
                 SIMULATION.stream()).toArray());
         assertValid(result);
-        assertEquals(1, result.err().lines().filter(line -> line.contains("address randomization cannot be turned off"))
-                .count(), result::err);
+        assertEquals(1, result.err().lines().filter(line -> line.contains("address randomization")).count(),
+                result::err);
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.finding.Code;
 import bench.node.NodeFactory;
 import bench.node.SimulationAbortedException;
 import bench.program.java.Build;
@@ -75,7 +76,7 @@ class RelativeFilesTest {
         Shell.assumeThereIs("cc");
         build("Files.deleteIfExists(Path.of(name));");
         Path own = Files.createFile(folder.resolve(name));
-        assertTrue(test("Scratch.java").contains("each node is a process"));
+        assertTrue(test("Scratch.java").contains(CodeText.of(Code.PROCESSES)));
         assertTrue(Files.exists(own));
         assertTrue(test(Build.Jdk.current().java() + " -cp . Scratch").contains("in this JVM"));
         assertFalse(Files.exists(own));

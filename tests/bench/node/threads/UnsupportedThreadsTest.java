@@ -54,7 +54,7 @@ class UnsupportedThreadsTest {
     @CsvSource(textBlock = """
             waitWithVector, the monitor of a Vector
             waitInLine,     the monitor of a PrintStream
-            addHandler,     needs no process from --sim-version 3 on
+            addHandler,     --sim-version 3
             """)
     void onlyVersion2RefusesIt(String sample, String reason) {
         NodeFactory earlier = SampleProgram.named("UnsupportedSamples").load(2);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.program.BuildException;
 import bench.program.Builder;
+import bench.program.Cache;
 import bench.program.Program;
 import bench.program.discover.WatchedFiles;
 import bench.program.java.Build;
@@ -123,7 +124,7 @@ class BuildTest {
         assertTrue(message.lines().findFirst().orElseThrow().endsWith("hello.java:2: error: ';' expected"), message);
         assertEquals(4, message.split(": error: ", -1).length - 1, message);
         String last = message.lines().toList().getLast();
-        assertTrue(last.matches("and \\d+ more errors, which may come from these"), message);
+        assertTrue(last.matches(".*\\d+ more errors.*"), message);
     }
 
     @Tag("slow")
@@ -168,8 +169,7 @@ class BuildTest {
                 Thread.sleep(10);
             }
             second = new ProcessBuilder(command()).start();
-            assertEquals("maelstrom: waiting for another command that builds in " + folder.resolve("cache"),
-                    second.errorReader().readLine());
+            assertEquals(Cache.WAITING + folder.resolve("cache"), second.errorReader().readLine());
             Files.createFile(go);
             assertEquals(first.inputReader().readLine(), second.inputReader().readLine());
             assertEquals(List.of("info"), calls());

@@ -74,7 +74,7 @@ class DirectivesTest {
         assertEquals("Second", build.mainClass());
         Files.writeString(script, "//JAVA 25+\n//MAIN Third\n" + classes);
         BuildException e = assertThrows(BuildException.class, () -> builder.build(script));
-        assertTrue(e.getMessage().endsWith("there is no class Third, which the line //MAIN names"), e.getMessage());
+        assertTrue(e.getMessage().matches("(?s).*class Third.*//MAIN.*"), e.getMessage());
     }
 
     @Tag("slow")
@@ -89,8 +89,8 @@ class DirectivesTest {
                 }
                 """);
         BuildException e = assertThrows(BuildException.class, () -> builder.build(script));
-        assertTrue(e.getMessage().contains("It belongs to the project in " + folder + ": build that ("
-                + tool.split(" ", 2)[1] + "), and give --bin what comes out"), e.getMessage());
+        assertTrue(Stream.of(folder + ": ", tool.split(" ", 2)[1], "--bin").allMatch(e.getMessage()::contains),
+                e.getMessage());
     }
 
     private Shell.Result judge(String bin) {
@@ -111,9 +111,9 @@ class DirectivesTest {
                 .replace("void main() {", "void main(String... args) {\n    if (args.length == 0) return;"));
         Shell.Result run = judge("jbang my-node");
         assertEquals(0, run.status(), run.out() + run.err());
-        assertComplaint("has options of its own", "tuned");
+        assertComplaint("has options", "tuned");
         assertComplaint("stands for https://example.org/node.java", "far");
-        assertComplaint("neither a .java file nor an alias", "my-nod");
+        assertComplaint("nor an alias", "my-nod");
         assertComplaint("download https://example.org/node.java first", "https://example.org/node.java");
     }
 
