@@ -79,38 +79,37 @@ class SubmissionFinderTest {
         assertLinesMatch(List.of(patterns), notes);
     }
 
-    @Tag("slow")
+    /** The programs are in Java, because the finder need not start those. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ch3a-broadcast/main.py ch3c/main.py       | ch3a-broadcast/main.py: 3a, ch3c/main.py: 3c
-            6bc-txn.py Broadcast3D.py 05_a_kafka.py   | 05_a_kafka.py: 5a, 6bc-txn.py: 6b 6c, Broadcast3D.py: 3d
-            challenge-3bc.py 5ab/main.py              | 5ab/main.py: 5a 5b, challenge-3bc.py: 3b 3c
-            broadcast.py broadcast_d.py               | broadcast.py: 3a 3b 3c 3e, broadcast_d.py: 3d
-            kafka/a/main.py kafka/c/main.py           | kafka/a/main.py: 5a, kafka/c/main.py: 5c
-            3a/broadcast.py 3b/broadcast.py           | 3a/broadcast.py: 3a, 3b/broadcast.py: 3b
-            fault-tolerant-efficient-broadcast.py     | fault-tolerant-efficient-broadcast.py: 3c 3d 3e
-            kafka/multi-node-efficient/main.py        | kafka/multi-node-efficient/main.py: 5c
-            txn_read_uncommitted.py txn_single.py     | txn_read_uncommitted.py: 6b, txn_single.py: 6a
-            3e-multi-node-broadcast.py                | 3e-multi-node-broadcast.py: 3e
-            kafka.py performant_kafka.py              | kafka.py: 5a 5b, performant_kafka.py: 5c
-            ch3b2-broadcast.py broadcast_3d3e.py      | broadcast_3d3e.py: 3d 3e, ch3b2-broadcast.py: 3b
-            3e_efficiency_part_2/main.py              | 3e_efficiency_part_2/main.py: 3e
-            singletxn.py multitxn.py                  | multitxn.py: 6b 6c, singletxn.py: 6a
-            multi-broadcast-partition-tolerance.py    | multi-broadcast-partition-tolerance.py: 3c
-            broadcast/part5/main.py kafka/part2.py    | broadcast/part5/main.py: 3e, kafka/part2.py: 5b
-            part5/main.py part3/broadcast.py          | part3/broadcast.py: 3a 3b 3c 3d 3e, part5/main.py: 5a 5b 5c
-            broadcast.py broadcast_b.py               | broadcast.py: 3a, broadcast_b.py: 3b
-            broadcast-efficiency-two.py               | broadcast-efficiency-two.py: 3e
-            multi-broadcast-ft.py                     | multi-broadcast-ft.py: 3c
-            5-bad-kafka.py                            | 5-bad-kafka.py: 5a 5b 5c
-            counter/cas/main.py counter/crdt/main.py  | counter/cas/main.py: 4, counter/crdt/main.py: 4
+            ch3a-broadcast/main ch3c/main       | ch3a-broadcast/main: 3a, ch3c/main: 3c
+            6bc-txn Broadcast3D 05_a_kafka      | 05_a_kafka: 5a, 6bc-txn: 6b 6c, Broadcast3D: 3d
+            challenge-3bc 5ab/main              | 5ab/main: 5a 5b, challenge-3bc: 3b 3c
+            broadcast broadcast_d               | broadcast: 3a 3b 3c 3e, broadcast_d: 3d
+            kafka/a/main kafka/c/main           | kafka/a/main: 5a, kafka/c/main: 5c
+            3a/broadcast 3b/broadcast           | 3a/broadcast: 3a, 3b/broadcast: 3b
+            fault-tolerant-efficient-broadcast  | fault-tolerant-efficient-broadcast: 3c 3d 3e
+            kafka/multi-node-efficient/main     | kafka/multi-node-efficient/main: 5c
+            txn_read_uncommitted txn_single     | txn_read_uncommitted: 6b, txn_single: 6a
+            3e-multi-node-broadcast             | 3e-multi-node-broadcast: 3e
+            kafka performant_kafka              | kafka: 5a 5b, performant_kafka: 5c
+            ch3b2-broadcast broadcast_3d3e      | broadcast_3d3e: 3d 3e, ch3b2-broadcast: 3b
+            3e_efficiency_part_2/main           | 3e_efficiency_part_2/main: 3e
+            singletxn multitxn                  | multitxn: 6b 6c, singletxn: 6a
+            multi-broadcast-partition-tolerance | multi-broadcast-partition-tolerance: 3c
+            broadcast/part5/main kafka/part2    | broadcast/part5/main: 3e, kafka/part2: 5b
+            part5/main part3/broadcast          | part3/broadcast: 3a 3b 3c 3d 3e, part5/main: 5a 5b 5c
+            broadcast broadcast_b               | broadcast: 3a, broadcast_b: 3b
+            broadcast-efficiency-two            | broadcast-efficiency-two: 3e
+            multi-broadcast-ft                  | multi-broadcast-ft: 3c
+            5-bad-kafka                         | 5-bad-kafka: 5a 5b 5c
+            counter/cas/main counter/crdt/main  | counter/cas/main: 4, counter/crdt/main: 4
             """)
     void aNameWithALevelGetsOnlyThatLevel(String files, String levels) throws Exception {
-        Python.assumeInstalled();
         for (String name : files.split(" ")) {
-            write(name, NODE.formatted(""));
+            write(name + ".java", "void main() {}");
         }
-        assertEquals(levels, find());
+        assertEquals(levels, find().replace(".java", ""));
     }
 
     @Tag("slow")
