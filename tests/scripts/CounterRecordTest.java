@@ -5,6 +5,7 @@ import module java.base;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Op;
+import bench.history.OpError;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,7 @@ class CounterRecordTest extends CounterPromise {
         String silence = IntStream.rangeClosed(1, 20).mapToObj("; lose seq-kv -> n0 #%d"::formatted)
                 .collect(Collectors.joining());
         Op read = play("counter", TWO_NODES + 0, "1 s n0 read nil" + silence).ops().getLast();
-        assertTrue(read.error().toString().contains("seq-kv does not answer"), () -> "error " + read.error());
+        assertTrue(read.error() instanceof OpError.Reply(int code, String text) && code == 11
+                && text.contains("seq-kv"), () -> "error " + read.error());
     }
 }

@@ -64,7 +64,7 @@ class FindingsTest {
                 Finding.of(Code.BENCH_LATE));
         Explanations findings = Explanations.of(ranked.reversed());
         assertEquals(ranked, findings.ranked().stream().map(Explanation::finding).toList());
-        assertEquals("a node replied to a request twice, fails in simulated runs", findings.warning());
+        assertEquals(findings.ranked().get(2).label() + ", " + findings.ranked().get(3).label(), findings.warning());
     }
 
     @Test
@@ -101,7 +101,8 @@ class FindingsTest {
         assertEquals(0, result.status(), result.out());
         List<String> lines = result.out().lines().toList().reversed();
         assertTrue(lines.get(1).startsWith("Everything looks good"), result.out());
-        assertTrue(lines.getFirst().startsWith("Warning     an exception at node.java:8, "), result.out());
+        assertTrue(lines.getFirst().matches("Warning .*node.java:8, .*"), result.out());
+        assertEquals("exception", leading().finding().code());
     }
 
     @Test
@@ -119,15 +120,17 @@ class FindingsTest {
     @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            (news, _) -> messages.add(news.message()) | (news, _) -> List.of().getFirst() | an exception at node.java
-            new News(request.message())               | new BroadcastOk()                 | an unhandled message
+            (news, _) -> messages.add(news.message()) | (news, _) -> List.of().getFirst() | exception | node.java
+            new News(request.message())               | new BroadcastOk()                 | unhandled-message | ''
             """)
-    void aLoggedMistakeThatLosesAValueLeads(String correct, String buggy, String label) throws IOException {
+    void aLoggedMistakeThatLosesAValueLeads(String correct, String buggy, String code, String file)
+            throws IOException {
         String flooding = Files.readString(Shell.home().resolve("lib/examples/flooding.java"));
         Files.writeString(folder.resolve("node.java"),
                 flooding.replace("../Maelstrom", Shell.home() + "/lib/Maelstrom").replace(correct, buggy));
         assertEquals(1, maelstrom("challenge 3b node.java").status());
-        assertTrue(leading().label().startsWith(label), leading().label());
+        assertEquals(code, leading().finding().code());
+        assertTrue(leading().label().contains(file), leading().label());
         assertEquals("wrong-reply",
                 ExplanationFile.read(folder.resolve("store/latest")).problems().get(1).finding().code());
     }
@@ -147,7 +150,8 @@ class FindingsTest {
                 .resolve("lib/examples/flooding.java")).replace("../Maelstrom", Shell.home() + "/lib/Maelstrom")
                 .replace("new News(request.message())", "new BroadcastOk()"));
         Shell.Result result = maelstrom("test -w broadcast --bin node.java --nodes a,b --time-limit 5 --seed 1");
-        assertTrue(result.out().contains("could not handle a message of another node: no handler"), result.out());
+        assertEquals("unhandled-message", leading().finding().code(), result.out());
+        assertTrue(result.out().contains("no handler"), result.out());
     }
 
     @Tag("slow")
@@ -185,7 +189,8 @@ class FindingsTest {
     void aRunWhosePartitionsSeparateNothingIsRepeatedOnlyForALevel() throws IOException {
         echo("");
         String test = "test -w echo --bin node.java --node-count 2 --time-limit 2 --nemesis partition --seed ";
-        int seed = IntStream.rangeClosed(1, 20).filter(each -> maelstrom(test + each).out().contains("proves little"))
+        int seed = IntStream.rangeClosed(1, 20)
+                .filter(each -> JsonResult.run(folder, (test + each).split(" ")).codes().contains("no-partition"))
                 .findFirst().orElseThrow();
         assertEquals(Kind.UNTESTED, leading().finding().kind());
         assertEquals(0, maelstrom(test + seed + " --require liveness").status());

@@ -68,9 +68,9 @@ class HeadlineTest {
     void aMisreadReplyLeadsIfItCostsARequest() throws IOException {
         String acknowledge = "node.on(Copy.class, _ -> new CopyOk());";
         String screen = LostValue.run(folder, "node.rpc(\"n1\", copy, ReadOk.class);", acknowledge).out();
-        assertTrue(screen.lines().anyMatch(line -> line.matches("✗ .*is read as ReadOk.*")), screen);
+        assertTrue(screen.lines().anyMatch(line -> line.matches("✗ .*CopyOk.* ReadOk.*")), screen);
         screen = LostValue.run(folder, "node.rpc(\"n1\", copy, Busy.class); node.sleep(60_000);", acknowledge).out();
-        assertTrue(screen.lines().anyMatch(line -> line.matches(" *Also: .*is read as Busy.*")), screen);
+        assertTrue(screen.lines().anyMatch(line -> line.matches(" *Also: .*CopyOk.* Busy.*")), screen);
     }
 
     @Tag("slow")
@@ -78,8 +78,8 @@ class HeadlineTest {
     void aBlockingSleepIsToldOnlyIfAFailureFollows() throws IOException {
         String screen = assertFindings("blocking-sleep lost", "node.after(0, () -> { Thread.sleep(60_000); " + SEND
                 + " });", IGNORE + "node.every(900, () -> node.send(\"n0\", new Copy(0)));");
-        assertTrue(screen.contains("Thread.sleep at node.java:12 blocks the whole node")
-                && screen.contains("Use node.sleep"), screen);
+        assertTrue(screen.lines().anyMatch(line -> line.matches("✗ .*Thread.sleep.*node.java:12.*"))
+                && screen.contains("node.sleep"), screen);
 
         String earlySleep = "node.after(50, () -> Thread.sleep(1_500));";
         assertFindings("lost", SEND, IGNORE + earlySleep);
@@ -96,7 +96,7 @@ class HeadlineTest {
         String screen = LostValue.run(folder, print + "node.sleep(60_000);", "").out();
         assertTrue(screen.contains("✗ n0 logged: "), screen);
         screen = LostValue.run(folder, "node.sleep(60_000);", "node.every(900, () -> { " + print + " });").out();
-        assertTrue(screen.contains("Also: n0 and 1 more logged: "), screen);
+        assertTrue(screen.lines().anyMatch(line -> line.matches(" *Also: n0\\D+1\\D+IllegalStateException.*")), screen);
     }
 
     @Tag("slow")

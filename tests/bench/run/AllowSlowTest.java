@@ -5,6 +5,7 @@ import module java.base;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.run.result.RunResult;
+import bench.workload.larger.Dimension;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -222,7 +223,9 @@ class AllowSlowTest {
         assertEquals(1, ids.values().stream()
                 .filter(own -> own.equals(IntStream.rangeClosed(1, own.size()).boxed().toList())).count());
         assertEquals(run.operations(), ids.values().stream().flatMap(List::stream).distinct().count());
-        assertEquals(Optional.of("four clients on one node and a set of 100 values"), run.describeSizes());
+        assertEquals(4, run.sizes().get(Dimension.OVERLAP));
+        assertEquals(100, run.sizes().get(Dimension.KEY_WRITES));
+        assertTrue(run.describeSizes().orElseThrow().matches("\\D*100\\D*"), "the services' latency is not named");
         assertTrue(run.history().invocations().filter(op -> op.f().equals("add"))
                 .allMatch(add -> run.history().completionOf(add).time() - add.time() > 5_000_000));
     }

@@ -1,6 +1,7 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
+import bench.finding.Mistake.Type;
 import bench.history.Journal;
 import bench.net.EventLoop;
 import bench.net.Exit;
@@ -8,6 +9,7 @@ import bench.net.Message;
 import bench.net.Node;
 import bench.net.StdoutLine;
 import bench.net.nemesis.WallClocks;
+import bench.node.NodeFailure;
 import bench.run.TestRun;
 import bench.run.Testbed;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,7 +58,7 @@ class IntroductionTest {
                 (_, output) -> new SlowStarter(loop, output, seconds, isStarved), new WallClocks(), true,
                 Journal.NOBODY);
         TestRun run = new TestRun(bed, TestRun.Observer.NOBODY);
-        assertEquals(begins ? Optional.empty() : Optional.of("did not answer init within 10 s"),
-                run.run().failure().map(failure -> failure.firstClause()));
+        assertEquals(begins ? Optional.empty() : Optional.of(Type.NO_ANSWER.with("init", 10L, "protocol")),
+                run.run().failure().map(NodeFailure::mistake));
     }
 }

@@ -4,6 +4,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import bench.base.Context;
+import bench.finding.Code;
+import bench.finding.Finding;
+import bench.finding.Mistake;
+import bench.finding.Mistake.Type;
+import bench.net.Exit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -26,26 +31,25 @@ class LiveTest {
 
     @TempDir
     private static Path folder;
-    private static Map<String, Future<Shell.Result>> runs;
+    private static Map<String, Future<JsonResult>> runs;
 
     /**
      * A habit of tests/broken/node.py, and how it is judged.
      *
      * @param status Maelstrom's exit status
-     * @param said   what the bench prints about it, in this order
+     * @param said   the {@link Code} of a finding, or something whose text the bench prints
      */
-    private record Habit(String name, String options, int status, List<String> said) {
+    private record Habit(String name, String options, int status, List<Object> said) {
 
-        static Habit of(String name, String options, int status, String... said) {
+        static Habit of(String name, String options, int status, Object... said) {
             return new Habit(name, options, status, List.of(said));
         }
 
-        Shell.Result run() throws IOException {
+        JsonResult run() throws IOException {
             Shell shell = Shell.in(Files.createTempDirectory(folder, name));
-            return FLOODS.containsKey(name)
-                    ? MaelstromCommand.alone(shell.with("JDK_JAVA_OPTIONS", "-Xmx" + FLOODS.get(name)),
-                            testOf(name, options))
-                    : MaelstromCommand.run(shell, testOf(name, options));
+            return JsonResult.of(arguments -> FLOODS.containsKey(name)
+                    ? MaelstromCommand.alone(shell.with("JDK_JAVA_OPTIONS", "-Xmx" + FLOODS.get(name)), arguments)
+                    : MaelstromCommand.run(shell, arguments), testOf(name, options));
         }
 
         @Override
@@ -63,53 +67,46 @@ class LiveTest {
     static List<Habit> habits() {
         String echo = "-w echo --time-limit 2";
         String good = "Everything looks good!";
+        Mistake longLine = Type.LONG_LINE.with(16_777_216);
         String bad = "Analysis invalid!";
-        String log = "node-logs, or add --log-stderr";
+        String log = "--log-stderr";
         return List.of(
                 Habit.of("none", echo, 0, good),
-                Habit.of("prints", echo, 0, "n0 went deaf", "not JSON", "The line was: got a request", log, good),
-                Habit.of("prints", echo + " --availability total", 1, "✗ Invalid: unavailable", "n0 went deaf",
+                Habit.of("prints", echo, 0, Code.DEAF_NODE, "not JSON", "got a request", log, good),
+                Habit.of("prints", echo + " --availability total", 1, "✗ Invalid: unavailable", Code.DEAF_NODE,
                         log, bad),
-                Habit.of("skips_lines", echo, 0, "n0 went deaf", "an empty line on stdout", log, good),
-                Habit.of("raves", "-w echo --time-limit 10", 0, "n0 went deaf",
-                        "a line of more than 16777216 bytes", log, good),
-                Habit.of("raves_on", "-w echo --time-limit 10", 0, "n0 went deaf",
-                        "a line of more than 16777216 bytes", log, good),
+                Habit.of("skips_lines", echo, 0, Code.DEAF_NODE, Type.EMPTY_LINE.with(), log, good),
+                Habit.of("raves", "-w echo --time-limit 10", 0, Code.DEAF_NODE, longLine, log, good),
+                Habit.of("raves_on", "-w echo --time-limit 10", 0, Code.DEAF_NODE, longLine, log, good),
                 Habit.of("stays", echo, 0, good),
-                Habit.of("declines", echo, 255, "n0 exited with status 7"),
+                Habit.of("declines", echo, 255, exit(7)),
                 Habit.of("begs", "-w echo --time-limit 60", 255, "n0 has ", " messages ", log),
-                Habit.of("babbles", "-w echo --time-limit 60", 255,
-                        "n0 has sent a message that no longer fits in memory", log),
-                Habit.of("omits_line_ends", echo, 255, "n0 did not answer init within 10 s",
-                        "without a line end: {\"src\": \"n0\", \"dest\": \"c0\"", log),
-                Habit.of("swaps", echo, 255,
-                        "n0 did not answer init within 10 s: what it printed was not an answer\n",
-                        "Node n0 sent a message in the name of somebody else", "\"src\": \"c0\"", log),
-                Habit.of("shouts", echo, 255, "n0 answered init with {\"type\":\"INIT_OK\"",
-                        "whose type is not \"init_ok\"", log),
-                Habit.of("glues", echo, 0, "Node n0 printed more than one message on a line", "\"news\"}}{\"src\"", log,
-                        good),
-                Habit.of("misshapes", echo, 0, "n0 went deaf", "the field 'from'", "{\"from\": \"n0\"", log, good),
+                Habit.of("babbles", "-w echo --time-limit 60", 255, "n0 has ", " MB", "memory", log),
+                Habit.of("omits_line_ends", echo, 255,
+                        Type.UNFINISHED_ANSWER.with("init", 10, "{\"src\": \"n0\", \"dest\": \"c0\""), log),
+                Habit.of("swaps", echo, 255, Type.UNUSABLE_ANSWER.with("init", 10),
+                        Code.WRONG_SENDER, "\"src\": \"c0\"", log),
+                Habit.of("shouts", echo, 255, "{\"type\":\"INIT_OK\"", "\"init_ok\"", log),
+                Habit.of("glues", echo, 0, Code.SEVERAL_ON_A_LINE, "\"news\"}}{\"src\"", log, good),
+                Habit.of("misshapes", echo, 0, Code.DEAF_NODE, "the field 'from'", "{\"from\": \"n0\"", log, good),
                 Habit.of("answers_nobody", echo, 1, "✗ Invalid: never-succeeded",
-                        "n0 went deaf", "because it sent a message to 'n99', which does not exist.", bad),
-                Habit.of("tells_nobody", echo, 0, "n0 went deaf", "to 'n99', which does not exist",
+                        Code.DEAF_NODE, Type.UNKNOWN_DEST.with("n99"), bad),
+                Habit.of("tells_nobody", echo, 0, Code.DEAF_NODE, Type.UNKNOWN_DEST.with("n99"),
                         "\"dest\": \"n99\"", log, good),
                 Habit.of("throws", echo, 0, "n0 logged: KeyError: 'text'",
-                        good, "Warning     an exception at node.py:", "without an answer"),
-                Habit.of("exits", echo, 255, "n0 exited with status 3", log, "Report      store/echo/"),
+                        good, Code.EXCEPTION, "Warning ", "at node.py:", "without an answer"),
+                Habit.of("exits", echo, 255, exit(3), log, "Report      store/echo/"),
                 Habit.of("chokes", echo, 255, "n0 crashed: TypeError", "with status 1", "reply(request, right | {",
                         "TypeError: Object of type set is not JSON serializable"),
-                Habit.of("unwinds", echo, 255, "exited with status 1", "Unhandled exception. Oops"),
-                Habit.of("storms", "-w echo --time-limit 60", 255, "n0 has ",
-                        " messages in flight: does it forward messages that it has already forwarded", log),
-                Habit.of("sleeps", echo, 255, "n0 did not answer init within 10 s", "flushed",
-                        "What to answer: maelstrom help protocol\n", log),
-                Habit.of("greets", echo, 255, "n0 went deaf", "The line was: hello\n",
-                        "n0 did not answer init: what it printed was not an answer\n",
-                        log),
-                Habit.of("answers_nothing", echo, 255,
-                        "n0 did not answer init within 10 s: what it printed was not an answer\n",
-                        "a message that is not a reply", log));
+                Habit.of("unwinds", echo, 255, "status 1", "Unhandled exception. Oops"),
+                Habit.of("storms", "-w echo --time-limit 60", 255, "n0 has ", " messages in flight", log),
+                Habit.of("sleeps", echo, 255, Type.NO_ANSWER.with("init", 10, "protocol"), log),
+                Habit.of("greets", echo, 255, Code.DEAF_NODE, ": hello", Type.DEAF_BEFORE_ANSWER.with("init"), log),
+                Habit.of("answers_nothing", echo, 255, Type.UNUSABLE_ANSWER.with("init", 10), Code.NOT_A_REPLY, log));
+    }
+
+    private static String exit(int status) {
+        return "n0 " + new Exit(0, status, true, Optional.empty());
     }
 
     @BeforeAll
@@ -121,16 +118,18 @@ class LiveTest {
     @ParameterizedTest
     @MethodSource("habits")
     void aBadHabitIsReported(Habit habit) throws Exception {
-        Shell.Result result = runs.get(habit.toString()).get();
-        for (String words : habit.said()) {
-            assertTrue(result.out().contains(words), () -> words + " is not in:\n" + result.out() + result.err());
+        JsonResult result = runs.get(habit.toString()).get();
+        for (Object expected : habit.said()) {
+            boolean isReported = expected instanceof Code code ? result.codes().contains(Finding.nameOf(code))
+                    : result.output().out().contains(expected.toString());
+            assertTrue(isReported, () -> expected + " is not in:\n" + result);
         }
-        assertEquals(habit.status(), result.status(), result.out());
+        assertEquals(habit.status(), result.status(), result::toString);
     }
 
     @Test
     void aNodeThatDoesNotAnswerInitIsBlamedOnce() throws Exception {
-        String said = runs.get("sleeps -w echo --time-limit 2").get().out();
+        String said = runs.get("sleeps -w echo --time-limit 2").get().output().out();
         assertEquals(2, said.split("did not answer|did not reply", -1).length, said);
     }
 
@@ -167,7 +166,7 @@ class LiveTest {
     void theFilesOfARunAreSmallHoweverMuchANodeLogs() throws Exception {
         Path run = run("rambles", 2, 0);
         try (Stream<String> log = Files.lines(run.resolve("node-logs/n0.log"))) {
-            assertTrue(log.reduce((_, line) -> line).orElseThrow().endsWith("the rest is left out)"));
+            assertTrue(log.reduce((_, line) -> line).orElseThrow().contains(" 2 MB"));
         }
         assertTrue(Files.size(run.resolve("journal.jsonl")) < 3_000_000, "the journal has all of it");
     }

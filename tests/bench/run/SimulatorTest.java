@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.finding.Finding;
+import bench.finding.Mistake;
+import bench.finding.Mistake.Type;
 import bench.history.Event;
 import bench.history.Op;
 import bench.history.format.Edn;
 import bench.net.Body;
 import bench.net.EventLoop;
 import bench.net.EventLoop.Clock;
+import bench.net.Exit;
 import bench.net.Message;
 import bench.net.nemesis.Fates.Dice;
 import bench.node.NodeContext;
@@ -254,7 +257,7 @@ class SimulatorTest {
             System.out.println("hello"); |                      | script.java:7, before Maelstrom.serve
             System.out.print("hello ");  |                      | hello {"src":"n0",
             System.out.println("{}");    |                      | src is missing
-                                         | out.println("late"); | script.java:9, with a System.out from before
+                                         | out.println("late"); | script.java:9, with a System.out
             """)
     void whatAScriptPrintsOnStdoutMakesItsNodeDeafAsInAProcess(String early, String late, String warning)
             throws Exception {
@@ -345,8 +348,9 @@ class SimulatorTest {
                     throw new IllegalStateException("boom");
                 }
                 """);
-        assertEquals("exited with status 1: java.lang.IllegalStateException: boom at script.java:9",
-                run.outcome().failure().orElseThrow().reason());
+        Exit exit = run.outcome().failure().orElseThrow().exit().orElseThrow();
+        assertEquals(1, exit.status());
+        assertEquals(Optional.of("java.lang.IllegalStateException: boom at script.java:9"), exit.cause());
         assertEquals(List.of("Exception in thread \"main\" java.lang.IllegalStateException: boom",
                 "\tat script.fail(script.java:9)", "\tat script.main(script.java:6)"), logs.get("n0"));
     }
@@ -391,16 +395,18 @@ class SimulatorTest {
     @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            throw new OutOfMemoryError("no heap left");               | exited .*: no heap left at script.java:7
-            new Semaphore(0).acquireUninterruptibly();                | waits .* at script.java:7, while .*: a node .*
-            node.sleep(1); new Semaphore(0).acquireUninterruptibly(); | waits .* at script.java:7: a node may wait .*
-            while (System.getProperty("end") == null) { }             | has computed .*:7, while it .*: does it loop\\?
+            throw new OutOfMemoryError("no heap left");               | EXITED       | .*no heap left at script.java:7
+            new Semaphore(0).acquireUninterruptibly();                | ENDLESS_WAIT | .*script.java:7, .*n[01].*
+            node.sleep(1); new Semaphore(0).acquireUninterruptibly(); | ENDLESS_WAIT | .*script.java:7
+            while (System.getProperty("end") == null) { }             | LONG_TURN    | .*script.java:7, .*n[01].*
             """)
-    void aNodeThatGetsStuckIsNamedWithItsLine(String handler, String reason) throws Exception {
+    void aNodeThatGetsStuckIsNamedWithItsLine(String handler, Type type, String place) throws Exception {
         String answer = onEcho("if (++echoes > 3) { " + handler + " } return new EchoOk(request.echo());");
         RunResult outcome = Scripts.compile("script", MESSAGES + answer + "int echoes;", folder)
                 .runImpatiently("script", ECHO, Duration.ofMillis(300)).outcome();
-        assertTrue(outcome.failure().orElseThrow().reason().matches(reason), outcome.failure().orElseThrow().reason());
+        Mistake mistake = outcome.failure().orElseThrow().mistake();
+        assertEquals(type, mistake.type());
+        assertTrue(mistake.values().stream().anyMatch(value -> value.toString().matches(place)), mistake::toString);
         assertTrue(outcome.history().clientOps().filter(Op::isOk).count() >= 3, "the history so far is there");
     }
 
@@ -450,8 +456,7 @@ class SimulatorTest {
                 "--time-limit", "1",
                 "--bin", file.toString());
         assertEquals(255, result.status(), result.out() + result.err());
-        assertTrue(result.out().matches("(?s).*The test broke: a node has ended the whole bench.*"),
-                result.out());
+        assertTrue(result.out().contains("--engine live"), result.out());
     }
 
     // ---- time ----

@@ -49,8 +49,8 @@ class WriteCyclesTest {
         Scripts.Run run = run(scripts, BUGGY, CHECKED, CROSSING);
         assertEquals("invalid: G0", reason(run));
         String proof = run.verdicts().get("safety").complaints().getFirst();
-        assertTrue(proof.contains("T2 overwrote T1's 2 in key 8 with the final value 3"), proof);
-        assertTrue(proof.contains("T1 overwrote T2's 3 in key 7 with the final value 2"), proof);
+        assertTrue(proof.matches("(?s).*T2\\D+T1\\D+2\\D+key 8\\D+3\\b.*"), proof);
+        assertTrue(proof.matches("(?s).*T1\\D+T2\\D+3\\D+key 7\\D+2\\b.*"), proof);
         assertEquals(1, StricterCheck.notes(run.outcome()).size());
     }
 

@@ -56,8 +56,8 @@ class TestKitTest extends ScriptPromise {
             assertEquals(10,
                     assertThrows(RequestFailedException.class, () -> cluster.request("n0", new Unknown())).code());
             assertThrows(AssertionError.class, () -> cluster.request("n0", new Broadcast(7), ReadOk.class));
-            assertEquals("there is no node n1; the nodes are [n0]",
-                    assertThrows(IllegalArgumentException.class, () -> cluster.kill("n1")).getMessage());
+            String refusal = assertThrows(IllegalArgumentException.class, () -> cluster.kill("n1")).getMessage();
+            assertTrue(refusal.contains("n1") && refusal.contains("[n0]"), refusal);
         }
     }
 

@@ -1,9 +1,10 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
 import module java.base;
 import bench.check.Status;
 import bench.check.Verdict;
+import bench.check.Violation;
 import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Op;
@@ -53,8 +54,9 @@ class ReplicaAuditTest {
             register(steps -> false).on(node, message);
         });
         assertEquals(Status.VALID, deaf.ending(), () -> deaf.complaints().toString());
-        String note = Explainer.texts(deaf.outcome(), Finding.Kind.CAVEAT).getFirst();
-        assertTrue(note.startsWith("n0 did not answer "), note);
+        Finding note = deaf.outcome().findings(Finding.Kind.CAVEAT).getFirst();
+        assertEquals("audit-unanswered", note.code());
+        assertEquals(List.of("n0"), note.nodes());
     }
 
     /** A node whose reads return null, which read-committed allows. Some transactions are aborted. */
@@ -106,8 +108,8 @@ class ReplicaAuditTest {
     @Test
     void replicasThatDifferHaveDiverged() {
         Verdict verdict = replicas("n0", reply(1, 2), "n1", reply(1, null));
-        assertEquals(List.of("Key \"y\" is not the same everywhere: after 10 quiet seconds, n0 has 2, n1 has null."),
-                verdict.complaints());
+        assertEquals(List.of("diverged-replicas"), verdict.violations().stream().map(Violation::anomaly).toList());
+        assertLinesMatch(List.of(".*\"y\".*n0\\D+2\\D+n1\\D+null.*"), verdict.complaints());
         assertEquals(1, verdict.fields().get("divergent-keys"));
     }
 

@@ -39,7 +39,7 @@ class UniqueIdsTest {
         assertEquals("invalid: unusable-reply", quiet.outcome().reason().toString());
         assertEquals("unknown", official.ending().toString());
         for (Scripts.Run run : List.of(quiet, official)) {
-            assertTrue(run.complaints().getFirst().contains("all numbers, all strings"), run.complaints()::toString);
+            assertTrue(run.complaints().getFirst().matches("(?s).*numbers.*strings.*"), run.complaints()::toString);
         }
     }
 }

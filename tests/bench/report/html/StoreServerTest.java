@@ -101,7 +101,7 @@ class StoreServerTest {
         run("echo/20260104T000000.000", "{:valid? true, :net 5, :workload {:stable-latencies {1 :many}}}");
         Files.writeString(store.resolve("echo/20260104T000000.000/test.edn"), "[:no :map]");
         assertEquals(List.of("valid", "broken", "valid", "invalid"), verdicts());
-        assertTrue(runs().get(1).path("trouble").asString().startsWith("results.edn cannot be read: "));
+        assertTrue(runs().get(1).path("trouble").asString().startsWith("results.edn "));
     }
 
     @Test

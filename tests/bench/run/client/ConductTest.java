@@ -2,8 +2,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.finding.Code;
+import bench.finding.Detail;
 import bench.finding.Finding;
-import bench.report.explain.FindingText;
+import bench.finding.Mistake.Type;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,10 +18,8 @@ class ConductTest {
 
     private static final String IDS = "-w unique-ids --time-limit 20 --rate 5 --node-count ";
 
-    private static String told(String options, Supplier<FakeNode.Behaviour> behaviours) {
-        return FakeNode.run(options, behaviours).outcome().findings(Finding.Kind.PROTOCOL).stream()
-                .map(fault -> FindingText.of(fault).title())
-                .collect(Collectors.joining("\n"));
+    private static List<Finding> findings(String options, Supplier<FakeNode.Behaviour> behaviours) {
+        return FakeNode.run(options, behaviours).outcome().findings(Finding.Kind.PROTOCOL);
     }
 
     private static Supplier<FakeNode.Behaviour> onGenerate(FakeNode.Behaviour behaviour) {
@@ -33,21 +33,23 @@ class ConductTest {
     /** What a node sends the client that asks it for an id. It is told once, and the node is not called silent, too. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            1 | 'in_reply_to': ASKED; 'in_reply_to': ASKED | n0 replied to a request twice, \\d+ times
-            1 | 'in_reply_to': 77    | n0 sent a reply that answers no request, \\d+ times
-            1 | 'in_reply_to': '1'   | n0 sent a reply that answers no request, \\d+ times
-            1 | 'in_reply_to': 1.5   | n0 sent a reply that answers no request, \\d+ times
-            1 | 'msg_id': 1          | n0 sent a client a message that is not a reply, \\d+ times
-            1 | 'in_reply_to': ASKED, 'type': 'generated' | n0 sent a reply that does not fit the protocol, \\d+ times
-            2 | 'msg_id': 1          | n\\d and 1 more sent a client a message that is not a reply, \\d+ times
-            2 |                      | n\\d and 1 more did not reply to a request in time, \\d+ times
+            1 | 'in_reply_to': ASKED; 'in_reply_to': ASKED | second-reply
+            1 | 'in_reply_to': 77    | stray-reply
+            1 | 'in_reply_to': '1'   | stray-reply
+            1 | 'in_reply_to': 1.5   | stray-reply
+            1 | 'msg_id': 1          | not-a-reply
+            1 | 'in_reply_to': ASKED, 'type': 'generated' | malformed-reply
+            2 | 'msg_id': 1          | not-a-reply
+            2 |                      | missing-reply
             """)
-    void aMistakeIsToldOnce(int nodes, String fields, String mistake) {
-        String told = told(IDS + nodes, onGenerate((node, message) -> Stream.ofNullable(fields)
+    void aMistakeIsToldOnce(int nodes, String fields, String code) {
+        List<Finding> found = findings(IDS + nodes, onGenerate((node, message) -> Stream.ofNullable(fields)
                 .flatMap(all -> Stream.of(all.split("; "))).forEach(each -> node.send(message.get("src").asString(),
                         "{'type': 'generate_ok', 'id': %s, %s}".formatted(message.get("id"),
                                 each.replace("ASKED", message.at("/body/msg_id").toString()))))));
-        assertTrue(told.matches("Node " + mistake + ", first at .*"), told);
+        assertEquals(List.of(code), found.stream().map(Finding::code).toList());
+        assertEquals(List.of("n0", "n1").subList(0, nodes), found.getFirst().nodes().stream().sorted().toList());
+        assertTrue(found.getFirst().count() > 1 && found.getFirst().nanos().isPresent(), found::toString);
     }
 
     @Test
@@ -58,19 +60,18 @@ class ConductTest {
         })).outcome().findings(Finding.Kind.PROTOCOL);
         assertEquals(21, faults.size());
         assertTrue(faults.stream().anyMatch(fault -> fault.count() > 30
-                && FindingText.of(fault).title().startsWith("Node n0 sent a service an unknown request, ")),
-                        faults.toString());
+                && fault.is(Code.UNKNOWN_REQUEST) && fault.nodes().equals(List.of("n0"))), faults.toString());
     }
 
     @Test
     void aLateReplyIsToldWithTheSilenceBeforeIt() {
         Map<String, ObjectNode> last = new HashMap<>();
-        assertTrue(told(IDS + 1, onGenerate((node, message) -> {
+        assertTrue(findings(IDS + 1, onGenerate((node, message) -> {
             ObjectNode before = last.put(message.get("src").asString(), message);
             if (before != null) {
                 node.reply(before, "{'type': 'generate_ok', 'id': 1}");
             }
-        })).contains("Node n0 replied to a request after its client had given up, "));
+        })).stream().anyMatch(fault -> fault.is(Code.LATE_REPLY) && fault.nodes().equals(List.of("n0"))));
     }
 
     @Test
@@ -78,7 +79,7 @@ class ConductTest {
         Scripts.Run run = FakeNode.run(IDS + 1, onGenerate((node, message) ->
                 node.reply(message, "{'type': 'generated'}")));
         String complaints = run.complaints().toString();
-        assertTrue(complaints.contains("the type must be \"generate_ok\""), complaints);
+        assertTrue(complaints.contains("\"generate_ok\""), complaints);
         assertEquals(2, complaints.split("in_reply_to", -1).length, complaints);
     }
 
@@ -90,14 +91,15 @@ class ConductTest {
                 node.reply(message, "{'type': 'txn_ok', 'txn': [" + message.at("/body/txn/0") + "]}");
             }
         });
-        assertTrue(run.complaints().toString().contains("The steps of a reply differ from those of its request."));
+        assertTrue(run.verdicts().values().stream().flatMap(verdict -> verdict.violations().stream())
+                .anyMatch(violation -> violation.anomaly().equals("other-steps")), run.complaints()::toString);
         assertEquals(List.of(), run.outcome().findings(Finding.Kind.PROTOCOL));
     }
 
     @Test
     void aNodeThatWasKilledOrPausedIsNotBlamedForItsSilence() {
         for (String fault : List.of("kill", "pause")) {
-            assertEquals("", told(IDS + "2 --nemesis-interval 2 --nemesis " + fault, () -> {
+            assertEquals(List.of(), findings(IDS + "2 --nemesis-interval 2 --nemesis " + fault, () -> {
                 boolean[] initialized = new boolean[1];
                 return (node, message) -> {
                     initialized[0] |= FakeNode.type(message).equals("init");
@@ -111,14 +113,12 @@ class ConductTest {
 
     @Test
     void aMessageToAClientThatHasLeftSaysWhyItHasLeft() {
-        Map<String, String> reasons = Map.of(
-                "{'type': 'init_ok', 'in_reply_to': 1}",
-                "'c0', which has left because it already had a reply to this request",
-                "{'type': 'gossip'}", "'c0', which has left and expects no reply");
+        Map<String, Type> reasons = Map.of("{'type': 'init_ok', 'in_reply_to': 1}", Type.CLIENT_HAD_REPLY,
+                "{'type': 'gossip'}", Type.CLIENT_LEFT);
         reasons.forEach((body, reason) -> {
             Scripts.Run run = FakeNode.run(IDS + 1, onGenerate((node, _) -> node.send("c0", body)));
-            String warning = Explainer.texts(run.outcome(), Finding.Kind.DEAF_NODE).getFirst();
-            assertTrue(warning.contains(reason), warning);
+            Finding deaf = run.outcome().findings(Finding.Kind.DEAF_NODE).getFirst();
+            assertEquals(reason.with("c0"), deaf.detail(Detail.Deafness.class).orElseThrow().mistake());
         });
     }
 
@@ -133,9 +133,7 @@ class ConductTest {
                                 "{'type': 'broadcast', 'message': '" + values + values + "'}"));
                     }
                 });
-        assertTrue(run.outcome().failure().orElseThrow().reason().matches(
-                "has \\d+ MB of messages in flight: .*, or add to a list what the list has already\\?"),
-                run.outcome().failure().orElseThrow().reason());
+        assertEquals(Type.MUCH_IN_FLIGHT, run.outcome().failure().orElseThrow().mistake().type());
     }
 
     /** Each message is forwarded to all nodes for ever. The history up to then is kept. */
@@ -149,9 +147,7 @@ class ConductTest {
                                 node.send(peer, "{'type': 'broadcast', 'message': 1}"));
                     }
                 });
-        assertTrue(run.outcome().failure().orElseThrow().reason().matches(
-                "has [\\d,]+ messages in flight: does it forward messages that it has already forwarded, .*"),
-                run.outcome().failure().orElseThrow().reason());
+        assertEquals(Type.MANY_IN_FLIGHT, run.outcome().failure().orElseThrow().mistake().type());
         assertTrue(run.outcome().history().invocations().findAny().isPresent());
     }
 }

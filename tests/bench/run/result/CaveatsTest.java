@@ -1,9 +1,7 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.finding.Finding;
-import bench.report.explain.FindingText;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -29,10 +27,8 @@ class CaveatsTest {
         Scripts.Run run = FakeNode.run("-w kafka --node-count 1 --rate 50 --time-limit 2 --stress",
                 () -> (node, message) -> kafka(node, message, logs));
         assertEquals(List.of(), run.complaints());
-        String note = FindingText.of(run.outcome().test().newWorkload().upstreamCaveat(run.outcome().history())
-                .orElseThrow()).title();
-        assertTrue(note.matches("polls named key .*, but never with a message. Upstream Maelstrom gives no verdict .*"),
-                note);
+        Finding note = run.outcome().test().newWorkload().upstreamCaveat(run.outcome().history()).orElseThrow();
+        assertEquals("empty-polls", note.code());
     }
 
     /** Names every key in every poll, with an empty list if it has nothing new or was not asked for. */

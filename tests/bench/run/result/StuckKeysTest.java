@@ -2,6 +2,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.check.Violation;
+import bench.history.OpError;
 import org.junit.jupiter.api.Test;
 
 /** A key on which nothing succeeds for ever is noticed, and one that is only busy is not. */
@@ -10,23 +12,24 @@ class StuckKeysTest {
     private static final String TEST = "-w txn-rw-register --consistency-models read-uncommitted --node-count 1 "
             + "--time-limit 30 --rate 20 --key-count 4 --max-writes-per-key 1000";
 
-    private static List<String> notes(Predicate<String> isRefused) {
+    private static List<Violation> notes(Predicate<String> isRefused) {
         return FakeNode.run(TEST, () -> (node, message) -> {
             String txn = message.at("/body/txn").toString();
             if (FakeNode.type(message).equals("txn")) {
                 node.reply(message, isRefused.test(txn) ? "{'type': 'error', 'code': 30, 'text': 'locked'}"
                         : "{'type': 'txn_ok', 'txn': " + txn + "}");
             }
-        }).outcome().advice().values().stream().flatMap(verdict -> verdict.complaints().stream())
-                .filter(note -> note.contains(" on key ")).toList();
+        }).outcome().advice().values().stream().flatMap(verdict -> verdict.violations().stream())
+                .filter(note -> note.anomaly().equals("stuck-key")).toList();
     }
 
     @Test
     void aLockThatNobodyReleases() {
-        List<String> notes = notes(txn -> txn.matches(".*\\[\"\\w\",1,.*"));
+        List<Violation> notes = notes(txn -> txn.matches(".*\\[\"\\w\",1,.*"));
         assertEquals(1, notes.size());
-        assertTrue(notes.getFirst().contains(" transactions on key 1 all failed."), notes.getFirst());
-        assertTrue(notes.getFirst().contains("which got error 30: locked"), notes.getFirst());
+        String claim = notes.getFirst().proof().lines(Violation.Clients.BY_PROCESS).getFirst();
+        assertTrue(claim.matches(".*key 1\\b.*"), claim);
+        assertEquals(new OpError.Reply(30, "locked"), notes.getFirst().operations().getFirst().error());
     }
 
     @Test

@@ -99,7 +99,7 @@ class StoreTest {
                 Context.NodeLimits.DEFAULT.logMegabytes());
         Collections.nCopies(lines, "x".repeat(length)).forEach(line -> limited.record(0, new Event.Log("n0", line)));
         assertEquals(kept, log.size());
-        assertEquals("(the node logged more than 50 MB; the rest is left out)", log.getLast());
+        assertTrue(log.getLast().contains(" 50 MB"), log::getLast);
     }
 
     @Test

@@ -77,8 +77,9 @@ class SeedPoolTest {
     @Test
     void aWorkerThatCannotStartIsNotBlamedOnANode() throws Exception {
         try (SeedPool pool = pool("read -r order; echo 'no memory'")) {
-            assertEquals("a process that should run seeds ended, and said: no memory", assertThrows(IOException.class,
-                    () -> pool.run(Stream.of(Seeds.only(1)), _ -> { }, _ -> { })).getMessage());
+            String message = assertThrows(IOException.class,
+                    () -> pool.run(Stream.of(Seeds.only(1)), _ -> { }, _ -> { })).getMessage();
+            assertTrue(message.endsWith("no memory"), message);
         }
     }
 

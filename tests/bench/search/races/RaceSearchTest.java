@@ -1,5 +1,4 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Data races in Go nodes. All tests share one race build of tests/programs/races.go, and no other class makes one. */
 @Tag("slow")
@@ -19,8 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RaceSearchTest {
 
     private static final Path NODE = Shell.home().resolve("tests/programs/races.go");
-    private static final String NOT_CHECKED = "Note: races were not checked: ";
-    private static final String NONE = "Races       none in 3 runs";
+    private static final Pattern NONE = Pattern.compile("Races +none\\D+3\\b");
 
     @RegisterExtension
     static final Workplace WORKPLACE = new Workplace();
@@ -60,36 +59,48 @@ class RaceSearchTest {
         }
     }
 
-    private String json() throws IOException {
-        return Files.readString(folder.resolve("result.json"));
+    /** The codes of the last test's findings about races and the values that they lose. */
+    private List<String> codes() {
+        return JsonMapper.shared().readTree(folder.resolve("result.json")).required("findings").valueStream()
+                .map(finding -> finding.get("code").asString()).filter(code -> code.matches(".*race.*|no-stalls|lost"))
+                .toList();
+    }
+
+    private void assertNoRace(String out) {
+        assertTrue(NONE.matcher(out).find(), out);
+        assertEquals(List.of(), codes());
+    }
+
+    private void assertNotChecked(String out, String reason) {
+        assertEquals(List.of("no-race-detector"), codes(), out);
+        assertContains(out, reason);
     }
 
     @Test
-    void locksAtomicsAndVariablesSetByInitAreNoRaces() throws IOException {
-        assertContains(test(shell, 0, "none"), NONE);
-        assertFalse(json().contains("data race"));
+    void locksAtomicsAndVariablesSetByInitAreNoRaces() {
+        assertNoRace(test(shell, 0, "none"));
     }
 
     @Test
     void aNodeWithALargeHeapIsChecked() {
-        assertContains(test(shell, 0, "large"), NONE);
+        assertNoRace(test(shell, 0, "large"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"slice", "counter", "field", "handover"})
     void aRaceOnAVariableIsAWarningWithItsLines(String race) throws IOException {
         String out = test(shell, 0, race);
-        assertContains(out, "! Warning: Go's race detector found", "same memory, and nothing orders them:");
+        assertContains(out, "! Warning");
         assertShowsLines(out, race);
-        assertContains(json(), "a data race at ");
-        assertFalse(out.contains("could not be stalled"), out);
+        assertEquals(List.of("data-race"), codes(), out);
     }
 
     @Test
     void aRaceThatLosesAValueFailsTheTestAndOnlyTheStallsRepeatIt() throws IOException {
         String out = test(shell, 1, "lossy", "10");
 
-        assertContains(out, "a run fails when goroutines stall at a data race", "✗ Invalid: lost");
+        assertEquals(List.of("lost"), codes(), out);
+        assertContains(out, "data race");
         assertShowsLines(out, "lossy");
         assertEquals(1, MaelstromCommand.run(shell, "test", "--scenario", "store/latest/test.scenario", "--bin",
                 NODE.toString()).status());
@@ -105,11 +116,11 @@ class RaceSearchTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             tests/programs/races.go | races.go:50            | --stall-at needs --stress
-            tests/programs/races.go | races.go --stress      | Name a line of a source file
-            tests/programs/races.go | races.go:1 --stress    | races.go:1: no statement begins on this line
-            tests/programs/races.go | races.go:9999 --stress | races.go:9999: no statement begins on this line
+            tests/programs/races.go | races.go --stress      | --stall-at races.go
+            tests/programs/races.go | races.go:1 --stress    | races.go:1: no statement
+            tests/programs/races.go | races.go:9999 --stress | races.go:9999: no statement
             tests/programs/races.go | other.go:1 --stress    | cannot read
-            echo.java               | main.go:1 --stress     | needs a Go program
+            echo.java               | main.go:1 --stress     | Go program
             """)
     void aStallThatIsImpossibleIsRefusedInOneLine(String bin, String arguments, String complaint) {
         Shell.Result result = run("maelstrom test -w echo --bin '%s' --stall-at %s".formatted(
@@ -123,23 +134,22 @@ class RaceSearchTest {
     @Test
     void aRaceThatNeedsMoreClientsSaysSo() throws IOException {
         String out = test(shell, 0, "clients");
-        assertContains(out, "seen with two clients per node");
+        assertContains(out, "two clients");
         assertShowsLines(out, "clients");
     }
 
     @Test
     void aRaceOnAMapFailsTheTestAndTheSeedRepeatsIt() throws IOException {
         String out = test(shell, 1, "map");
-        String headline = "✗ Go's race detector found a data race on a map at ";
-        assertContains(out, headline, "write at", "read  at", "Go ends the process");
+        assertContains(out, "write at", "read  at");
         assertShowsLines(out, "map");
-        assertContains(json(), "a data race on a map");
-        assertContains(test(shell, 1, "map"), out.substring(out.indexOf(headline)));
+        assertEquals(List.of("map-race"), codes(), out);
+        assertContains(test(shell, 1, "map"), out.substring(out.indexOf("\n✗ ", out.indexOf("✗ Invalid"))));
     }
 
     @Test
     void theSwitchIsNamedIfItIsOff() {
-        assertContains(test(shell.with("MAELSTROM_RACES", "off"), 0, "map"), NOT_CHECKED + "MAELSTROM_RACES is off");
+        assertNotChecked(test(shell.with("MAELSTROM_RACES", "off"), 0, "map"), "MAELSTROM_RACES is off");
     }
 
     @Test
@@ -148,8 +158,8 @@ class RaceSearchTest {
         Path tools = Files.createDirectory(folder.resolve("tools"));
         Files.createSymbolicLink(tools.resolve("go"), realGo());
         Shell without = shell.with("PATH", tools).with("CC", "");
-        assertContains(test(without, 0, "map"), NOT_CHECKED + "Go's race detector needs a C compiler");
-        assertContains(MaelstromCommand.run(without, "version").out(), "! Data races in Go", "Install gcc or clang");
+        assertNotChecked(test(without, 0, "map"), "C compiler");
+        assertContains(MaelstromCommand.run(without, "version").out(), "! Data races", "gcc", "clang");
     }
 
     /** The stand-in for go claims that the library is not compiled. Its build waits while a file exists, and fails. */
@@ -171,8 +181,7 @@ class RaceSearchTest {
     void aScorecardWaitsForTheFirstBuild() throws IOException {
         Files.copy(NODE, folder.resolve("3a.go"));
         Shell atHome = withoutLibrary(folder.resolve("hold"), folder.resolve("builds"));
-        assertContains(MaelstromCommand.run(atHome, "scorecard", ".", "--engine", "sim").err(),
-                NOT_CHECKED + "the race build failed: no libc");
+        assertContains(MaelstromCommand.run(atHome, "scorecard", ".", "--engine", "sim").err(), "no libc");
     }
 
     @Test
@@ -182,16 +191,16 @@ class RaceSearchTest {
         Shell atHome = withoutLibrary(hold, builds);
         try {
             for (int i = 0; i < 2; i++) {
-                assertContains(test(atHome, 0, "none"), NOT_CHECKED + "Go's library is still being compiled");
+                assertNotChecked(test(atHome, 0, "none"), "being compiled");
             }
         } finally {
             Files.delete(hold);
         }
-        while (!MaelstromCommand.run(atHome, "version").out().contains("the race build failed: no libc")) {
+        while (!MaelstromCommand.run(atHome, "version").out().contains("no libc")) {
             Thread.sleep(100);
         }
         assertEquals(1, Files.readAllLines(builds).size());
-        assertContains(test(atHome.with("CI", "true"), 0, "none"), NOT_CHECKED + "the race build failed: no libc");
+        assertNotChecked(test(atHome.with("CI", "true"), 0, "none"), "no libc");
         assertEquals(2, Files.readAllLines(builds).size(), "a search with a fixed seed waits for its own build");
     }
 

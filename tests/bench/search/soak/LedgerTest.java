@@ -136,7 +136,8 @@ class LedgerTest {
         assertReads("1", pieces -> LedgerFile.read("soak.txt", text, pieces::add, _ -> { }));
         Path file = Files.write(folder.resolve("soak.jsonl"), text);
         var mistake = assertThrows(IllegalArgumentException.class, () -> LedgerFile.open(file, _ -> { }, _ -> { }));
-        assertEquals(file + ": it is saved as " + charset + ": save it as UTF-8", mistake.getMessage());
+        assertTrue(Stream.of(file.toString(), charset, "UTF-8").allMatch(mistake.getMessage()::contains),
+                mistake::getMessage);
         assertArrayEquals(text, Files.readAllBytes(file));
     }
 

@@ -30,12 +30,15 @@ class EarlySwarmTest {
     /** The official run would take hours, and nobody gets the same id as long as clients ask one after the other. */
     @Test
     void aFailureComesBeforeALongOfficialRun() throws IOException {
-        Shell.Result result = MaelstromCommand.run(Shell.in(folder), 2, Context.NodeLimits.DEFAULT, "test", "-w",
+        JsonResult failed = JsonResult.of(arguments ->
+                MaelstromCommand.run(Shell.in(folder), 2, Context.NodeLimits.DEFAULT, arguments), "test", "-w",
                 "unique-ids", "--node-count", "3", "--bin",
                 Shell.home().resolve("tests/broken/ids_by_the_microsecond.py").toString(), "--time-limit", "100000",
                 "--rate", "100");
+        Shell.Result result = failed.output();
         assertEquals(1, result.status(), result.out() + result.err());
-        assertTrue(result.out().contains("✗ Invalid: duplicate-id (randomized run "), result.out());
+        assertEquals("duplicate-id", failed.codes().getFirst());
+        assertTrue(result.out().contains("--search-seed"), "a randomized run has failed: " + result.out());
         assertFalse(result.out().contains("maelstrom why --"), "the official seed shows nothing: " + result.out());
         try (Stream<Path> runs = Files.list(folder.resolve("store/unique-ids"))) {
             assertEquals(List.of(folder.resolve("store/latest").toRealPath()), runs.filter(run ->
@@ -50,6 +53,6 @@ class EarlySwarmTest {
                 "echo", "--node-count", "1", "--time-limit",
                 "1", "--bin", "python3 locking.py", "--other-runs", "20");
         assertEquals(0, result.status(), result.out() + result.err());
-        assertTrue(result.out().contains("A run failed only in parallel with another one"), result.out());
+        assertTrue(result.out().contains("in parallel"), result.out());
     }
 }

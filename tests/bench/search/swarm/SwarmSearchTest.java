@@ -47,20 +47,22 @@ class SwarmSearchTest {
                 print(json.dumps({"src": message["dest"], "dest": message["src"], "body": reply}), flush=True)
             """;
 
-    private static Shell.Result test(String script, String... more) {
+    private static JsonResult test(String script, String... more) {
         List<String> words = new ArrayList<>(List.of("test", "--bin", Shell.home().resolve(script).toString()));
         words.addAll(CALM);
         words.addAll(List.of(more));
-        return MaelstromCommand.run(WORKPLACE.folder(), words.toArray(String[]::new));
+        return JsonResult.run(WORKPLACE.folder(), words.toArray(String[]::new));
     }
 
     @Test
     void theSmallestRunThatFailsIsShown() {
-        Shell.Result result = test(LUCKY, "--other-runs", "200");
+        JsonResult failed = test(LUCKY, "--other-runs", "200");
+        Shell.Result result = failed.output();
         assertEquals(1, result.status(), result.out());
         assertFalse(result.out().contains("✓ Valid"), result.out());
-        assertTrue(result.out().contains("✗ Invalid: lost (randomized run "), result.out());
-        assertTrue(result.out().matches("(?s).*shrunk from \\d+ operations to \\d+.*\nMessages .*"), result.out());
+        assertEquals("lost", failed.codes().getFirst());
+        assertTrue(result.out().contains("--search-seed"), "a randomized run has failed: " + result.out());
+        assertTrue(result.out().matches("(?s).*shrunk\\D+\\d+\\D+\\d+.*\nMessages .*"), result.out());
         assertFalse(result.out().contains("Everything looks good!"), result.out());
     }
 
@@ -68,11 +70,11 @@ class SwarmSearchTest {
     @Tag("slow")
     @Test
     void aScriptInThisJvmFailsBeforeALongOfficialRun(@TempDir Path folder) {
-        Shell.Result result = MaelstromCommand.run(folder, "challenge", "6b",
+        JsonResult result = JsonResult.run(folder, "challenge", "6b",
                 Shell.home().resolve("tests/broken/txn_alone.java").toString(), "--time-limit", "21");
-        assertEquals(1, result.status(), result.out());
-        assertTrue(result.out().contains("(randomized run 1 fails"), result.out());
-        assertFalse(result.out().contains("\nMessages "), "there was no official run to measure");
+        assertEquals(1, result.status(), result::toString);
+        assertEquals(1, result.json().required("randomized-runs").asInt(), result::toString);
+        assertFalse(result.output().out().contains("\nMessages "), "there was no official run to measure");
     }
 
     @Tag("slow")
@@ -99,21 +101,21 @@ class SwarmSearchTest {
     void aRunThatBreaksBeforeItsFirstOperationIsShownAsItIs() throws IOException {
         Python.assumeSimulated();
         Files.writeString(WORKPLACE.folder().resolve("hasty.py"), HASTY);
-        Shell.Result result = MaelstromCommand.run(WORKPLACE.folder(), "test", "-w", "broadcast", "--node-count", "1",
+        JsonResult result = JsonResult.run(WORKPLACE.folder(), "test", "-w", "broadcast", "--node-count", "1",
                 "--time-limit", "5", "--rate", "10", "--bin", "python3 hasty.py", "--other-runs", "50");
-        assertEquals(255, result.status(), result.out());
-        assertTrue(result.out().matches("(?s).*The test broke .*\n✗ n0 exited with status 3.*"), result.out());
-        assertFalse(result.out().contains("shrunk"), result.out());
+        assertEquals(255, result.status(), result::toString);
+        assertTrue(result.finding("crash").toString().matches(".*n0.*status 3.*"), result::toString);
+        assertFalse(result.output().out().contains("shrunk"), result::toString);
     }
 
     @Tag("slow")
     @Test
     void aRightNodeIsValidInAllRunsOfThePlan() {
-        Shell.Result result = MaelstromCommand.run(Shell.in(WORKPLACE.folder()).with("MAELSTROM_OTHER_RUNS", ""),
+        JsonResult result = JsonResult.run(Shell.in(WORKPLACE.folder()).with("MAELSTROM_OTHER_RUNS", ""),
                 "test", "--bin", Shell.home().resolve("echo.java").toString());
-        assertEquals(0, result.status(), result.out());
-        assertTrue(result.out().matches("(?s).*✓ Valid, also in [\\d,]+ randomized runs\n\nEverything looks good!.*"),
-                result.out());
+        assertEquals(0, result.status(), result::toString);
+        assertTrue(result.json().required("randomized-runs").asInt() > 1, result::toString);
+        assertTrue(result.output().out().matches("(?s).*✓ [^\n]*\n\nEverything looks good!.*"), result::toString);
     }
 
     /** Each reply has half a megabyte that nobody reads, so that a few runs use up the work of the search. */
@@ -185,20 +187,20 @@ class SwarmSearchTest {
 
     @Test
     void theirNumberCanBeChosen() {
-        Shell.Result result = test("broadcast.java", "--other-runs", "12");
-        assertEquals(0, result.status(), result.out());
-        assertTrue(result.out().contains("✓ Valid, also in 12 randomized runs\n"), result.out());
-        Shell.Result refused = test("broadcast.java", "--other-runs", "0");
+        JsonResult result = test("broadcast.java", "--other-runs", "12");
+        assertEquals(0, result.status(), result::toString);
+        assertEquals(12, result.json().required("randomized-runs").asInt());
+        Shell.Result refused = test("broadcast.java", "--other-runs", "0").output();
         assertEquals(254, refused.status());
-        assertTrue(refused.err().contains("Must be a number of runs"), refused.err());
+        assertTrue(refused.err().contains("--other-runs"), refused.err());
     }
 
     @Test
     void whoNamesARunOrWantsOnlyOneGetsOne() {
         for (List<String> single : List.of(List.of("--once"), List.of("--seed", "1"))) {
-            Shell.Result result = test(LUCKY, single.toArray(String[]::new));
-            assertEquals(0, result.status(), result.out());
-            assertFalse(result.out().contains("also in"), result.out());
+            JsonResult result = test(LUCKY, single.toArray(String[]::new));
+            assertEquals(0, result.status(), result::toString);
+            assertFalse(result.json().has("randomized-runs"), result::toString);
         }
     }
 

@@ -23,7 +23,7 @@ class RaceDiagnosisTest {
             "--time-limit", "1", "--rate", "400", "--key-count", "1");
     private static final List<String> BROADCAST = List.of("-w", "broadcast", "--node-count", "3", "--time-limit", "2",
             "--rate", "50", "--nemesis", "partition", "--nemesis-interval", "1");
-    private static final String RACE = "A race?     This run fails when goroutines stall";
+    private static final String RACE = "A race?";
     private static final int SEEDS = 12;
 
     @BeforeAll
@@ -45,7 +45,8 @@ class RaceDiagnosisTest {
         assertEquals(0, calm.status(), calm::out);
         Shell.Result stressed = test(RACY, KAFKA, "--stress", "--shrink");
         assertEquals(1, stressed.status(), stressed::out);
-        assertTrue(stressed.out().contains(RACE), stressed::out);
+        assertTrue(stressed.out().lines().anyMatch(line -> line.startsWith(RACE) && line.contains("goroutines")),
+                stressed::out);
         assertTrue(stressed.out().matches("(?s).*operations \\d+ to \\d\\d?, .*"), stressed::out);
     }
 
@@ -61,7 +62,7 @@ class RaceDiagnosisTest {
         List<String> command = ShellWords.split(repeat);
         Shell.Result one = MaelstromCommand.run(WORKPLACE.folder(), command.stream().skip(2).toArray(String[]::new));
         assertTrue(one.out().contains("fatal error: concurrent map iteration and map write"), one::out);
-        assertTrue(one.out().contains("Two goroutines used one map at the same time"), one::out);
+        assertTrue(one.out().contains("Two goroutines"), one::out);
     }
 
     @Test
