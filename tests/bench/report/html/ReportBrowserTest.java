@@ -26,7 +26,6 @@ import java.awt.image.BufferedImage;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,8 +77,7 @@ class ReportBrowserTest {
         }
     }
 
-    @BeforeEach
-    void open() throws IOException {
+    private void open() throws IOException {
         open("hello", "7 is lost");
     }
 
@@ -89,16 +87,14 @@ class ReportBrowserTest {
 
     private void open(String text, Report run) throws IOException {
         ReportSample.write(folder, text);
-        Path page = run.write(Optional.empty(), folder);
-        logs(LogType.BROWSER);
-        logs(LogType.PERFORMANCE);
-        open(page);
+        open(run.write(Optional.empty(), folder));
     }
 
     /** A large journal takes seconds; here it never comes. */
     @Test
     void theVerdictAndTheStoryDoNotWaitForTheJournal() throws IOException {
-        Path page = folder.resolve("report.html");
+        ReportSample.write(folder, "hello");
+        Path page = ReportSample.run("7 is lost").write(Optional.empty(), folder);
         Files.writeString(page, Files.readString(page).replaceFirst("id=\"journal\">[^<]*", "id=\"journal\">"));
         browser.get(page.toUri().toString());
         assertEquals("✗ invalid", text("#verdict-badge"));
@@ -107,6 +103,8 @@ class ReportBrowserTest {
     }
 
     private static void open(Path page) {
+        logs(LogType.BROWSER); // drops what earlier pages have logged
+        logs(LogType.PERFORMANCE);
         browser.get(page.toUri().toString());
         browser.executeAsyncScript("""
                 const ready = arguments[0];
@@ -117,7 +115,8 @@ class ReportBrowserTest {
     }
 
     @Test
-    void thePageMakesNoErrorAndNoRequest() {
+    void thePageMakesNoErrorAndNoRequest() throws IOException {
+        open();
         assertEquals(List.of(), logs(LogType.BROWSER));
         List<String> requests = logs(LogType.PERFORMANCE).stream()
                 .filter(line -> line.contains("Network.requestWillBeSent\"")).toList();
@@ -125,14 +124,16 @@ class ReportBrowserTest {
     }
 
     @Test
-    void theVerdictAndTheStoryStandOnTop() {
+    void theVerdictAndTheStoryStandOnTop() throws IOException {
+        open();
         assertEquals("✗ invalid", text("#verdict-badge"));
         assertEquals("7 is lost", text(".story h2"));
         assertTrue(element("#stories").getLocation().getY() < element("#diagram").getLocation().getY());
     }
 
     @Test
-    void theFirstStepIsWhatTheStorySuggests() {
+    void theFirstStepIsWhatTheStorySuggests() throws IOException {
+        open();
         assertEquals("Send it again.", text("#advice"));
         assertEquals(0, browser.findElements(By.cssSelector(".hint")).size());
     }
@@ -278,7 +279,8 @@ class ReportBrowserTest {
     }
 
     @Test
-    void aTimeIsCutOffAsByANodesClock() {
+    void aTimeIsCutOffAsByANodesClock() throws IOException {
+        open();
         assertEquals(List.of("0.002 s", "1.001 s"),
                 browser.executeScript("return [seconds(2_999_999), seconds(1.001 * 1e9)]"));
     }
@@ -366,7 +368,8 @@ class ReportBrowserTest {
 
     /** The bench sees only at 1 s that n1 has ended. */
     @Test
-    void aNodeEndsWithTheLastLineOfItsLog() {
+    void aNodeEndsWithTheLastLineOfItsLog() throws IOException {
+        open();
         assertEquals(List.of(5L, 1_000L), browser.executeScript(JOURNAL + """
                 ["n0", "n1"].forEach(node => say(0, "node", {node, state: "started"}));
                 say(3, "log", {node: "n0", line: "still here"});
@@ -380,7 +383,8 @@ class ReportBrowserTest {
 
     /** The sample's gossip to n2 sets out at 203 ms, and is lost at 303 ms. */
     @Test
-    void thePageOpensAtTheLostMessageAndTheRestIsAKeyAway() {
+    void thePageOpensAtTheLostMessageAndTheRestIsAKeyAway() throws IOException {
+        open();
         assertEquals("gossip from n0 to n2 is lost (partition)", text("#now-text"));
         assertEquals(List.of("7", true, true), browser.executeScript("""
                 const [from, to] = page.diagram.layout.view;
@@ -427,7 +431,8 @@ class ReportBrowserTest {
     }
 
     @Test
-    void aClickInTheStoryReachesTheMarkedOperation() {
+    void aClickInTheStoryReachesTheMarkedOperation() throws IOException {
+        open();
         element("button.mark[data-index='5']").click();
         assertEquals("At 0.7000 s", text("#now-title"));
         assertEquals("n2's client begins read", text("#now-text"));
@@ -437,6 +442,7 @@ class ReportBrowserTest {
 
     @Test
     void arrowsAreDrawnAndALostOneBreaksOff() throws IOException {
+        open();
         element("#zoom-all").click();
         byte[] png = element("#diagram").getScreenshotAs(OutputType.BYTES);
         BufferedImage picture = ImageIO.read(new ByteArrayInputStream(png));
@@ -480,7 +486,8 @@ class ReportBrowserTest {
     }
 
     @Test
-    void arrowKeysStepThroughTheEventsAndBack() {
+    void arrowKeysStepThroughTheEventsAndBack() throws IOException {
+        open();
         press("0");
         element("button.mark[data-index='1']").click();
         assertEquals("n0's client begins broadcast 7", text("#now-text"));
@@ -496,7 +503,8 @@ class ReportBrowserTest {
     }
 
     @Test
-    void besideEachEventStandsWhatEachNodeHasBeenToldByThen() {
+    void besideEachEventStandsWhatEachNodeHasBeenToldByThen() throws IOException {
+        open();
         element("button.mark[data-index='1']").click();
         assertEquals(List.of("n0 0 of 1 lacks value 7", "n1 0 of 1 lacks value 7", "n2 0 of 1 lacks value 7"),
                 views());
@@ -505,7 +513,8 @@ class ReportBrowserTest {
     }
 
     @Test
-    void whatAnotherClientAskedMeanwhileIsNoPartOfAnOperationsPath() {
+    void whatAnotherClientAskedMeanwhileIsNoPartOfAnOperationsPath() throws IOException {
+        open();
         assertEquals("c0 → n0 (1.0 ms) waited 4.0 ms → c0 (1.0 ms)", browser.executeScript(JOURNAL + """
                 const operation = {process: 0, node: "n0", client: "c0", f: "echo", value: 7};
                 say(0, "op", {index: 0, type: "invoke", ...operation});
@@ -518,7 +527,8 @@ class ReportBrowserTest {
     }
 
     @Test
-    void aPathFollowsTheRecordedCausesAndNotTheLatestArrival() {
+    void aPathFollowsTheRecordedCausesAndNotTheLatestArrival() throws IOException {
+        open();
         assertEquals(List.of(0L, 1L, 2L, 4L), browser.executeScript(JOURNAL + """
                 const operation = {process: 0, node: "n0", client: "c0", f: "echo", value: 7};
                 say(0, "op", {index: 0, type: "invoke", ...operation});
@@ -534,7 +544,8 @@ class ReportBrowserTest {
 
     /** The loop of a live bench may be late. */
     @Test
-    void aRequestThatArrivesAfterItsReplyStillBeginsThePath() {
+    void aRequestThatArrivesAfterItsReplyStillBeginsThePath() throws IOException {
+        open();
         assertEquals("c0 → n0 (5.0 ms) → c0 (3.0 ms)", browser.executeScript(JOURNAL + """
                 const operation = {process: 0, node: "n0", client: "c0", f: "echo", value: 7};
                 const [request, reply] = [{id: 0, src: "c0", dest: "n0"}, {id: 1, src: "n0", dest: "c0"}];
@@ -551,7 +562,8 @@ class ReportBrowserTest {
 
     /** A canvas of a new size is blank. */
     @Test
-    void aDiagramOfANewSizeIsDrawnBeforeTheNextFrame() {
+    void aDiagramOfANewSizeIsDrawnBeforeTheNextFrame() throws IOException {
+        open();
         assertEquals(List.of(true, true), browser.executeScript("""
                 const {diagram} = page;
                 const isBlank = () => {
@@ -595,7 +607,8 @@ class ReportBrowserTest {
     }
 
     @Test
-    void aValueThatANodeLacksNamesTheLostMessage() {
+    void aValueThatANodeLacksNamesTheLostMessage() throws IOException {
+        open();
         assertEquals(List.of("7 – missing at n2 n0 → n2: gossip, sent at 0.203 s, lost at 0.303 s (partition)"),
                 rows("#slow"));
     }
@@ -651,7 +664,8 @@ class ReportBrowserTest {
     }
 
     @Test
-    void ofManyNodesThoseOfTheStoryStandOnTop() {
+    void ofManyNodesThoseOfTheStoryStandOnTop() throws IOException {
+        open();
         assertEquals(List.of("n12", "n17", "n0", "n1"), browser.executeScript(JOURNAL + """
                 d3.range(25).forEach(i => say(0, "node", {node: `n${i}`, state: "started"}));
                 travel(1, 0, "n17", "n12");
@@ -663,7 +677,8 @@ class ReportBrowserTest {
     }
 
     @Test
-    void noViewGoesBeyondTheRun() {
+    void noViewGoesBeyondTheRun() throws IOException {
+        open();
         assertEquals(List.of(true, true), browser.executeScript("""
                 const {run, diagram} = page;
                 diagram.show(run.begin - 1e9, run.begin + 1e6);
@@ -674,7 +689,8 @@ class ReportBrowserTest {
     }
 
     @Test
-    void theShutdownAtTheEndIsNoKill() {
+    void theShutdownAtTheEndIsNoKill() throws IOException {
+        open();
         assertEquals(List.of("n0 1 of 1 all", "n1 1 of 1 all", "n2 0 of 1 lacks value 7"), views());
         assertEquals(true, browser.executeScript("return page.run.changes.every(each => each.state === 'started')"));
         assertEquals(0L, browser.executeScript("return page.run.messages.filter(each => each.why === 'dead').length"));
@@ -690,7 +706,8 @@ class ReportBrowserTest {
     }
 
     @Test
-    void theKeyboardAloneFiltersByValueAndZooms() {
+    void theKeyboardAloneFiltersByValueAndZooms() throws IOException {
+        open();
         press("0");
         press("v");
         assertEquals("filter-value", browser.switchTo().activeElement().getDomAttribute("id"));
@@ -711,7 +728,8 @@ class ReportBrowserTest {
 
     /** A browser drops what a canvas draws while it is printed. */
     @Test
-    void nothingIsDrawnAnewForAPrinter() {
+    void nothingIsDrawnAnewForAPrinter() throws IOException {
+        open();
         browser.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", "print"));
         try {
             assertEquals(0L, drawnByRecolour());
