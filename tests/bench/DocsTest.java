@@ -188,7 +188,7 @@ class DocsTest {
         Files.createSymbolicLink(WORKPLACE.folder().resolve("lib"), Shell.home().resolve("lib"));
         Files.writeString(WORKPLACE.folder().resolve("sum.java"), javaBlocks(MANUAL.resolve("helper.md")).getFirst());
         Shell.Result result = MaelstromCommand.run(WORKPLACE.folder(), "test", "-w", "g-counter", "--bin", "sum.java",
-                "--node-count", "2", "--time-limit", "2", "--require", "liveness,safety", "--seed", "1");
+                "--node-count", "2", "--time-limit", "2", "--require", "liveness,safety", "--seed", "1v3");
         assertEquals(0, result.status(), result::toString);
     }
 

@@ -12,6 +12,7 @@ import bench.history.Journal;
 import bench.report.StoredRun;
 import bench.report.explain.Explanations;
 import bench.report.html.Report;
+import bench.scenario.CommandReader;
 import bench.scenario.Scenario;
 import bench.search.seeds.Tally;
 import bench.search.soak.Ledger;
@@ -86,6 +87,7 @@ class ReleasedFilesTest {
                 "the page has both");
     }
 
+    /** These scenarios name no version of the simulator, so they run on the older version that wrote them. */
     @Test
     void aScenarioEndsAsItDid(@TempDir Path classes) throws IOException {
         Scripts scripts = Scripts.compile(List.of(SECOND.resolve("stored/forgetful.java")), classes);
@@ -93,7 +95,7 @@ class ReleasedFilesTest {
             Scenario scenario = Scripts.scenario(Files.readString(run.folder().resolve("shrunk.scenario")));
             List<String> options = scenario.command().subList(1, scenario.command().size());
             Scripts.Run played = scripts.run("forgetful",
-                    Scripts.parse(options, 1).withPlan(scenario.plan()), Journal.NOBODY);
+                    CommandReader.parse(options).withPlan(scenario.plan()), Journal.NOBODY);
             assertEquals("invalid: lost", scenario.expected());
             assertEquals(scenario.expected(), played.outcome().reason().toString());
         }

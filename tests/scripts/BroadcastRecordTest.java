@@ -40,8 +40,8 @@ class BroadcastRecordTest extends BroadcastPromise {
     @Test
     void aNodeWarmsUpWithAGossipThatAddsNoValue() {
         String options = "-w broadcast --node-count 1";
-        assertEquals(List.of("gossip"), serverMessages("broadcast", options, "1 s n0 read nil"));
-        assertEquals(List.of(), play("broadcast", options, "1 s n0 read nil").ops().getLast().value());
+        assertEquals(List.of("gossip"), serverMessages("broadcast", options, "2 s n0 read nil"));
+        assertEquals(List.of(), play("broadcast", options, "2 s n0 read nil").ops().getLast().value());
     }
 
     /** Ways to cut a network for good, in which all nodes but perhaps the hub can reach each other through others. */
@@ -65,7 +65,7 @@ class BroadcastRecordTest extends BroadcastPromise {
         private String cut() {
             return IntStream.range(0, NODES).mapToObj(to -> "\"n" + to + "\" " + IntStream.range(0, NODES)
                     .filter(from -> from != to && !isLink.test(from, to)).mapToObj(from -> "\"n" + from + "\"")
-                    .collect(Collectors.joining(" ", "[", "]"))).collect(Collectors.joining(" ", "0 s cut {", "}\n"));
+                    .collect(Collectors.joining(" ", "[", "]"))).collect(Collectors.joining(" ", "1 s cut {", "}\n"));
         }
     }
 
@@ -75,7 +75,7 @@ class BroadcastRecordTest extends BroadcastPromise {
         int first = shape == Shape.THE_HUB_IS_CUT_OFF ? 1 : 0;
         Set<Long> values = LongStream.range(first, NODES).boxed().collect(Collectors.toSet());
         String steps = shape.cut() + values.stream()
-                .map("0.10%1$d s n%1$d broadcast %1$d; 15.00%1$d s n%1$d read nil;"::formatted)
+                .map("1.10%1$d s n%1$d broadcast %1$d; 16.00%1$d s n%1$d read nil;"::formatted)
                 .collect(Collectors.joining());
         String options = "-w broadcast --latency 100 --nemesis partition --node-count " + NODES + " --seed ";
         for (int seed = 1; seed <= SEEDS; seed++) {

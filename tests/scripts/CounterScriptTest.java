@@ -37,8 +37,8 @@ class CounterScriptTest extends CounterPromise {
 
     @Test
     void anAddTakesFourMessagesAndAReadTwoMoreThanTwoPerNode() {
-        assertEquals(4, serverMessages("counter", "-w g-counter --node-count 5", "1 s n0 add 1").size());
-        assertEquals(12, serverMessages("counter", "-w g-counter --node-count 5", "1 s n0 read nil").size());
+        assertEquals(4, serverMessages("counter", "-w g-counter --node-count 5", "2 s n0 add 1").size());
+        assertEquals(12, serverMessages("counter", "-w g-counter --node-count 5", "2 s n0 read nil").size());
     }
 
     @Test

@@ -29,7 +29,10 @@ class ExamplesTest extends ScriptPromise {
     private static final double RAFT_MOST_MESSAGES = 1.5;
     private static final double RAFT_FEWEST_ANSWERS = 0.95;
 
-    /** An example, a number of seeds, and options. */
+    /**
+     * An example, a number of seeds, and options. Raft has no disk, and stops for good if a majority is killed in quick
+     * succession. Its faults leave it the time to serve each type of request before that.
+     */
     private static final String TESTS = """
             flooding    | 10 | -w broadcast --node-count 5 --time-limit 20 --rate 10
             retry       | 10 | -w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition
@@ -41,7 +44,7 @@ class ExamplesTest extends ScriptPromise {
             leader      | 3  | -w lin-kv --node-count 3 --concurrency 2n --nemesis partition --nemesis-interval 5
             majority    | 3  | -w lin-kv --node-count 3 --concurrency 2n --nemesis kill,partition --nemesis-interval 5
             write_ahead | 30 | -w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis kill,partition
-            raft        | 20 | -w lin-kv --node-count 3 --nemesis kill,partition --nemesis-interval 5
+            raft        | 20 | -w lin-kv --node-count 3 --nemesis kill,partition --nemesis-interval 7
             raft        | 20 | -w lin-kv --node-count 5 --nemesis kill,partition --nemesis-interval 5
             raft        | 10 | -w lin-kv --node-count 3 --nemesis pause,loss,duplicate,reorder --nemesis-interval 5
             list_append | 20 | -w txn-list-append --node-count 2 --rate 100 --time-limit 10 --nemesis partition
@@ -82,7 +85,7 @@ class ExamplesTest extends ScriptPromise {
     @Test
     void leavesExchangeNothingWithoutTheHub() {
         History history = play("hub", "-w broadcast --node-count 3",
-                "1 s kill n0; 2 s n1 broadcast 7; 20 s n2 read nil");
+                "2 s kill n0; 3 s n1 broadcast 7; 21 s n2 read nil");
         Op read = results(history, "read").findFirst().orElseThrow();
         assertEquals(List.of(), List.copyOf((Collection<?>) read.value()));
     }
@@ -90,11 +93,11 @@ class ExamplesTest extends ScriptPromise {
     @Test
     void storedLogsSurviveTheKillOfEachNodeAndComeInBoundedPolls() {
         String sends = IntStream.range(0, 300)
-                .mapToObj(i -> "%d s n%d send [[:send \"a\" %d]];".formatted(i + 1, i % 2, i))
+                .mapToObj(i -> "%d s n%d send [[:send \"a\" %d]];".formatted(i + 2, i % 2, i))
                 .collect(Collectors.joining());
         History history = play("stored_logs", "-w kafka --node-count 2", sends + """
-                301 s kill n0; 302 s restart; 303 s kill n1; 304 s restart
-                305 s n0 send [[:send "a" 300]]; 306 s n1 assign ["a"]; 307 s n1 poll nil; 308 s n1 poll nil""");
+                302 s kill n0; 303 s restart; 304 s kill n1; 305 s restart
+                306 s n0 send [[:send "a" 300]]; 307 s n1 assign ["a"]; 308 s n1 poll nil; 309 s n1 poll nil""");
         assertEquals(List.of(255L, 300L), results(history, "poll").limit(2)
                 .map(poll -> OpRecords.of(poll).maxOffsets().get("a")).toList());
     }

@@ -44,12 +44,12 @@ class RecordsTest extends ScriptPromise {
     /** n0 and n1 do not reach each other, and n2 reaches both. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            kafka | 0.1 s n0 send [[:send "k" 7]]; 0.2 s n1 assign ["k"]; 10 s n1 poll [[:poll]] | k=[[0, 7]]
-            txn   | 0.1 s n0 txn [[:w 1 7]]; 10 s n1 txn [[:r 1 nil]]                            | :r, 1, 7]
+            kafka | 1.1 s n0 send [[:send "k" 7]]; 1.2 s n1 assign ["k"]; 11 s n1 poll [[:poll]] | k=[[0, 7]]
+            txn   | 1.1 s n0 txn [[:w 1 7]]; 11 s n1 txn [[:r 1 nil]]                            | :r, 1, 7]
             """)
     void newsTravelsThroughAThirdNode(String script, String steps, String read) {
         String last = play(script, workload(script) + "--nodes n0,n1,n2 --latency 100 --nemesis partition",
-                "0 s cut {\"n0\" [\"n1\"] \"n1\" [\"n0\"] \"n2\" []};" + steps).ops().getLast().toString();
+                "1 s cut {\"n0\" [\"n1\"] \"n1\" [\"n0\"] \"n2\" []};" + steps).ops().getLast().toString();
         assertTrue(last.contains(read), last);
     }
 
@@ -57,8 +57,8 @@ class RecordsTest extends ScriptPromise {
     @ParameterizedTest
     @CsvSource({"kafka, 'send [[:send \"k\" 7]]'", "txn, 'txn [[:w 1 7]]'"})
     void aNodeThatComesBackRefusesItsClients(String script, String request) {
-        Op last = play(script, workload(script) + "--nodes n0,n1 --nemesis kill", "1 s n1 " + request
-                + "; 3 s kill n1; 4 s restart; 5 s n1 " + request).ops().getLast();
+        Op last = play(script, workload(script) + "--nodes n0,n1 --nemesis kill", "2 s n1 " + request
+                + "; 4 s kill n1; 5 s restart; 6 s n1 " + request).ops().getLast();
         assertEquals(Op.Type.FAIL, last.type(), last::toString);
         assertTrue(last.error().toString().contains("n1 was killed"), last::toString);
     }

@@ -31,10 +31,10 @@ final class LostValue {
         Files.writeString(folder.resolve("node.java"),
                 SCRIPT.formatted(Shell.home().resolve("lib/Maelstrom.java"), onBroadcast, setup));
         Files.writeString(folder.resolve("run.scenario"), """
-                test -w broadcast --nodes n0,n1 --latency 10 --seed 1
+                test -w broadcast --nodes n0,n1 --latency 10 --seed 1v3
                 ----
-                0.1 s  n0 broadcast 1
-                11 s  n1 read nil :final?
+                1.1 s  n0 broadcast 1
+                12 s  n1 read nil :final?
                 """);
         return MaelstromCommand.run(folder, "test", "--scenario", "run.scenario", "--bin", "node.java");
     }

@@ -9,6 +9,7 @@ import bench.history.History;
 import bench.history.Journal;
 import bench.net.Header;
 import bench.net.Message;
+import bench.rules.SimVersion;
 import bench.testkit.Cluster;
 import bench.testkit.ClusterBuilder;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,7 +38,7 @@ abstract class ScriptPromise {
     /** Stands for {@code Cluster.of(script + ".java")}, with classes that tests/tools/Mutants.java can replace. */
     ClusterBuilder cluster(String script) {
         return Cluster.of(files.stream().filter(file -> file.endsWith(script + ".java")).findFirst().orElseThrow(),
-                scripts.script(script));
+                scripts.script(script)).simVersion(SimVersion.LATEST);
     }
 
     /** Simulates a test on the first seeds, each of which must be valid. */

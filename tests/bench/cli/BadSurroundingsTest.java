@@ -89,7 +89,7 @@ class BadSurroundingsTest {
     @Test
     void twoComparisonsInOneFolderDoNotDisturbEachOther() {
         Background.atOnce(2, seed -> MaelstromCommand.run(folder, "test", "-w", "echo", "--bin",
-                Shell.home().resolve("echo.java").toString(), "--check-determinism", "--seed", Integer.toString(seed),
+                Shell.home().resolve("echo.java").toString(), "--check-determinism", "--seed", seed + "v3",
                 "--time-limit", "2")).forEach(run -> {
                     assertEquals(0, run.status(), run.out() + run.err());
                     assertTrue(run.out().contains("Deterministic: "), run.out());

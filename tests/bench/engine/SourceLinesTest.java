@@ -16,19 +16,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SourceLinesTest {
 
     private static final String LOST_IN_A_PARTITION = """
-            test -w broadcast --nodes n0,n1 --seed 1
+            test -w broadcast --nodes n0,n1 --seed 1v3
             ----
-            0.1 s  cut n0 | n1
-            0.2 s  n0 broadcast 7
-            1 s  heal
-            2 s  n1 read nil :final?
+            1.1 s  cut n0 | n1
+            1.2 s  n0 broadcast 7
+            2 s  heal
+            3 s  n1 read nil :final?
             """;
 
     private static final String TWO_ECHOES = """
-            test -w echo --nodes n0 --seed 1
+            test -w echo --nodes n0 --seed 1v3
             ----
-            0.1 s  n0 echo "a"
-            0.2 s  n0 echo "b"
+            1.1 s  n0 echo "a"
+            1.2 s  n0 echo "b"
             """;
 
     /** A thread for each request, and one that writes. BODY stands for the handler of echo. */
@@ -107,7 +107,7 @@ class SourceLinesTest {
     void aJarWithoutItsSourcesShowsFieldsAndSaysWhyItHasNoLines() throws IOException {
         ProgramKind.JAR.install(folder);
         Files.move(folder.resolve("src"), folder.resolve(".hidden"));
-        String out = run(LOST_IN_A_PARTITION.replace("--seed", "--sim-version 2 --seed"), "node.jar");
+        String out = run(LOST_IN_A_PARTITION, "node.jar");
         assertTrue(out.contains("n0.MEMORY.elements: +7"), out);
         assertNoSourceLines("source files");
     }
@@ -118,7 +118,7 @@ class SourceLinesTest {
         Path script = Shell.home().resolve("lib/examples/flooding.java");
         String out = MaelstromCommand.run(folder, "test", "--engine", "sim", "--once", "-w", "broadcast", "--bin",
                 script.toString(), "--node-count", "25", "--time-limit", "10", "--rate", "100", "--nemesis",
-                "partition", "--seed", "1").out();
+                "partition", "--seed", "1v3").out();
         assertTrue(Files.readAllLines(folder.resolve("store/latest/journal.jsonl")).size() > 20_000);
         assertNames(out, "→", script, "node.send(peer");
     }
@@ -340,7 +340,7 @@ class SourceLinesTest {
 
         String out = run(TWO_ECHOES.replace("--nodes n0", "--nodes n0,n1"), "python3 node.py");
 
-        assertTrue(out.matches("(?s).*crash [^\n]*n0 at 0.10 s: \\{\"type\":\"fatal\"}.*"), out);
+        assertTrue(out.matches("(?s).*crash [^\n]*n0 at 1.10 s: \\{\"type\":\"fatal\"}.*"), out);
         assertNames(out, "n0 → n1", program, "sys.exit");
     }
 
@@ -373,7 +373,7 @@ class SourceLinesTest {
                 }
                 """.formatted(Shell.home().resolve("lib/Maelstrom.java")));
         String out = MaelstromCommand.run(folder, "test", "--engine", "sim", "--once", "-w", "echo", "--bin",
-                "late.java", "--node-count", "1", "--time-limit", "10", "--rate", "220", "--seed", "1").out();
+                "late.java", "--node-count", "1", "--time-limit", "10", "--rate", "220", "--seed", "1v3").out();
         assertNames(out, "→", script, "node.on(Echo.class");
     }
 

@@ -22,15 +22,15 @@ class ClockBackTest {
     private static final Pattern CLOCKS = Pattern.compile("\"line\":\"(start|now) (\\d+)( \\d+)?\"");
 
     private static final String SCENARIO = """
-            test -w unique-ids --nodes n0 --seed 1
+            test -w unique-ids --nodes n0 --seed 1v3
             ----
-            1 s  n0 generate nil
-            1.5 s  begin clock-back {"n0" 1000}
             2 s  n0 generate nil
-            3 s  kill n0
-            4 s  restart
-            5 s  end clock-back
-            6 s  n0 generate nil
+            2.5 s  begin clock-back {"n0" 1000}
+            3 s  n0 generate nil
+            4 s  kill n0
+            5 s  restart
+            6 s  end clock-back
+            7 s  n0 generate nil
             """;
 
     @RegisterExtension
@@ -68,15 +68,15 @@ class ClockBackTest {
         List<String> clocks = CLOCKS.matcher(Files.readString(folder.resolve("store/latest/journal.jsonl"))).results()
                 .map(line -> line.group(1) + " " + (Long.parseLong(line.group(2)) - EPOCH_MILLIS)
                         + Objects.requireNonNullElse(line.group(3), "")).toList();
-        assertEquals(List.of("start 0", "now 1100 1100", "now 1100 2100", "start 3000", "now 6100 2100"), clocks);
-        assertTrue(Pattern.compile("1.500 +clock-back n0 by 1000 ms").matcher(result.out()).find(), result.out());
+        assertEquals(List.of("start 1000", "now 2100 1100", "now 2100 2100", "start 4000", "now 7100 2100"), clocks);
+        assertTrue(Pattern.compile("2.500 +clock-back n0 by 1000 ms").matcher(result.out()).find(), result.out());
     }
 
     @Tag("slow")
     @Test
     void theNemesisFindsIdsThatRepeatAndTheShrunkScenarioKeepsTheFault() {
         List<String> test = List.of("test", "-w", "unique-ids", "--bin", programInC(), "--node-count", "1",
-                "--time-limit", "5", "--rate", "50", "--nemesis-interval", "0.2", "--seed", "1", "--shrink");
+                "--time-limit", "5", "--rate", "50", "--nemesis-interval", "0.2", "--seed", "1v3", "--shrink");
         Shell.Result ahead = run(test, "--nemesis", "clock");
         assertEquals(0, ahead.status(), ahead.out() + ahead.err());
         Shell.Result back = run(test, "--nemesis", "clock-back");
@@ -98,7 +98,7 @@ class ClockBackTest {
 
     @Test
     void itIsReadAsItWasWritten() {
-        assertTrue(Scripts.scenario(SCENARIO).write().contains("1.500 s  begin clock-back {\"n0\" 1000}\n"));
+        assertTrue(Scripts.scenario(SCENARIO).write().contains("2.500 s  begin clock-back {\"n0\" 1000}\n"));
         ClockStep step = new ClockStep("n1", 800);
         assertEquals(step, FaultTarget.read(step.value()));
         assertFalse(FaultTarget.read(Map.of("n1", List.of(800L, 100L))) instanceof ClockStep);

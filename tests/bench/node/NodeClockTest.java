@@ -72,9 +72,9 @@ class NodeClockTest {
                 .withPlan(Scripts.scenario("""
                         test
                         ----
-                        1 s  begin clock {"n0" [30000 110]}
-                        2 s  n0 echo "a"
-                        15 s  n0 echo "b"
+                        2 s  begin clock {"n0" [30000 110]}
+                        3 s  n0 echo "a"
+                        16 s  n0 echo "b"
                         """).plan());
         Scripts.compile("script", """
                 record Echo(Object echo) {}
@@ -93,6 +93,6 @@ class NodeClockTest {
                         millis.add(nanos / 1_000_000);
                     }
                 });
-        assertEquals(List.of(1_000L, 11_000L), millis);
+        assertEquals(List.of(2_000L, 12_000L), millis);
     }
 }

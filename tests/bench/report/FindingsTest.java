@@ -149,7 +149,7 @@ class FindingsTest {
         Files.writeString(folder.resolve("node.java"), Files.readString(Shell.home()
                 .resolve("lib/examples/flooding.java")).replace("../Maelstrom", Shell.home() + "/lib/Maelstrom")
                 .replace("new News(request.message())", "new BroadcastOk()"));
-        Shell.Result result = maelstrom("test -w broadcast --bin node.java --nodes a,b --time-limit 5 --seed 1");
+        Shell.Result result = maelstrom("test -w broadcast --bin node.java --nodes a,b --time-limit 5 --seed 1v3");
         assertEquals("unhandled-message", leading().finding().code(), result.out());
         assertTrue(result.out().contains("no handler"), result.out());
     }
@@ -188,12 +188,12 @@ class FindingsTest {
     @Test
     void aRunWhosePartitionsSeparateNothingIsRepeatedOnlyForALevel() throws IOException {
         echo("");
-        String test = "test -w echo --bin node.java --node-count 2 --time-limit 2 --nemesis partition --seed ";
+        String test = "test -w echo --bin node.java --node-count 2 --time-limit 2 --nemesis partition --seed %dv3";
         int seed = IntStream.rangeClosed(1, 20)
-                .filter(each -> JsonResult.run(folder, (test + each).split(" ")).codes().contains("no-partition"))
-                .findFirst().orElseThrow();
+                .filter(each -> JsonResult.run(folder, test.formatted(each).split(" ")).codes()
+                        .contains("no-partition")).findFirst().orElseThrow();
         assertEquals(Kind.UNTESTED, leading().finding().kind());
-        assertEquals(0, maelstrom(test + seed + " --require liveness").status());
+        assertEquals(0, maelstrom(test.formatted(seed) + " --require liveness").status());
         assertEquals(Explanations.NONE, ExplanationFile.read(folder.resolve("store/latest")));
     }
 }

@@ -77,11 +77,11 @@ class HeadlineTest {
     @Test
     void aBlockingSleepIsToldOnlyIfAFailureFollows() throws IOException {
         String screen = assertFindings("blocking-sleep lost", "node.after(0, () -> { Thread.sleep(60_000); " + SEND
-                + " });", IGNORE + "node.every(900, () -> node.send(\"n0\", new Copy(0)));");
+                + " });", IGNORE + "node.every(500, () -> node.send(\"n0\", new Copy(0)));");
         assertTrue(screen.lines().anyMatch(line -> line.matches("✗ .*Thread.sleep.*node.java:12.*"))
                 && screen.contains("node.sleep"), screen);
 
-        String earlySleep = "node.after(50, () -> Thread.sleep(1_500));";
+        String earlySleep = "node.after(1_050 - node.now(), () -> Thread.sleep(1_500));";
         assertFindings("lost", SEND, IGNORE + earlySleep);
         Shell.Result pass = LostValue.run(folder, SEND,
                 earlySleep + "node.hear(Copy.class, (copy, _) -> seen.add(copy.value()));");
@@ -96,7 +96,7 @@ class HeadlineTest {
         String screen = LostValue.run(folder, print + "node.sleep(60_000);", "").out();
         assertTrue(screen.contains("✗ n0 logged: "), screen);
         screen = LostValue.run(folder, "node.sleep(60_000);", "node.every(900, () -> { " + print + " });").out();
-        assertTrue(screen.lines().anyMatch(line -> line.matches(" *Also: n0\\D+1\\D+IllegalStateException.*")), screen);
+        assertTrue(screen.lines().anyMatch(line -> line.matches(" *Also: n1\\D+1\\D+IllegalStateException.*")), screen);
     }
 
     @Tag("slow")
@@ -107,7 +107,7 @@ class HeadlineTest {
         Path script = folder.resolve("node.java");
         Files.writeString(script, Files.readString(script).replace("node.on(Read.class, _ -> new ReadOk(seen));", ""));
         Path scenario = folder.resolve("run.scenario");
-        Files.writeString(scenario, Files.readString(scenario).replace("11 s  n1 read nil :final?", "1 s n1 read nil"));
+        Files.writeString(scenario, Files.readString(scenario).replace("12 s  n1 read nil :final?", "2 s n1 read nil"));
         String screen = MaelstromCommand.run(folder, "test", "--scenario", "run.scenario", "--bin", "node.java").out();
         assertTrue(screen.contains("Also: n1 logged: "), screen);
     }

@@ -37,6 +37,7 @@ class CommitAuditTest {
         scripts = Scripts.compile(List.of(script, Shell.home().resolve("tests/broken/Logs.java")), folder);
     }
 
+    /** An older version has no audit, and keeps its verdict. */
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             lags 25;    --sim-version 3 --require safety;                 valid

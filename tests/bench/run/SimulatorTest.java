@@ -255,7 +255,7 @@ class SimulatorTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             System.out.println("hello"); |                      | script.java:7, before Maelstrom.serve
-            System.out.print("hello ");  |                      | hello {"src":"n0",
+            System.out.print("hello ");  |                      | hello {"src":"n1",
             System.out.println("{}");    |                      | src is missing
                                          | out.println("late"); | script.java:9, with a System.out
             """)
@@ -332,7 +332,7 @@ class SimulatorTest {
                         logs.computeIfAbsent(node, _ -> new ArrayList<>()).add(line);
                     }
                 }, TestRun.Observer.NOBODY, Scripts.PATIENCE);
-        assertEquals("red=blue ", firstLines().get("n0"));
+        assertEquals("red=blue ", firstLines().get(outcome.failure().orElseThrow().node()));
         assertTrue(outcome.failure().orElseThrow().reason().contains("AssertionError: checked"),
                 outcome.failure().orElseThrow().reason());
         assertNull(System.getProperty("colour"), "a later script would see it");

@@ -1,3 +1,4 @@
+import static bench.rules.SimVersion.LATEST;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,11 +17,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With {@code --sim-version 2}, simulated nodes start at different times. */
+/** Simulated nodes start at different times. Two tests compare that with the older version 1, where they do not. */
 class StartTimesTest {
 
     private static final String GREETERS = "-w echo --node-count 5 --time-limit 1 --sim-version ";
-    private static final String SCENARIO = "test -w echo --nodes n0,n1 --sim-version 2\n----\n2 s n0 echo \"a\"\n";
+    private static final String SCENARIO = "test -w echo --nodes n0,n1\n----\n2 s n0 echo \"a\"\n";
 
     private static Scripts scripts;
 
@@ -91,14 +92,14 @@ class StartTimesTest {
     @Test
     void theSeedDecidesWhenNodesGetInit() {
         assertEquals(1, initTimes(1, 1).size());
-        assertEquals(5, initTimes(2, 1).size());
-        assertEquals(initTimes(2, 1), initTimes(2, 1));
-        assertNotEquals(initTimes(2, 1), initTimes(2, 2));
+        assertEquals(5, initTimes(LATEST, 1).size());
+        assertEquals(initTimes(LATEST, 1), initTimes(LATEST, 1));
+        assertNotEquals(initTimes(LATEST, 1), initTimes(LATEST, 2));
     }
 
     @Test
     void earlierMessagesWaitForInit() {
-        List<Arrival> arrivals = arrivals(2, 1);
+        List<Arrival> arrivals = arrivals(LATEST, 1);
         for (String node : List.of("n0", "n1", "n2", "n3", "n4")) {
             assertEquals(List.of("init", "hello", "hello", "hello", "hello"), arrivals.stream()
                     .filter(each -> each.dest.equals(node) && !each.type.equals("echo")).map(Arrival::type).toList());
@@ -107,7 +108,7 @@ class StartTimesTest {
 
     @Test
     void clientsBeginAfterTheLastInitOk() {
-        List<String> types = arrivals(2, 1).stream().map(Arrival::type).toList();
+        List<String> types = arrivals(LATEST, 1).stream().map(Arrival::type).toList();
         assertTrue(types.lastIndexOf("init_ok") < types.indexOf("echo"), types::toString);
     }
 
@@ -116,7 +117,7 @@ class StartTimesTest {
     @Test
     void aSlowerTickDoesNotLookFaster() {
         assertTrue(latencyMillis(1, "100") > 2 * latencyMillis(1, "110"));
-        assertEquals(1, latencyMillis(2, "100") / latencyMillis(2, "110"), 0.25);
+        assertEquals(1, latencyMillis(LATEST, "100") / latencyMillis(LATEST, "110"), 0.25);
     }
 
     /** The median stable latency, as the mean of a few seeds. */

@@ -36,11 +36,11 @@ class TestRunTest {
         Scenario scenario = Scripts.scenario("""
                 test -w echo --nodes n0
                 ----
-                0.1 s  kill n0
-                0.2 s  restart
-                0.2 s  pause n0
-                25 s  resume
-                30 s  n0 echo "Is anybody there?"
+                1.1 s  kill n0
+                1.2 s  restart
+                1.2 s  pause n0
+                26 s  resume
+                31 s  n0 echo "Is anybody there?"
                 ----
                 valid
                 """);

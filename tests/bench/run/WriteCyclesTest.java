@@ -60,6 +60,7 @@ class WriteCyclesTest {
         assertEquals("valid", reason(run(scripts, script, CHECKED, CROSSING)));
     }
 
+    /** An older version does not check the final values. */
     @ParameterizedTest
     @CsvSource({"--sim-version 3", "--require safety --sim-version 2"})
     void plainTestsAndReleasedVersionsKeepTheirVerdict(String options) {

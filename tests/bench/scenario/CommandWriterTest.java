@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.cli.test.TestCommand;
 import bench.run.TestOptions;
+import bench.scenario.CommandReader;
 import bench.scenario.CommandWriter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -11,7 +12,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The command that a report shows has every option that says what the test is. */
+/**
+ * The command that a report shows has every option that says what the test is. The examples start from the defaults of
+ * the parser, for which a bare seed means an older version, as it does in the stored commands of earlier releases.
+ */
 @Tag("quick")
 class CommandWriterTest {
 
@@ -58,7 +62,7 @@ class CommandWriterTest {
     }
 
     private static TestOptions parse(List<String> words) {
-        return Scripts.parse(Stream.concat(Stream.of("-w", "kafka"), words.stream()).toList(), 1);
+        return CommandReader.parse(Stream.concat(Stream.of("-w", "kafka", "--seed", "1"), words.stream()).toList());
     }
 
     @Test

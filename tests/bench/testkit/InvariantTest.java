@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.rules.SimVersion;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +47,8 @@ class InvariantTest {
     void aClusterChecksFieldsAndMessagesAfterEachStep() throws IOException {
         Shell.Result run = junit("""
                 Consumer<Invariant[]> run = invariants -> {
-                    try (var cluster = Cluster.of("%s/raft.java").nodes(3).invariants(invariants).start()) {
+                    try (var cluster = Cluster.of("%s/raft.java").nodes(3).simVersion(%d)
+                            .invariants(invariants).start()) {
                         for (String node : cluster.nodes()) {
                             cluster.isolate(node);
                             cluster.advance(Duration.ofSeconds(5));
@@ -67,7 +69,7 @@ class InvariantTest {
                 Invariant[] typo = {Invariant.always("typo", step -> step.node().get("trem").isNull())};
                 assertTrue(assertThrows(IllegalArgumentException.class, () -> run.accept(typo)).getMessage()
                         .contains("votedFor"));
-                """.formatted(EXAMPLES));
+                """.formatted(EXAMPLES, SimVersion.LATEST));
         assertEquals(0, run.status(), run.out() + run.err());
     }
 }

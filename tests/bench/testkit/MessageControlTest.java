@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.rules.SimVersion;
 import bench.testkit.Cluster;
 import bench.testkit.ClusterBuilder;
 import bench.testkit.PendingRequest;
@@ -51,6 +52,10 @@ class MessageControlTest {
     }
 
     private static ClusterBuilder copiers() {
+        return defaultCopiers().simVersion(SimVersion.LATEST);
+    }
+
+    private static ClusterBuilder defaultCopiers() {
         return Cluster.of(folder.resolve("copier.java"), scripts.script("copier")).nodes(3);
     }
 
@@ -139,10 +144,11 @@ class MessageControlTest {
         }
     }
 
+    /** By default a cluster runs an older version, so that a user's test keeps its run. */
     @Test
     void startsAreStaggeredOnlyOnRequest() {
-        assertEquals(1, countStartTimes(copiers()));
-        assertEquals(3, countStartTimes(copiers().simVersion(2)));
+        assertEquals(1, countStartTimes(defaultCopiers()));
+        assertEquals(3, countStartTimes(copiers()));
         assertThrows(IllegalArgumentException.class, () -> copiers().simVersion(0));
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.rules.SimVersion;
 import bench.testkit.Cluster;
 import bench.testkit.RequestFailedException;
 import bench.testkit.SentMessage;
@@ -68,7 +69,8 @@ class TestKitTest extends ScriptPromise {
                     Maelstrom.serve(node -> node.every(100, () -> { assert false : "broken"; }));
                 }
                 """, folder);
-        var cluster = Cluster.of(folder.resolve("asserting.java"), script.script("asserting")).start();
+        var cluster = Cluster.of(folder.resolve("asserting.java"), script.script("asserting"))
+                .simVersion(SimVersion.LATEST).start();
         cluster.advance(Duration.ofSeconds(1));
         String failure = assertThrows(AssertionError.class, cluster::close).getMessage();
         assertTrue(failure.contains("broken") && failure.contains("asserting.java:"), failure);
@@ -86,7 +88,8 @@ class TestKitTest extends ScriptPromise {
                 int check(int number) { assert number == 0 : "broken"; return number; }
                 void main() { Maelstrom.serve(node -> node.after(10, () -> %s)); }
                 """.formatted(call), folder);
-        var cluster = Cluster.of(folder.resolve("asserting.java"), script.script("asserting")).start();
+        var cluster = Cluster.of(folder.resolve("asserting.java"), script.script("asserting"))
+                .simVersion(SimVersion.LATEST).start();
         cluster.advance(Duration.ofSeconds(1));
         String failure = assertThrows(AssertionError.class, cluster::close).getMessage();
         assertTrue(failure.contains("broken") && failure.contains("asserting.java:1"), failure);

@@ -171,22 +171,24 @@ class PlannerTest {
     /** What each command asks of the service. */
     private static TestSpec spec(String command, Context context) throws IOException {
         Catalogue.Challenge level = Catalogue.require("1");
-        TestSpec spec = command.matches("test.*|why") ? TestSpec.of(ECHO, TestOptions.builder("echo").build())
-                : level.spec(ECHO);
+        TestSpec spec = command.matches("test.*|why")
+                ? TestSpec.of(ECHO, TestOptions.builder("echo").build().withLatestSimVersion()) : level.spec(ECHO);
         return switch (command.replaceFirst("^(test|challenge) ?", "")) {
             case "" -> spec;
             case "--once", "--seeds", "--exhaustive" -> spec.with(Policy.ONCE);
             case "--seed" -> spec.with(Policy.SEEDED).avoidingUpstream();
             case "--shrink", "why" -> spec.with(Policy.ONCE).withShrinkTime(Duration.ofSeconds(1));
-            case "--require" -> spec.with(Policy.ONCE).withOptions(level.test());
+            case "--require" -> spec.with(Policy.ONCE).withOptions(level.test().withLatestSimVersion());
             case "--without" -> spec.with(Policy.ONCE).withOptions(CommandReader.parse(
-                    List.of("-w lin-kv --concurrency 2n --without cas --require liveness".split(" "))));
+                    List.of("-w lin-kv --concurrency 2n --without cas --require liveness".split(" ")))
+                    .withLatestSimVersion());
             case "--search-seed" -> spec.with(Policy.REPEAT);
             case "--watch" -> spec.avoidingUpstream();
             case "watch" -> level.benchSpec(context, ECHO, 1);
             case "scorecard" -> spec.thorough();
             case "scorecard CLASS", "Levels" -> spec.with(Policy.STATELESS);
-            case "soak" -> new LevelSoak(level, Optional.of(ECHO), Optional.of(""), Optional.of("1"), 2).spec(context);
+            case "soak" -> new LevelSoak(level, Optional.of(ECHO), Optional.of(""), Optional.of("1"), SimVersion.LATEST)
+                    .spec(context);
             default -> throw new IllegalArgumentException(command);
         };
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TestServiceTest {
 
     private static final TestOptions ECHO = TestOptions.builder("echo").nodeCount(1).timeLimitSeconds(2).seed(1)
-            .build();
+            .build().withLatestSimVersion();
     private static final TestSpec CORRECT = TestSpec.of(Shell.home().resolve("echo.java").toString(), ECHO)
             .withEngine(EngineKind.SIM).withRandomizedRuns(2);
 
@@ -91,7 +91,7 @@ class TestServiceTest {
         String script = throwing().bin();
         int stored = 0;
         for (String command : List.of("test --shrink", "why")) {
-            MaelstromCommand.run(folder, (command + " -w echo --node-count 1 --time-limit 2 --seed 1 --bin " + script)
+            MaelstromCommand.run(folder, (command + " -w echo --node-count 1 --time-limit 2 --seed 1v3 --bin " + script)
                     .split(" "));
             assertEquals(++stored, StoredRun.allIn(folder.resolve("store")).size(), "shrinking stores no further run");
             String text = Files.readString(folder.resolve("store/latest/shrunk.scenario"));
@@ -112,7 +112,8 @@ class TestServiceTest {
     @Tag("slow")
     @Test
     void aStormStaysAWarningAfterTheRestartInRealTime() throws Exception {
-        TestOptions options = TestOptions.builder("broadcast").nodeCount(2).timeLimitSeconds(1).seed(1).build();
+        TestOptions options = TestOptions.builder("broadcast").nodeCount(2).timeLimitSeconds(1).seed(1).build()
+                .withLatestSimVersion();
         TestResult result = service.run(TestSpec.of(Shell.home() + "/tests/benchmarks/nodes/traffic.java", options)
                 .withArgs(List.of("pingpong")).avoidingUpstream().with(Policy.ONCE), events::add);
         assertTrue(events.contains(TestEvent.Restart.REAL_TIME), events::toString);

@@ -34,11 +34,11 @@ class LineWrapperTest {
         MaelstromCommand.install(folder.resolve("maelstrom"));
         try (Terminal terminal = Terminal.open(folder)) {
             terminal.type("stty cols 60; ./maelstrom challenge 3c " + Shell.home().resolve(
-                    "tests/broken/broadcast_sent_once.java") + " --engine sim --seed 1");
+                    "tests/broken/broadcast_sent_once.java") + " --engine sim --seed 1v3");
             String screen = terminal.await("Repeat  ");
             String story = screen.substring(screen.indexOf("✗ The value"), screen.indexOf("Repeat  "));
             assertEquals(0, story.lines().filter(line -> line.length() > 60).count(), story);
-            assertTrue(story.contains("by B (n1's client) at\n    10.00 s, misses it."), story);
+            assertTrue(story.contains("by B (n1's client) at\n    11.00 s, misses it."), story);
             assertEquals(-1, terminal.colours().indexOf("\033[2m"), "faint");
         }
     }

@@ -55,7 +55,7 @@ class TrialRequestsTest {
                 .replaceAll(line -> line.group().replace(" ", " " + original.getParent() + "/"));
         Files.writeString(folder.resolve("node.java"), source.replace("void main() {", RECORDER.formatted(input)));
         TestService service = new TestService(Contexts.in(folder));
-        TestSpec spec = TestSpec.of("node.java", TestOptions.minimal(workload, 1)
+        TestSpec spec = TestSpec.of("node.java", TestOptions.minimal(workload, 1).withLatestSimVersion()
                 .with(TestOption.WITHOUT, without == null ? Set.of() : Set.of(without)).validated());
         try (ParityCheck check = new ParityCheck(service.engines().sim(), service.prepare(spec).request())) {
             assertEquals(Optional.empty(), check.ofOneNode());

@@ -10,6 +10,7 @@ import bench.finding.Finding;
 import bench.program.Program;
 import bench.program.discover.WatchedFiles;
 import bench.program.java.Build;
+import bench.rules.SimVersion;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.testkit.Cluster;
@@ -174,10 +175,12 @@ class JvmProbeTest {
             counts.add(step.node().get("count").asInt());
             return true;
         });
-        Cluster.of(folder.resolve("thin.jar").toString()).nodes(2).simVersion(2).invariants(reader).start().close();
+        Cluster.of(folder.resolve("thin.jar").toString()).nodes(2).simVersion(SimVersion.LATEST).invariants(reader)
+                .start().close();
         assertEquals(Set.of(1), counts);
     }
 
+    /** In the rows with a bare seed, the older version is the reason. */
     @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -200,7 +203,7 @@ class JvmProbeTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({"--once", "--other-runs 2 --search-seed 1", "--sim-version 2 --seeds 1..2"})
+    @CsvSource({"--once", "--other-runs 2 --search-seed 1", "--seeds 1..2v3"})
     void aRunThatGetsFurtherThanTheTrialIsMadeAgainOnProcesses(String options) throws IOException {
         Shell.assumeThereIs("cc");
         build("if (count == 30) " + SOCKET);
@@ -274,7 +277,7 @@ class JvmProbeTest {
     void aBugBehindTheFallbackIsFound() throws IOException {
         Shell.assumeThereIs("cc");
         build("if (count == 30) { %s System.exit(7); }".formatted(SOCKET));
-        String printed = test(255, "thin.jar", "--rate 50 --sim-version 2 --seed 1");
+        String printed = test(255, "thin.jar", "--rate 50 --seed 1v3");
         assertTrue(printed.contains("status 7") && printed.contains(CodeText.of(Code.SOME_PROCESSES)), printed);
     }
 
@@ -283,7 +286,7 @@ class JvmProbeTest {
     void aLoopIsReportedWithItsLine() throws IOException {
         build("if (count == 30) java.util.stream.LongStream.range(0, Long.MAX_VALUE).boxed().max(Long::compare);");
         Shell.Result run = MaelstromCommand.alone(Shell.in(folder),
-                "test -w echo --bin thin.jar --node-count 1 --rate 50 --sim-version 2 --seed 1".split(" "));
+                "test -w echo --bin thin.jar --node-count 1 --rate 50 --seed 1v3".split(" "));
         assertEquals(255, run.status(), run::toString);
         assertTrue(Pattern.compile("\\.java:\\d+: does it loop").matcher(run.out()).find(), run::toString);
     }

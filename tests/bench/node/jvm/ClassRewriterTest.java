@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.history.Event;
 import bench.node.NodeFailure;
 import bench.node.jvm.Purity;
 import org.junit.jupiter.api.Tag;
@@ -74,12 +75,20 @@ class ClassRewriterTest {
                 "ZonedDateTime.now(ZoneOffset.UTC).toInstant().toEpochMilli()", "new Date().getTime()",
                 "new GregorianCalendar().getTimeInMillis()", "Calendar.getInstance().getTimeInMillis()",
                 "Clock.systemUTC().millis()");
-        List<String> log = log(compile("""
+        Scripts scripts = compile("""
                 static final long START = start(System.currentTimeMillis());
                 static long start(long now) { try { Thread.sleep(5); } catch (Exception e) { } return now; }""",
-                logging(List.of("START", "START + node.now() + 30"))
-                        + "Thread.sleep(10); TimeUnit.MILLISECONDS.sleep(20);" + logging(clocks)), 1, "n0");
-        assertEquals("2000000000000", log.getFirst());
+                logging(List.of("START", "2_000_000_000_000L + node.now() + 30"))
+                        + "Thread.sleep(10); TimeUnit.MILLISECONDS.sleep(20);" + logging(clocks));
+        AtomicLong startMillis = new AtomicLong();
+        scripts.run("script", Scripts.parse(ECHO, 1), (nanos, event) -> {
+            if (event instanceof Event.NodeChange(String node, Event.State state, _) && node.equals("n0")
+                    && state == Event.State.STARTED) {
+                startMillis.set(nanos / 1_000_000);
+            }
+        });
+        List<String> log = log(scripts, 1, "n0");
+        assertEquals(2_000_000_000_000L + startMillis.get(), Long.parseLong(log.getFirst()));
         assertEquals(Collections.nCopies(clocks.size(), log.get(1)), log.subList(2, 2 + clocks.size()));
     }
 

@@ -21,6 +21,7 @@ class StallsTest {
         return stalls;
     }
 
+    /** The older version chooses its stalls in another way. */
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void theTextsOfItsStallsRepeatARun(int simVersion) {

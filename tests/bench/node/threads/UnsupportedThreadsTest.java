@@ -49,7 +49,7 @@ class UnsupportedThreadsTest {
         assertEquals(List.of("supported: works"), new SampleRun(0).finish(PROGRAM, "supported").lines());
     }
 
-    /** Its seeds keep the histories of processes. */
+    /** The seeds of this older version keep the histories of processes. */
     @ParameterizedTest
     @CsvSource(textBlock = """
             waitWithVector, the monitor of a Vector

@@ -49,22 +49,22 @@ class MissedWriteTest {
 
     /** The other operations write the same value to other keys, before and after the write that gets lost. */
     private String screen(int otherOperations, String trouble) throws IOException {
-        return screen("1", otherOperations, trouble);
+        return screen("1v3", otherOperations, trouble);
     }
 
     private String screen(String seed, int otherOperations, String trouble) throws IOException {
         Files.writeString(folder.resolve("node.java"), NODE.formatted(Shell.home().resolve("lib/Maelstrom.java")));
         String others = IntStream.range(0, otherOperations).mapToObj(i ->
                 (i % 2 == 0 ? "%d ms  n0/1 write [%d 77]\n" : "%d ms  n0/1 read [%d nil]\n")
-                        .formatted(4_001 + 15 * i, 100 + i / 2)).collect(Collectors.joining());
+                        .formatted(5_001 + 15 * i, 100 + i / 2)).collect(Collectors.joining());
         Files.writeString(folder.resolve("lost.scenario"), """
                 test -w lin-kv --nodes n0,n1 --concurrency 2n --seed %s
                 ----
-                1.05 s  n0 write [5 66]
-                5.05 s  n0 write [5 77]
-                8.05 s  cut n1 | n0
-                12.05 s  n1 read [5 nil]
-                13 s  heal
+                2.05 s  n0 write [5 66]
+                6.05 s  n0 write [5 77]
+                9.05 s  cut n1 | n0
+                13.05 s  n1 read [5 nil]
+                14 s  heal
                 """.formatted(seed) + others + trouble);
         Shell.Result result = MaelstromCommand.run(folder, "test", "--scenario", "lost.scenario", "--bin", "node.java");
         assertEquals(1, result.status(), result::toString);
@@ -95,17 +95,17 @@ class MissedWriteTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 200})
     void aLateMessageTakesItBack(int otherOperations) throws IOException {
-        String screen = screen(otherOperations, "delay n0 -> n1 #20 until 7.02 s\ndelay n0 -> n1 #21 until 8.02 s\n");
-        assertChanges(stepNamed("The value 77, with key 5, appears in n0.log", screen), 5_050, "n0.log: +", 13);
-        assertChanges(stepNamed("and n1.log", screen), 5_100, "n1.log: +", 20);
-        assertChanges(stepNamed("It disappears from n1.log", screen), 8_020, "n1.log: −", 19);
+        String screen = screen(otherOperations, "delay n0 -> n1 #20 until 8.02 s\ndelay n0 -> n1 #21 until 9.02 s\n");
+        assertChanges(stepNamed("The value 77, with key 5, appears in n0.log", screen), 6_050, "n0.log: +", 13);
+        assertChanges(stepNamed("and n1.log", screen), 6_100, "n1.log: +", 20);
+        assertChanges(stepNamed("It disappears from n1.log", screen), 9_020, "n1.log: −", 19);
         assertTrue(screen.contains("log.clear();"), screen);
     }
 
     /** With this seed, n0 sends its first copies before n1 has started. */
     @Test
     void theReplayHasTheMessagesThatWaitedForTheStartOfANode() throws IOException {
-        String screen = screen("2 --sim-version 2", 0, "9.02 s  kill n1\n9.03 s  restart\n");
+        String screen = screen("2v3", 0, "10.02 s  kill n1\n10.03 s  restart\n");
         Trace.Step first = trace().steps().stream().filter(step -> step.text().startsWith("copy")).findFirst()
                 .orElseThrow();
         assertTrue(first.text().matches(".*sent_at=\\d{3}") && first.nanos() > 1_000_000_000, first::toString);
@@ -114,23 +114,23 @@ class MissedWriteTest {
 
     @Test
     void anotherElementWithTheSameNumbersDoesNotBringItBack() throws IOException {
-        String screen = screen(0, "delay n0 -> n1 #21 until 8.02 s\n10.05 s  n1 write [77 5]\n");
-        assertChanges(stepNamed("It disappears from n1.log", screen), 8_020, "n1.log: −", 19);
+        String screen = screen(0, "delay n0 -> n1 #21 until 9.02 s\n11.05 s  n1 write [77 5]\n");
+        assertChanges(stepNamed("It disappears from n1.log", screen), 9_020, "n1.log: −", 19);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 200})
     void aRestartLosesIt(int otherOperations) throws IOException {
-        String screen = screen(otherOperations, "9.02 s  kill n1\n9.03 s  restart\n");
+        String screen = screen(otherOperations, "10.02 s  kill n1\n10.03 s  restart\n");
         assertEquals("restarts", stepNamed("It disappears from n1.log", screen).text());
-        assertTrue(screen.contains("kill n1, until 9.030"), screen);
+        assertTrue(screen.contains("kill n1, until 10.030"), screen);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 200})
     void aMessageThatIsDroppedAfterTheWrongReadIsNoStep(int otherOperations) throws IOException {
-        String screen = screen(otherOperations, "delay n0 -> n1 #21 until 8.02 s\ndelay n0 -> n1 #110 until 12.06 s\n");
+        String screen = screen(otherOperations, "delay n0 -> n1 #21 until 9.02 s\ndelay n0 -> n1 #110 until 13.06 s\n");
         assertEquals(Trace.Role.FAILURE, trace().steps().getLast().role(), screen);
-        assertFalse(screen.contains("12.060"), screen);
+        assertFalse(screen.contains("13.060"), screen);
     }
 }

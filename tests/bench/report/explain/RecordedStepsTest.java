@@ -36,7 +36,7 @@ class RecordedStepsTest {
             }
             """;
 
-    private static final String TWO_NODES = "test -w broadcast --nodes n0,n1 --latency 10 --seed 1\n----\n";
+    private static final String TWO_NODES = "test -w broadcast --nodes n0,n1 --latency 10 --seed 1v3\n----\n";
 
     @TempDir
     private Path folder;
@@ -90,7 +90,7 @@ class RecordedStepsTest {
                     if (unsent.isEmpty()) return;
                     node.rpc("n1", new Copy(unsent.iterator().next()), CopyOk.class);
                     unsent.clear();
-                });""", "0.05 s  n0 broadcast 1\n0.105 s  n0 broadcast 2\n11 s  n1 read nil :final?");
+                });""", "1.05 s  n0 broadcast 1\n1.105 s  n0 broadcast 2\n12 s  n1 read nil :final?");
         assertNames("n0.unsent: +1", "unsent.add");
         assertNames("n0.unsent: −1,2", "unsent.clear");
         assertNames("a timer fires, and sends nothing", "unsent.isEmpty");
@@ -100,15 +100,15 @@ class RecordedStepsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "0.1 s  n0 broadcast 1\n0.105 s  kill n1\n0.106 s  restart",
-        "0.05 s  kill n1\n0.1 s  n0 broadcast 1\n1 s  restart"})
+        "1.1 s  n0 broadcast 1\n1.105 s  kill n1\n1.106 s  restart",
+        "1.05 s  kill n1\n1.1 s  n0 broadcast 1\n2 s  restart"})
     void aMessageThatMeetsAKillIsLost(String steps) throws IOException {
         runScript("""
                 node.on(Broadcast.class, request -> {
                     node.send("n1", new Copy(request.message()));
                     return new BroadcastOk();
                 });
-                node.hear(Copy.class, (copy, _) -> seen.add(copy.value()));""", steps + "\n11 s  n1 read nil :final?");
+                node.hear(Copy.class, (copy, _) -> seen.add(copy.value()));""", steps + "\n12 s  n1 read nil :final?");
         assertNames("copy value=1 (lost: the receiver is down)", "new Copy");
     }
 
@@ -137,7 +137,7 @@ class RecordedStepsTest {
                     return new BroadcastOk();
                 });
                 node.on(Copy.class, copy -> { unsent.add(copy.value()); return new CopyOk(); });"""),
-                TWO_NODES + "0.1 s  n0 broadcast 1\n11 s  n1 read nil :final?");
+                TWO_NODES + "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
         assertNames("broadcast message=1", "node.rpc");
         assertNames("n1.unsent: +1", "unsent.add");
         assertNames("messages=[]", "new ReadOk");
@@ -150,8 +150,8 @@ class RecordedStepsTest {
                     node.linKv().write("last", 0);
                     unsent.add(request.message());
                     return new BroadcastOk();
-                }));""", "test -w broadcast --nodes n0 --concurrency 2n --latency 10 --seed 1\n----\n",
-                "0.1 s  n0 broadcast 1\n0.105 s  n0/1 broadcast 2\n11 s  n0 read nil :final?");
+                }));""", "test -w broadcast --nodes n0 --concurrency 2n --latency 10 --seed 1v3\n----\n",
+                "1.1 s  n0 broadcast 1\n1.105 s  n0/1 broadcast 2\n12 s  n0 read nil :final?");
         assertNames("B: waits for the lock \"log\"; its holder,", "withLock");
         assertTrue(screen.get(row("B: waits", -1) + 1).contains("A's handler, waits in node.rpc for lin-kv"));
         assertTrue(row("B: write", -1) > row("A: write", -1));
@@ -165,7 +165,7 @@ class RecordedStepsTest {
                     return new BroadcastOk();
                 }));
                 node.on(Copy.class, _ -> node.withLock("set", () -> new CopyOk()));""",
-                "0.1 s  n0 broadcast 1\n0.1 s  n1 broadcast 2");
+                "1.1 s  n0 broadcast 1\n1.1 s  n1 broadcast 2");
         String headline = screen.get(row("✗ Deadlock: n1 waits for the lock \"set\"", -1));
         assertTrue(headline.matches(".*B's handler.*rpc for n0.*A's handler.*rpc for n1.*"), headline);
     }
@@ -178,10 +178,10 @@ class RecordedStepsTest {
                     return new BroadcastOk();
                 });
                 node.hear(Copy.class, (copy, _) -> unsent.add(copy.value()));
-                if (node.id().equals("n1")) node.after(50, () -> Thread.sleep(400));""",
-                "0.1 s  n0 broadcast 1\n11 s  n1 read nil :final?");
+                if (node.id().equals("n1")) node.after(1_050 - node.now(), () -> Thread.sleep(400));""",
+                "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
         assertNames("Thread.sleep blocks the whole node for 400 ms", "Thread.sleep");
-        assertTrue(screen.get(row("handles the copy that came at 0.110", -1)).contains(" 0.450 "));
+        assertTrue(screen.get(row("handles the copy that came at 1.110", -1)).contains(" 1.450 "));
     }
 
     @Test
@@ -192,7 +192,7 @@ class RecordedStepsTest {
                     retry.cancel();
                     return new BroadcastOk();
                 });
-                node.hear(Copy.class, (_, _) -> { });""", "0.1 s  n0 broadcast 1\n11 s  n1 read nil :final?");
+                node.hear(Copy.class, (_, _) -> { });""", "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
         assertNames("n0 cancels the timer of line 17", "retry.cancel");
     }
 
@@ -204,8 +204,8 @@ class RecordedStepsTest {
                     long ignored = request.message();
                     node.sleep(10);
                     return new BroadcastOk();
-                });""", "test -w broadcast --nodes n0 --seed 1\n----\n",
-                "0.1 s  n0 broadcast 1\n11 s  n0 read nil :final?");
+                });""", "test -w broadcast --nodes n0 --seed 1v3\n----\n",
+                "1.1 s  n0 broadcast 1\n12 s  n0 read nil :final?");
         String step = screen.get(row("A → n0", -1)).strip().split(" ")[0];
         assertTrue(screen.get(row("long ignored", -1)).strip().startsWith(step + " "), String.join("\n", screen));
     }
@@ -219,10 +219,10 @@ class RecordedStepsTest {
                     }
                     seen.add(request.message());
                     return new BroadcastOk();
-                });""", "test -w broadcast --nodes n0 --seed 1\n----\n", IntStream.rangeClosed(0, 30)
-                .mapToObj(i -> "0.%d s  n0 broadcast %d\n".formatted(10 + i, i)).collect(Collectors.joining())
-                + "11 s  n0 read nil :final?");
-        assertTrue(row("n0.seen: −0 +30", -1) > row("28× broadcast, like those above (until 0.380)", -1));
+                });""", "test -w broadcast --nodes n0 --seed 1v3\n----\n", IntStream.rangeClosed(0, 30)
+                .mapToObj(i -> "1.%d s  n0 broadcast %d\n".formatted(10 + i, i)).collect(Collectors.joining())
+                + "12 s  n0 read nil :final?");
+        assertTrue(row("n0.seen: −0 +30", -1) > row("28× broadcast, like those above (until 1.380)", -1));
     }
 
     @Test
@@ -230,9 +230,9 @@ class RecordedStepsTest {
         runScript("""
                 node.on(Broadcast.class, request -> new BroadcastOk());
                 node.every(node.id().equals("n0") ? 1000 : 2000, () -> { if (seen.isEmpty()) return; });""",
-                "0.1 s  n0 broadcast 1\n10.5 s  n1 read nil :final?");
-        assertTrue(screen.get(row("(10× until 10.00", -1)).contains(" n0 "), String.join("\n", screen));
-        assertTrue(screen.get(row("(5× until 10.00", -1)).contains(" n1 "), String.join("\n", screen));
+                "1.1 s  n0 broadcast 1\n11.5 s  n1 read nil :final?");
+        assertTrue(screen.get(row("(10× until 11.00", -1)).contains(" n0 "), String.join("\n", screen));
+        assertTrue(screen.get(row("(5× until 10.64", -1)).contains(" n1 "), String.join("\n", screen));
     }
 
     @Test
@@ -243,7 +243,7 @@ class RecordedStepsTest {
                 node.on(Broadcast.class, request -> {
                     node.send("n1", new Share(LongStream.range(0, 106).mapToObj(i -> i % 2).toList()));
                     return new BroadcastOk();
-                });""", "0.1 s  n0 broadcast 1\n11 s  n1 read nil :final?");
+                });""", "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
         assertTrue(screen.get(row("n0 → n1", -1)).contains("values=[0 (53×),1 (53×)]"), String.join("\n", screen));
     }
 
@@ -260,7 +260,7 @@ class RecordedStepsTest {
                             seen.add(value);
                         }
                     }
-                });""", "0.1 s  n0 broadcast 1\n11 s  n1 read nil :final?");
+                });""", "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
         assertNames("copy value=1 (changes nothing)", "if (value > 1)");
     }
 
@@ -278,7 +278,7 @@ class RecordedStepsTest {
                         }
                     });
                     return new BroadcastOk();
-                });""", "0.1 s  cut n0 | n1\n0.2 s  n0 broadcast 1\n2 s  heal\n13 s  n1 read nil :final?");
+                });""", "1.1 s  cut n0 | n1\n1.2 s  n0 broadcast 1\n3 s  heal\n14 s  n1 read nil :final?");
         int timeout = row("timeout: n1 has not answered", row("copy value=1", -1));
         row("(8× until", timeout - 1);
         assertNames("timeout: ", "node.rpc");
@@ -292,7 +292,7 @@ class RecordedStepsTest {
                 node.on(Broadcast.class, request -> {
                     Files.writeString(file, request.message() + "\\n", StandardOpenOption.APPEND);
                     return new BroadcastOk();
-                });""", "0.1 s  n0 broadcast 1\n1 s  kill n0\n2 s  restart\n13 s  n0 read nil :final?");
+                });""", "1.1 s  n0 broadcast 1\n2 s  kill n0\n3 s  restart\n14 s  n0 read nil :final?");
         assertNames("n0's file log: 2 bytes → empty", "Files.writeString(file, \"\")");
     }
 
@@ -304,7 +304,7 @@ class RecordedStepsTest {
                     node.send("n1", new Many(LongStream.range(1_000, 1_200).boxed().toList()));
                     return new BroadcastOk();
                 });
-                node.hear(Many.class, (_, _) -> { });""", "0.1 s  n0 broadcast 1100\n11 s  n1 read nil :final?");
+                node.hear(Many.class, (_, _) -> { });""", "1.1 s  n0 broadcast 1100\n12 s  n1 read nil :final?");
         row("…,1100,…", -1);
     }
 
@@ -318,7 +318,7 @@ class RecordedStepsTest {
                             .mapToObj(i -> new Write(i, "n0", 700 + i)).toList()));
                     return new BroadcastOk();
                 });
-                node.hear(Writes.class, (_, _) -> { });""", "0.1 s  n0 broadcast 1\n11 s  n1 read nil :final?");
+                node.hear(Writes.class, (_, _) -> { });""", "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
         for (int timestamp = 700; timestamp < 704; timestamp++) {
             row(timestamp + "}", -1);
         }
@@ -343,7 +343,7 @@ class RecordedStepsTest {
                     if body["type"] == "read":
                         answer["messages"] = []
                     send(message["src"], type=body["type"] + "_ok", in_reply_to=body["msg_id"], **answer)
-                """, TWO_NODES + "0.1 s  n0 broadcast 1\n11 s  n1 read nil :final?");
+                """, TWO_NODES + "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
         assertNames("copy value=1", "continue");
         row("type=\"copy\"", -1);
         row("ignored = body", -1);

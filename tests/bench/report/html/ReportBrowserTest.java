@@ -172,7 +172,7 @@ class ReportBrowserTest {
                 }
                 """.formatted(Shell.home().resolve("lib/Maelstrom.java"), markup));
         MaelstromCommand.run(work, "test", "-w", "unique-ids", "--bin", "node.java", "--node-count", "1", "--seed",
-                "1");
+                "1v3");
         MaelstromCommand.run(work, "report"); // makes the page again, from the stored trace
         open(work.resolve("store/latest/report.html"));
         assertTrue(text("#sequence [aria-selected=true]").startsWith("✗ 3"), text("#trace"));
@@ -240,24 +240,24 @@ class ReportBrowserTest {
     @Test
     void faultsAreDrawnWhereTheyHappenedAndOnlyTheyAreRed(@TempDir Path work) throws IOException {
         Files.writeString(work.resolve("faults.scenario"), """
-                test -w broadcast --nodes n0,n1 --latency 10 --seed 1
+                test -w broadcast --nodes n0,n1 --latency 10 --seed 1v3
                 ----
-                0.100 s  n0 broadcast 1
-                0.200 s  n1 read nil
-                1.000 s  cut n0 | n1
-                1.100 s  n0 broadcast 2
-                1.500 s  heal
-                2.000 s  kill n1
-                2.100 s  n0 broadcast 3
-                2.500 s  restart
-                9.000 s  n1 read nil :final?
-                delay n0 -> n1 #1 until 0.5 s
+                1.100 s  n0 broadcast 1
+                1.200 s  n1 read nil
+                2.000 s  cut n0 | n1
+                2.100 s  n0 broadcast 2
+                2.500 s  heal
+                3.000 s  kill n1
+                3.100 s  n0 broadcast 3
+                3.500 s  restart
+                10.000 s  n1 read nil :final?
+                delay n0 -> n1 #1 until 1.5 s
                 """);
         MaelstromCommand.run(work, "test", "--scenario", "faults.scenario", "--bin",
                 Shell.home().resolve("lib/examples/flooding.java").toString());
         open(work.resolve("store/latest/report.html"));
         assertEquals(List.of("clients", "n0", "n1"), texts("#lane-names span"));
-        assertEquals(List.of("(late: sent at 0.100)", "(dropped by the partition)", "(lost: the receiver is down)"),
+        assertEquals(List.of("(late: sent at 1.100)", "(dropped by the partition)", "(lost: the receiver is down)"),
                 texts("#sequence em.fault"));
         assertEquals(List.of("wall 6 8", "down 9 12", "arrow late 3 5", "arrow lost 8 8", "arrow lost 11 11"),
                 browser.executeScript("""

@@ -86,8 +86,8 @@ class QuietStormTest {
 
     /** @param habits the first one is the timeout of a request to a peer, in milliseconds */
     private static RunResult run(String habits, Journal journal) {
-        return scripts.run("shares", Catalogue.require("4").test().withSeed(1).with(TestOption.QUIET_RUN, true),
-                List.of(habits.split(" ")), journal).outcome();
+        return scripts.run("shares", Catalogue.require("4").test().withSeed(1).withLatestSimVersion()
+                .with(TestOption.QUIET_RUN, true), List.of(habits.split(" ")), journal).outcome();
     }
 
     @ParameterizedTest

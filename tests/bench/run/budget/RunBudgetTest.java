@@ -21,9 +21,13 @@ class RunBudgetTest {
     private Path folder;
 
     private Shell.Result run(String command, String extension, String mode) {
+        return run(command, "1v3", extension, mode);
+    }
+
+    private Shell.Result run(String command, String seed, String extension, String mode) {
         Path node = Shell.home().resolve("tests/benchmarks/nodes/traffic." + extension);
         return MaelstromCommand.run(folder, Stream.concat(Stream.of(command.split(" ")),
-                Stream.of("--seed", "1", "--bin", node.toString(), "--", mode)).toArray(String[]::new));
+                Stream.of("--seed", seed, "--bin", node.toString(), "--", mode)).toArray(String[]::new));
     }
 
     private Explanation story() throws IOException {
@@ -82,7 +86,8 @@ class RunBudgetTest {
         } else {
             Shell.assumeThereIs(tool);
         }
-        assertFails(run("challenge " + level, extension, mode), hint, comment);
+        // With some other seeds, the replay of the leak in Go gives no source line.
+        assertFails(run("challenge " + level, "3v3", extension, mode), hint, comment);
     }
 
     @Tag("slow")

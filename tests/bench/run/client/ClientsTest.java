@@ -5,6 +5,7 @@ import module java.base;
 import bench.check.Status;
 import bench.finding.Finding;
 import bench.history.Op;
+import bench.run.StartTimes;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -73,6 +74,6 @@ class ClientsTest {
                 + "--nemesis-interval 0.2", () -> (_, _) -> { });
         long last = run.outcome().history().ops().stream().filter(op -> op.f().equals("start-partition"))
                 .mapToLong(Op::time).max().orElseThrow();
-        assertTrue(last < 4_000_000_000L, "a partition at " + last);
+        assertTrue(last < StartTimes.lastNanos(run.outcome().test()) + 4_000_000_000L, "a partition at " + last);
     }
 }

@@ -22,6 +22,7 @@ class HinderedRequestsTest {
         return scripts.player(node).play(Scripts.parse(Scripts.scenario(scenario)), Journal.NOBODY).reason().toString();
     }
 
+    /** An older version excuses nothing, and keeps its verdict. */
     @ParameterizedTest
     @CsvSource(textBlock = """
             write_ahead,                     --sim-version 3 --require safety, valid

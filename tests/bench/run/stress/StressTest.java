@@ -8,6 +8,7 @@ import bench.history.History;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.net.Message;
+import bench.run.StartTimes;
 import bench.run.TestOptions;
 import bench.run.stress.Stress;
 import bench.scenario.Steps;
@@ -82,7 +83,7 @@ class StressTest {
             TestOptions test = test("-w broadcast --node-count 2 --time-limit 1 --rate 10 --stress", seed);
             Steps steps = new Steps();
             History history = run(test, steps).outcome().history();
-            tenths.add(history.ops().getFirst().time() / 100_000_000);
+            tenths.add((history.ops().getFirst().time() - StartTimes.lastNanos(test)) / 100_000_000);
             assertEquals(history.ops(),
                     run(test.withPlan(steps.plan(test, history)), Journal.NOBODY).outcome().history().ops());
         }

@@ -105,11 +105,11 @@ class ExhaustiveTest {
 
     /** Two messages, and two steps of n1 after the first and one after the second. */
     private static final String TWO_MESSAGES = """
-            test -w echo --nodes n0,n1 --seed 1
+            test -w echo --nodes n0,n1 --seed 1v3
             ----
-            0.1 s  n0 echo "a"
-            0.2 s  n0 echo "b"
-            0.3 s  n1 echo "c"
+            1.1 s  n0 echo "a"
+            1.2 s  n0 echo "b"
+            1.3 s  n1 echo "c"
             """;
 
     /**
@@ -131,13 +131,13 @@ class ExhaustiveTest {
     @Test
     void aMessageMayBeLateBecauseAnotherOneIsLost() throws IOException {
         String scenario = """
-                test -w echo --nodes n0,n1,n2 --seed 1
+                test -w echo --nodes n0,n1,n2 --seed 1v3
                 ----
-                0.1 s  n0 echo "a"
-                0.5 s  n1 echo "b"
+                1.1 s  n0 echo "a"
+                1.5 s  n1 echo "b"
                 """;
         ExhaustiveResult result = explore(Scripts.compile("rare", RARE, folder), "rare", scenario, ANY, 1);
-        assertEquals("lose n0 -> n2 #1, delay n0 -> n1 #1 until 0.200601 s", mishaps(result));
+        assertEquals("lose n0 -> n2 #1, delay n0 -> n1 #1 until 1.200601 s", mishaps(result));
     }
 
     @Test
@@ -166,38 +166,38 @@ class ExhaustiveTest {
     static List<Case> cases() {
         return List.of(
                 new Case("exhaustive/counter_that_forgets_a_timeout.java", """
-                        test -w pn-counter --nodes n0,n1 --latency 10 --seed 1
+                        test -w pn-counter --nodes n0,n1 --latency 10 --seed 1v3
                         ----
-                        0.1 s  n0 add 1
-                        1.1 s  n0 add 3
-                        1.7 s  n0 add -3
-                        14 s  n1 read nil :final?
+                        1.1 s  n0 add 1
+                        2.1 s  n0 add 3
+                        2.7 s  n0 add -3
+                        15 s  n1 read nil :final?
                         """, "wrong-total", "lose lin-kv -> n0 #2"),
                 new Case("broken/counter_that_adds_twice.java", """
-                        test -w g-counter --nodes n0,n1 --latency 10 --seed 1
+                        test -w g-counter --nodes n0,n1 --latency 10 --seed 1v3
                         ----
-                        0.1 s  n1 add 1
-                        12 s  n1 read nil :final?
-                        """, "wrong-total", "delay n1 -> n0 #1 until 0.410601 s"),
+                        1.1 s  n1 add 1
+                        13 s  n1 read nil :final?
+                        """, "wrong-total", "delay n1 -> n0 #1 until 1.410601 s"),
                 new Case("broken/broadcast_sent_once.java", """
-                        test -w broadcast --nodes n0,n1 --latency 10 --seed 1
+                        test -w broadcast --nodes n0,n1 --latency 10 --seed 1v3
                         ----
-                        0.1 s  n0 broadcast 1
-                        12 s  n1 read nil :final?
+                        1.1 s  n0 broadcast 1
+                        13 s  n1 read nil :final?
                         """, "lost", "lose n0 -> n1 #1"),
                 new Case("broken/broadcast_that_gives_up.java", """
-                        test -w broadcast --nodes n0,n1 --latency 10 --seed 1
+                        test -w broadcast --nodes n0,n1 --latency 10 --seed 1v3
                         ----
-                        0.1 s  n0 broadcast 1
-                        14 s  n1 read nil :final?
+                        1.1 s  n0 broadcast 1
+                        15 s  n1 read nil :final?
                         """, "lost", "lose n0 -> n1 #1, lose n0 -> n1 #2, lose n0 -> n1 #3"),
                 new Case("broken/kafka_one_message_twice.java", """
-                        test -w kafka --nodes n0,n1 --latency 10 --seed 1
+                        test -w kafka --nodes n0,n1 --latency 10 --seed 1v3
                         ----
-                        0.1 s  n1 send [[:send "1" 1]]
-                        0.3 s  n0 assign ["1"]
-                        0.5 s  n0 poll [[:poll]]
-                        """, "duplicate", "delay n1 -> n0 #1 until 0.190601 s"));
+                        1.1 s  n1 send [[:send "1" 1]]
+                        1.3 s  n0 assign ["1"]
+                        1.5 s  n0 poll [[:poll]]
+                        """, "duplicate", "delay n1 -> n0 #1 until 1.190601 s"));
     }
 
     @ParameterizedTest

@@ -59,7 +59,8 @@ class WorkerTest {
                         .replace("lib/Maelstrom.java", Shell.home().resolve("lib/Maelstrom.java").toString())
                         .replace("new EchoOk(request.echo())",
                                 "{" + statement + "return new EchoOk(request.echo());}"));
-        TestOptions options = TestOptions.builder("echo").nodeCount(1).timeLimitSeconds(2).build();
+        TestOptions options = TestOptions.builder("echo").nodeCount(1).timeLimitSeconds(2).build()
+                .withLatestSimVersion();
         TestSpec spec = TestSpec.of("echo.java", options).withEngine(EngineKind.SIM).withRandomizedRuns(0);
         return new BatchTest(spec).runIn(worker, Worker.NO_TIMEOUT).ending();
     }

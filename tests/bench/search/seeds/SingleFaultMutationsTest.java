@@ -15,7 +15,7 @@ class SingleFaultMutationsTest {
     private static final TestOptions SCENARIO = Scripts.parse(Scripts.scenario("""
             test -w broadcast --node-count 2
             ----
-            0.1 s  n0 broadcast 1
+            1.1 s  n0 broadcast 1
             """));
 
     private final NodeFactory nodes = Specimen.compiled().player("broadcast_sent_once").nodes();

@@ -88,7 +88,7 @@ class CalmRequestsTest {
             kafka,           stays silent, no-answers,      --nemesis pause --require liveness
             lin-kv,          stays silent, never-succeeded, --nemesis partition
             lin-kv,          stays busy,   never-succeeded, --nemesis loss
-            lin-kv,          never serves, never-succeeded, --sim-version 2
+            lin-kv,          never serves, never-succeeded, ''
             txn-rw-register, stays busy,   failed-requests, --nemesis partition --nemesis-interval 25 --require liveness
             txn-rw-register, stays silent, never-succeeded, --nemesis partition
             txn-list-append, stays busy,   never-succeeded, --nemesis pause
@@ -114,9 +114,9 @@ class CalmRequestsTest {
         RecordedRun written = RecordedRun.of(Scripts.parse(Scripts.scenario("""
                 test -w unique-ids --nodes n0,n1
                 ----
-                0.1 s  cut {"n0" ["n1"]}
-                0.2 s  n0 generate nil
-                0.9 s  n0 generate nil
+                1.1 s  cut {"n0" ["n1"]}
+                1.2 s  n0 generate nil
+                1.9 s  n0 generate nil
                 """)), buggy);
         assertEquals("invalid: never-succeeded",
                 player("twin", "unique-ids", "").play(written.test(), Journal.NOBODY).reason().toString());

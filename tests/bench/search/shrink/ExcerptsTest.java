@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ExcerptsTest {
     private static final List<String> CHAOS = List.of(("-w lin-kv --node-count 3 --concurrency 2n --time-limit 20 "
             + "--rate 50 --nemesis partition --nemesis-interval 1 --stress --chaos --latency 20 "
-            + "--latency-dist exponential --require safety --sim-version 2").split(" "));
+            + "--latency-dist exponential --require safety").split(" "));
 
     @TempDir
     private Path folder;
@@ -60,14 +60,14 @@ class ExcerptsTest {
         Player buggy = Scripts.compile(List.of(Shell.home().resolve("tests/broken/txn_reads_from_a_copy.java")), folder)
                 .player("txn_reads_from_a_copy");
         RecordedRun large = RecordedRun.of(Scripts.parse(Scripts.scenario("""
-                test -w txn-list-append --nodes n0,n1 --seed 1
+                test -w txn-list-append --nodes n0,n1 --seed 1v3
                 ----
-                1 s  cut n0 | n1
-                2 s  n0 txn [[:append 2 1]]
-                3 s  n0 txn [[:append 1 1]]
-                4 s  n1 txn [[:r 1 nil]]
-                5 s  n1 txn [[:append 3 1]]
-                7 s  heal
+                2 s  cut n0 | n1
+                3 s  n0 txn [[:append 2 1]]
+                4 s  n0 txn [[:append 1 1]]
+                5 s  n1 txn [[:r 1 nil]]
+                6 s  n1 txn [[:append 3 1]]
+                8 s  heal
                 """)), buggy);
         assertEquals(3, CounterexampleSearch.withWork(large, buggy, (_, _) -> { }, CostModel.IN_JVM).shrink()
                 .orElseThrow().operationsAfter());

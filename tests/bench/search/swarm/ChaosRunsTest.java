@@ -13,6 +13,7 @@ import bench.run.TestOptions;
 import bench.run.Testbed;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
+import bench.search.swarm.SwarmPlan;
 import bench.search.swarm.SwarmSearch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,9 +38,14 @@ class ChaosRunsTest {
         return run.history().clientOps().map(op -> op.time() + " " + op.type() + " " + op.value()).toList();
     }
 
+    private static SwarmPlan plan(String level, Player player) {
+        TestOptions official = Catalogue.require(level).test().withSeed(1).withLatestSimVersion();
+        return SwarmSearch.of(official, player, CostModel.IN_JVM).plan();
+    }
+
     private static List<TestOptions> chaos(String level, Player player) {
-        return SwarmSearch.of(Catalogue.require(level).test().withSeed(1), player, CostModel.IN_JVM).plan().runs()
-                .stream().map(run -> run.kind().test()).filter(test -> test.get(TestOption.CHAOS)).distinct().toList();
+        return plan(level, player).runs().stream().map(run -> run.kind().test())
+                .filter(test -> test.get(TestOption.CHAOS)).distinct().toList();
     }
 
     @Tag("slow")
@@ -47,9 +53,10 @@ class ChaosRunsTest {
     @CsvSource({"NONE, 200, false", "STALE_CANDIDATE, 200, true", "STALE_CANDIDATE, 1500, true"})
     void overlappingKillsExposeAStaleLeader(RaftBug bug, int timeoutMillis, boolean fails) throws IOException {
         Player player = raft(bug, timeoutMillis);
-        TestOptions test = chaos("7d", player).getFirst();
-        assertEquals(fails, IntStream.rangeClosed(1, 8)
-                .anyMatch(seed -> player.play(test.withSeed(seed), Journal.NOBODY).asVariant().ending().isFailure()));
+        SwarmPlan plan = plan("7d", player);
+        assertEquals(fails, IntStream.range(0, plan.size()).mapToObj(plan::run)
+                .filter(test -> test.get(TestOption.CHAOS))
+                .anyMatch(test -> player.play(test, Journal.NOBODY).asVariant().ending().isFailure()));
     }
 
     @Test

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A valid run is followed by others, and does not count if one of them fails. */
 class SwarmSearchTest {
@@ -118,24 +120,30 @@ class SwarmSearchTest {
         assertTrue(result.output().out().matches("(?s).*✓ [^\n]*\n\nEverything looks good!.*"), result::toString);
     }
 
-    /** Each reply has half a megabyte that nobody reads, so that a few runs use up the work of the search. */
+    /**
+     * Each reply has half a megabyte that nobody reads, so that a few runs use up the work of the search. Each of the
+     * two kinds of runs is then sure of only one run. An older version makes more.
+     */
     @Tag("slow")
-    @Test
-    void aNodeThatSendsMuchGetsFewerRunsAndTheSameOnAnyNumberOfCores(@TempDir Path folder) throws Exception {
+    @ParameterizedTest
+    @CsvSource({"1v3, 2", "1v1, 10"})
+    void aNodeThatSendsMuchGetsFewerRunsAndTheSameOnAnyNumberOfCores(String seed, int minRuns, @TempDir Path folder)
+            throws Exception {
         Scripts scripts = Scripts.compile("bulky", """
                 record Echo(Object echo) {}
                 record EchoOk(Object echo, String padding) {}
                 void main() {
                     Maelstrom.serve(node -> node.on(Echo.class, it -> new EchoOk(it.echo(), "x".repeat(1 << 19))));
                 }""", folder);
-        TestOptions official = Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--time-limit", "2"), 1);
+        TestOptions official = Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--time-limit", "2",
+                "--seed", seed), 1);
         Set<Integer> counts = new HashSet<>();
         for (int cores : List.of(1, 3)) {
             SwarmSearch search = Searches.of(official, CostModel.IN_JVM, official.stressed(1, 20, 1));
             try (SimulationPool pool = new SimulationPool(cores, () -> scripts.player("bulky"))) {
                 SwarmResult result = search.play(OptionalInt.empty(), SwarmSearch.Until.WRONG_ANSWER, pool,
                         (_, _) -> { });
-                assertTrue(result.played() >= 10 && result.played() < search.plan().size() / 50, result::toString);
+                assertTrue(result.played() >= minRuns && result.played() < search.plan().size() / 50, result::toString);
                 counts.add(result.played());
             }
         }
@@ -197,7 +205,7 @@ class SwarmSearchTest {
 
     @Test
     void whoNamesARunOrWantsOnlyOneGetsOne() {
-        for (List<String> single : List.of(List.of("--once"), List.of("--seed", "1"))) {
+        for (List<String> single : List.of(List.of("--once"), List.of("--seed", "1v3"))) {
             JsonResult result = test(LUCKY, single.toArray(String[]::new));
             assertEquals(0, result.status(), result::toString);
             assertFalse(result.json().has("randomized-runs"), result::toString);

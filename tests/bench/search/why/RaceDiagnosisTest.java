@@ -24,7 +24,6 @@ class RaceDiagnosisTest {
     private static final List<String> BROADCAST = List.of("-w", "broadcast", "--node-count", "3", "--time-limit", "2",
             "--rate", "50", "--nemesis", "partition", "--nemesis-interval", "1");
     private static final String RACE = "A race?";
-    private static final int SEEDS = 12;
 
     @BeforeAll
     static void needsGo() {
@@ -33,7 +32,7 @@ class RaceDiagnosisTest {
 
     private static Shell.Result test(String program, List<String> options, String... more) {
         List<String> words = new ArrayList<>(List.of("test", "--bin", Shell.home().resolve(program).toString(),
-                "--engine", "sim", "--seeds", "1.." + SEEDS));
+                "--engine", "sim", "--seeds", "1..12v3"));
         words.addAll(options);
         words.addAll(List.of(more));
         return MaelstromCommand.run(WORKPLACE.folder(), words.toArray(String[]::new));

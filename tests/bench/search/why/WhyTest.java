@@ -42,96 +42,96 @@ class WhyTest {
     static List<Planted> planted() {
         return List.of(
                 new Planted("a value is told once, into a cut", "broadcast_sent_once", """
-                        test -w broadcast --nodes n0,n1,n2 --latency 100 --seed 1
+                        test -w broadcast --nodes n0,n1,n2 --latency 100 --seed 1v3
                         ----
-                        0.1 s  n0 broadcast 1
-                        0.3 s  cut n2 | n0 n1
-                        0.4 s  n0 broadcast 2
-                        0.9 s  heal
-                        12 s  n0 read nil :final?
-                        12 s  n2 read nil :final?
-                        """, 0.4, "n0 to n2: CUT"),
-                new Planted("a value is told once, and that message gets lost", "broadcast_sent_once", """
-                        test -w broadcast --nodes n0,n1 --latency 50 --seed 1
-                        ----
-                        0.1 s  n0 broadcast 1
-                        0.5 s  n0 broadcast 2
-                        0.9 s  n0 broadcast 3
-                        12 s  n1 read nil :final?
-                        lose n0 -> n1 #2
-                        """, 0.5, "n0 to n1: LOSS"),
-                new Planted("a value is told once, and the other node is dead", "broadcast_without_memory", """
-                        test -w broadcast --nodes n0,n1 --latency 50 --seed 1
-                        ----
-                        0.3 s  kill n1
-                        0.5 s  n0 broadcast 1
-                        0.9 s  restart
-                        12 s  n1 read nil :final?
-                        """, 0.5, "n0 to n1"),
-                new Planted("a killed node forgets what it knew", "broadcast_without_memory", """
-                        test -w broadcast --nodes n0,n1 --latency 50 --seed 1
-                        ----
-                        0.5 s  n0 broadcast 1
-                        2.0 s  kill n1
-                        2.5 s  restart
-                        13 s  n1 read nil :final?
-                        """, 2, "n1 KILLED"),
-                new Planted("a killed node counts anew", "ids_after_a_restart", """
-                        test -w unique-ids --nodes n0,n1 --seed 1
-                        ----
-                        0.1 s  n0 generate nil
-                        0.5 s  n1 generate nil
-                        1.0 s  kill n0
-                        1.5 s  restart
-                        2.0 s  n0 generate nil
-                        """, 1, "n0 KILLED"),
-                new Planted("the third and last try gets lost", "broadcast_that_gives_up", """
-                        test -w broadcast --nodes n0,n1 --latency 10 --seed 1
-                        ----
-                        1.0 s  cut n0 | n1
                         1.1 s  n0 broadcast 1
-                        8.0 s  heal
-                        19 s  n1 read nil :final?
-                        """, 3.1, "n0 to n1: CUT"),
-                new Planted("the last news with the first value in it gets lost", "broadcast_of_the_newest", """
-                        test -w broadcast --nodes n0,n1 --latency 10 --seed 1
+                        1.3 s  cut n2 | n0 n1
+                        1.4 s  n0 broadcast 2
+                        1.9 s  heal
+                        13 s  n0 read nil :final?
+                        13 s  n2 read nil :final?
+                        """, 1.4, "n0 to n2: CUT"),
+                new Planted("a value is told once, and that message gets lost", "broadcast_sent_once", """
+                        test -w broadcast --nodes n0,n1 --latency 50 --seed 1v3
                         ----
-                        0.5 s  cut n0 | n1
-                        %s5.0 s  heal
-                        16 s  n1 read nil :final?
-                        """.formatted(broadcasts(21)), 2, "n0 to n1: CUT"),
-                new Planted("a reply gets lost, and the request is made again", "counter_that_adds_twice", """
-                        test -w g-counter --nodes n0,n1 --latency 10 --seed 1
-                        ----
-                        0.5 s  n1 add 1
-                        1.0 s  n1 add 2
-                        2.0 s  n1 add 4
+                        1.1 s  n0 broadcast 1
+                        1.5 s  n0 broadcast 2
+                        1.9 s  n0 broadcast 3
                         13 s  n1 read nil :final?
                         lose n0 -> n1 #2
-                        """, 1.01, "n0 to n1: LOSS"),
+                        """, 1.5, "n0 to n1: LOSS"),
+                new Planted("a value is told once, and the other node is dead", "broadcast_without_memory", """
+                        test -w broadcast --nodes n0,n1 --latency 50 --seed 1v3
+                        ----
+                        1.3 s  kill n1
+                        1.5 s  n0 broadcast 1
+                        1.9 s  restart
+                        13 s  n1 read nil :final?
+                        """, 1.5, "n0 to n1"),
+                new Planted("a killed node forgets what it knew", "broadcast_without_memory", """
+                        test -w broadcast --nodes n0,n1 --latency 50 --seed 1v3
+                        ----
+                        1.5 s  n0 broadcast 1
+                        3.0 s  kill n1
+                        3.5 s  restart
+                        14 s  n1 read nil :final?
+                        """, 3, "n1 KILLED"),
+                new Planted("a killed node counts anew", "ids_after_a_restart", """
+                        test -w unique-ids --nodes n0,n1 --seed 1v3
+                        ----
+                        1.1 s  n0 generate nil
+                        1.5 s  n1 generate nil
+                        2.0 s  kill n0
+                        2.5 s  restart
+                        3.0 s  n0 generate nil
+                        """, 2, "n0 KILLED"),
+                new Planted("the third and last try gets lost", "broadcast_that_gives_up", """
+                        test -w broadcast --nodes n0,n1 --latency 10 --seed 1v3
+                        ----
+                        2.0 s  cut n0 | n1
+                        2.1 s  n0 broadcast 1
+                        9.0 s  heal
+                        20 s  n1 read nil :final?
+                        """, 4.1, "n0 to n1: CUT"),
+                new Planted("the last news with the first value in it gets lost", "broadcast_of_the_newest", """
+                        test -w broadcast --nodes n0,n1 --latency 10 --seed 1v3
+                        ----
+                        1.5 s  cut n0 | n1
+                        %s6.0 s  heal
+                        17 s  n1 read nil :final?
+                        """.formatted(broadcasts(21)), 3, "n0 to n1: CUT"),
+                new Planted("a reply gets lost, and the request is made again", "counter_that_adds_twice", """
+                        test -w g-counter --nodes n0,n1 --latency 10 --seed 1v3
+                        ----
+                        1.5 s  n1 add 1
+                        2.0 s  n1 add 2
+                        3.0 s  n1 add 4
+                        14 s  n1 read nil :final?
+                        lose n0 -> n1 #2
+                        """, 2.01, "n0 to n1: LOSS"),
                 new Planted("an acknowledgement gets lost, and the message is sent again",
                         "kafka_one_message_twice", """
-                        test -w kafka --nodes n0,n1 --latency 10 --seed 1
+                        test -w kafka --nodes n0,n1 --latency 10 --seed 1v3
                         ----
-                        0.5 s  n1 send [[:send "1" 1]]
-                        1.0 s  n1 send [[:send "1" 2]]
-                        2.0 s  n0 assign ["1"]
-                        2.5 s  n0 poll [[:poll]]
+                        1.5 s  n1 send [[:send "1" 1]]
+                        2.0 s  n1 send [[:send "1" 2]]
+                        3.0 s  n0 assign ["1"]
+                        3.5 s  n0 poll [[:poll]]
                         lose n0 -> n1 #2
-                        """, 1.01, "n0 to n1: LOSS"),
+                        """, 2.01, "n0 to n1: LOSS"),
                 new Planted("a request arrives twice, and is made twice", "counter_that_adds_twice", """
-                        test -w g-counter --nodes n0,n1 --latency 10 --seed 1
+                        test -w g-counter --nodes n0,n1 --latency 10 --seed 1v3
                         ----
-                        0.5 s  n1 add 1
-                        1.0 s  n1 add 2
-                        2.0 s  n1 add 4
-                        13 s  n0 read nil :final?
+                        1.5 s  n1 add 1
+                        2.0 s  n1 add 2
+                        3.0 s  n1 add 4
+                        14 s  n0 read nil :final?
                         double n1 -> n0 #2
-                        """, 1, "n1 to n0"));
+                        """, 2, "n1 to n0"));
     }
 
     private static String broadcasts(int count) {
-        return IntStream.range(0, count).mapToObj(i -> "%.2f s  n0 broadcast %d%n".formatted(1.1 + i * 0.05, i))
+        return IntStream.range(0, count).mapToObj(i -> "%.2f s  n0 broadcast %d%n".formatted(2.1 + i * 0.05, i))
                 .collect(Collectors.joining());
     }
 
@@ -153,10 +153,10 @@ class WhyTest {
     @ValueSource(strings = {"broadcast_to_itself", "broadcast_never_read"})
     void aBugThatNeedsNothingIsCertainFromTheStart(String script) {
         TestOptions scenario = Scripts.parse(Scripts.scenario("""
-                test -w broadcast --nodes n0,n1 --latency 50 --seed 1
+                test -w broadcast --nodes n0,n1 --latency 50 --seed 1v3
                 ----
-                0.1 s  n0 broadcast 1
-                12 s  n1 read nil :final?
+                1.1 s  n0 broadcast 1
+                13 s  n1 read nil :final?
                 """));
         assertTrue(ask(script, scenario, new Steps()).isCertainFromTheStart());
     }
