@@ -53,6 +53,6 @@ record JsonResult(Shell.Result output, JsonNode json) {
 
     @Override
     public String toString() {
-        return json.path("findings").findValuesAsString("code") + " " + output;
+        return (json.has("findings") ? codes() : "no JSON") + " " + output;
     }
 }
