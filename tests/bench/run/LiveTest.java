@@ -120,9 +120,9 @@ class LiveTest {
     void aBadHabitIsReported(Habit habit) throws Exception {
         JsonResult result = runs.get(habit.toString()).get();
         for (Object expected : habit.said()) {
-            boolean isReported = expected instanceof Code code ? result.codes().contains(Finding.nameOf(code))
-                    : result.output().out().contains(expected.toString());
-            assertTrue(isReported, () -> expected + " is not in:\n" + result);
+            String text = expected instanceof Code code
+                    ? result.finding(Finding.nameOf(code)).required("title").asString() : expected.toString();
+            assertTrue(result.output().out().contains(text), () -> text + " is not in:\n" + result);
         }
         assertEquals(habit.status(), result.status(), result::toString);
     }

@@ -456,7 +456,7 @@ class SimulatorTest {
                 "--time-limit", "1",
                 "--bin", file.toString());
         assertEquals(255, result.status(), result.out() + result.err());
-        assertTrue(result.out().contains("--engine live"), result.out());
+        assertTrue(result.out().contains("whole bench") && result.out().contains("--engine live"), result.out());
     }
 
     // ---- time ----

@@ -23,7 +23,7 @@ class JUnitCommandTest {
         assertEquals(1, result.status(), result::toString);
         String page = JUnitExample.page();
         String shown = page.substring(page.indexOf("    ✗"), page.indexOf('…')).stripIndent();
-        assertTrue(result.out().contains(shown) && result.out().contains("level 3b"), result::toString);
+        assertTrue(result.out().contains(shown) && result.out().contains("not pass level 3b"), result::toString);
         List<Path> reports = Pattern.compile("Report: (.+)").matcher(result.out()).results()
                 .map(found -> folder.resolve(found.group(1))).filter(Files::exists).sorted().toList();
         assertEquals(2, reports.size(), result::toString);

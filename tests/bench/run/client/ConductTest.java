@@ -6,6 +6,7 @@ import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.finding.Mistake.Type;
+import bench.report.explain.FindingText;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,10 @@ class ConductTest {
         assertEquals(List.of(code), found.stream().map(Finding::code).toList());
         assertEquals(List.of("n0", "n1").subList(0, nodes), found.getFirst().nodes().stream().sorted().toList());
         assertTrue(found.getFirst().count() > 1 && found.getFirst().nanos().isPresent(), found::toString);
+        String told = FindingText.of(found.getFirst()).title();
+        assertTrue(told.contains(found.getFirst().nodes().getFirst()), told);
+        assertTrue(told.contains(found.getFirst().count() + " times"), told);
+        assertEquals(nodes > 1, told.contains("1 more"), told);
     }
 
     @Test

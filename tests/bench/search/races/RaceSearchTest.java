@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import bench.base.shell.Arguments;
+import bench.finding.Code;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,7 +101,7 @@ class RaceSearchTest {
         String out = test(shell, 1, "lossy", "10");
 
         assertEquals(List.of("lost"), codes(), out);
-        assertContains(out, "data race");
+        assertContains(out, CodeText.of(Code.HARMFUL_RACE));
         assertShowsLines(out, "lossy");
         assertEquals(1, MaelstromCommand.run(shell, "test", "--scenario", "store/latest/test.scenario", "--bin",
                 NODE.toString()).status());
