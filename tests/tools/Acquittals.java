@@ -4,15 +4,15 @@ import bench.program.ShellWords;
 import bench.rules.SimVersion;
 import bench.run.TestOption;
 import bench.run.TestOptions;
+import bench.run.result.RunResult;
 import bench.scenario.CommandWriter;
-import bench.search.RecordedRun;
 import bench.search.pool.SimulationPool;
 import bench.search.swarm.IdEntropyEstimator;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
 
-// Gives each correct node a whole search with each of the first seeds, one by default. No run may fail. For each that
-// does, this prints the command that repeats it, and exits with 1.
+// Gives each correct node the quiet run of its level, and a whole search with each of the first seeds, one by default.
+// No run may fail. For each that does, this prints the command that repeats it, and exits with 1.
 //
 //     lib/bin/jbang tests/tools/Run.java Acquittals [--sim-version N] [--seeds N] [runs] [folders and files ...]
 //
@@ -23,6 +23,9 @@ int simVersion;
 int seeds;
 OptionalInt runs;
 
+/** @param quietRun empty for a node without a level */
+record Results(Optional<RunResult> quietRun, List<SwarmResult> searches) { }
+
 void main(String... args) throws Exception {
     ToolArguments arguments = new ToolArguments(args);
     simVersion = arguments.takeOption("--sim-version", SimVersion.LATEST);
@@ -31,7 +34,7 @@ void main(String... args) throws Exception {
     List<NodeAtLevel> nodes = NodeAtLevel.correctIn(arguments.restOr(List.of()));
     ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors(),
             Thread.ofPlatform().daemon().factory());
-    Queue<Future<List<SwarmResult>>> searches = new ArrayDeque<>();
+    Queue<Future<Results>> searches = new ArrayDeque<>();
     nodes.forEach(node -> searches.add(threads.submit(() -> searchWithEachSeed(node))));
     boolean allPass = true;
     IO.println("| node | level | runs | failed searches |");
@@ -42,13 +45,18 @@ void main(String... args) throws Exception {
     System.exit(allPass ? 0 : 1);
 }
 
-List<SwarmResult> searchWithEachSeed(NodeAtLevel node) throws IOException, InterruptedException {
+Results searchWithEachSeed(NodeAtLevel node) throws IOException, InterruptedException {
     BuiltNode built = build(node);
     List<SwarmResult> results = new ArrayList<>();
     for (int seed = 1; seed <= seeds; seed++) {
         results.add(search(built, node.test().with(TestOption.SIM_VERSION, simVersion).withSeed(seed)));
     }
-    return results;
+    return new Results(node.challenge().map(_ -> built.run(quietRun(node.test()))), results);
+}
+
+TestOptions quietRun(TestOptions official) {
+    return official.withoutFaults().withoutLimits().with(TestOption.QUIET_RUN, true)
+            .with(TestOption.SIM_VERSION, simVersion);
 }
 
 /** All nodes share one builder. */
@@ -57,12 +65,18 @@ synchronized BuiltNode build(NodeAtLevel node) throws IOException {
 }
 
 /** Prints a node's row and its failures. Returns whether it has passed. */
-boolean report(NodeAtLevel node, List<SwarmResult> results) throws IOException {
-    long failed = results.stream().filter(result -> result.showsBug() || result.warning().isPresent()).count();
+boolean report(NodeAtLevel node, Results all) throws IOException {
+    List<SwarmResult> results = all.searches();
+    long failed = results.stream()
+            .filter(result -> result.showsBug() || result.warning().isPresent() || result.valid() == 0).count();
     IO.println("| %s | %s | %d | %d/%d |".formatted(node.file(), node.level(),
             results.stream().mapToInt(SwarmResult::played).sum(), failed, seeds));
     for (SwarmResult result : results) {
         printFailures(node, result);
+    }
+    if (all.quietRun().orElse(null) instanceof RunResult quiet && quiet.ending().isFailure()) {
+        printFailure(node, quiet);
+        return false;
     }
     return failed == 0;
 }
@@ -77,9 +91,15 @@ SwarmResult search(BuiltNode node, TestOptions official) throws InterruptedExcep
 
 void printFailures(NodeAtLevel node, SwarmResult result) throws IOException {
     for (SwarmResult.Failure failure : Stream.concat(result.failures().stream(), result.warning().stream()).toList()) {
-        RecordedRun run = failure.run();
-        IO.println(run.result().cause() + ":  maelstrom " + ShellWords.join(
-                CommandWriter.write(run.test(), true, List.of("--bin", node.file().toString()), node.args())));
+        printFailure(node, failure.run().result());
+    }
+    if (result.valid() == 0) {
+        IO.println("No run of this search was valid.");
     }
     result.shortIds().filter(IdEntropyEstimator::areProven).map(IdEntropyEstimator::odds).ifPresent(IO::println);
+}
+
+void printFailure(NodeAtLevel node, RunResult run) throws IOException {
+    IO.println(run.cause() + ":  maelstrom " + ShellWords.join(
+            CommandWriter.write(run.test(), true, List.of("--bin", node.file().toString()), node.args())));
 }
