@@ -1,0 +1,158 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.node.LaunchSpec;
+import bench.program.shell.StartScriptReader;
+import bench.program.shell.StartScriptReader.OnlyStartsJava;
+import bench.program.shell.StartScriptReader.Refused;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which texts show that a script only starts Java. No script is run here. */
+class StartScriptReaderTest {
+
+    /** One script a line, with ¶ for its line breaks. */
+    private static final String ADMITTED = """
+            exec java -jar "$(dirname "$0")/node.jar" "$@"
+            set -euo pipefail¶cd "${0%/*}" || exit 1¶java -cp classes \\¶  Main # the node¶exit $?
+            if [[ $BASH_SOURCE = */* ]]; then¶at=${BASH_SOURCE%/*}/¶else¶at=./¶fi¶exec java -jar "$at/node.jar"
+            at=$( cd -- "$( dirname -- "${BASH_SOURCE[0]}" )" &> /dev/null && pwd )¶java -jar $at/node.jar
+            me=$0¶while [ -L "$me" ]; do me=`readlink "$me"`; done¶java -jar "`dirname \\"$me\\"`/node.jar"
+            for jar in lib/*.jar; do path=$path:$jar; done¶exec java -cp "$path" Main
+            jar=$(ls -t target/*.jar | grep -v sources | head -n 1)¶exec java -jar "$jar"
+            jar=$(find . -maxdepth 2 -name '*.jar' | sort -V | tail -1)¶exec java -jar "$jar"
+            [ -f node.jar ] || { echo "don't run rm; build first"; exit 1; }¶java -jar node.jar
+            fail() {¶local why=$1¶echo "$why" >&2¶exit 1¶}¶command -v java >/dev/null 2>&1 || fail "no java"¶java Main
+            if [ $# -gt 1 ]; then¶cat >&2 <<END¶usage: $0 (it's simple)¶END¶exit 2¶fi¶java Main
+            case "$(uname)" in¶Darwin|*BSD) heap=1g ;;¶*) heap=$((2 * 512))m¶esac¶java -Xmx$heap Main
+            if [ -n "$JAVA_HOME" ]; then "$JAVA_HOME/bin/java" Main; else java Main; fi
+            : "${JAVA:=java}"¶exec "$JAVA" Main
+            [ -z "$JAVA" ] && JAVA=$(which java)¶exec $JAVA $OPTIONS -jar node.jar
+            exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" Main
+            line=(java¶-ea)¶line+=(Main)¶exec "${line[@]}"
+            export PATH=$JAVA_HOME/bin:$PATH¶exec env A=1 nice -n 5 java Main
+            mkdir -p logs¶exec 2>> "logs/$(date +%F).log"¶echo "$(date) starting" >&2¶java Main
+            function main { java Main "$@"; }¶main "$@"
+            java Main || { echo failed >&2; exit 1; }
+            . "$(dirname "$0")/settings.sh"¶[ -f missing.sh ] && . ./missing.sh¶exec "$VM" -jar node.jar
+            cd "$(dirname "$(readlink -f "$0")")" && exec ./start.sh Main
+            sh -e "$(cd "$(dirname "$0")"; pwd)/start.sh" Main
+            exec java -jar "$0"¶PK\0(('
+            """;
+
+    /** The second line of each is the reason. */
+    private static final String REFUSED = """
+            ¶trap 'kill 0' EXIT¶java Main
+            ¶[ -d classes ] || mvn -q compile¶java Main
+            ¶[ -d classes ] || java Build.java¶java Main
+            ¶until mkdir lock; do :; done¶java Main
+            ¶command -v java > remembered¶java Main
+            ¶: &>> stamp¶java Main
+            ¶exec 9> lock¶java Main
+            ¶mkdir -p "$MAELSTROM_DISK/log"¶java Main
+            ¶java Main 2> "${MAELSTROM_DISK:-.}/log"
+            ¶MAELSTROM_DISK=. java Main
+            ¶java -Dseed=$(date +%s) Main
+            ¶echo "${A:-`touch x`}" >&2¶java Main
+            ¶[[ -n $(touch x) ]]¶java Main
+            ¶case $(touch x) in *) ;; esac¶java Main
+            cat >&2 <<END¶$(touch x)¶END¶java Main
+            ¶find . -name '*.pid' -delete¶java Main
+            ¶sort -o list list¶java Main
+            ¶eval java Main
+            ¶sh -c 'java Main'
+            ¶echo 'touch x' | sh¶java Main
+            ¶env -i java Main
+            ¶"$1"¶java Main
+            ¶. "./$HOSTNAME.sh"¶java Main
+            ¶for each in *.sh; do . "./$each"; done¶java Main
+            tool=true; for i in 1 2; do¶$tool x; tool=touch; done¶java Main
+            tool=touch; f() { local tool=true; }; f¶$tool x¶java Main
+            tool=touch; (tool=true)¶$tool x¶java Main
+            hash touch || touch() { :; }¶touch x¶java Main
+            (exit)¶touch x¶java Main
+            ¶f() { f; }¶f¶java Main
+            ¶while true; do java Main; done
+            ¶java Main | cat
+            ¶java Main 2>&1
+            ¶java Main < /dev/null
+            ¶java Main 2> >(tee log)
+            ¶java Main &¶wait
+            ¶echo starting¶java Main
+            java Main¶mkdir -p done
+            "$(dirname "$0")/start.sh" Main¶rm -f node.pid
+            exec 2> log; java Main¶echo ended >&2
+            ¶"$(dirname "$0")/prepare.py"¶java Main
+            """;
+
+    @TempDir
+    Path folder;
+
+    static Stream<String> admitted() {
+        return ADMITTED.lines();
+    }
+
+    static Stream<String> refused() {
+        return REFUSED.lines();
+    }
+
+    @BeforeEach
+    void writeOtherScripts() throws IOException {
+        Files.writeString(folder.resolve("settings.sh"), "VM=java\n");
+        Files.writeString(folder.resolve("prepare.py"), "#!/usr/bin/env python3\n");
+        Shell.program(folder.resolve("start.sh"), "exec java \"$@\"");
+    }
+
+    private StartScriptReader.Result read(String script) throws IOException {
+        Path file = Files.writeString(folder.resolve("run.sh"), script.replace('¶', '\n'));
+        return StartScriptReader.read(List.of(file.toString()), folder.getRoot(),
+                Map.of("PATH", System.getenv("PATH"), "JAVA_HOME", System.getProperty("java.home")), LaunchSpec.DISK);
+    }
+
+    private void assertRefused(String script, String place) throws IOException {
+        String reason = assertInstanceOf(Refused.class, read(script), script).reason();
+        assertTrue(reason.startsWith(place + " ("), reason);
+    }
+
+    @ParameterizedTest
+    @MethodSource("admitted")
+    void theseOnlyStartJava(String script) throws IOException {
+        StartScriptReader.Result result = read(script);
+        assertEquals(script.contains("2>>"),
+                assertInstanceOf(OnlyStartsJava.class, result, result::toString).mayRedirectStderr());
+    }
+
+    @ParameterizedTest
+    @MethodSource("refused")
+    void anythingElseIsRefusedWithItsLine(String script) throws IOException {
+        assertRefused(script, "run.sh:2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"./java", ". ./java", "source java", "bash java", "PATH=$PWD:$PATH"})
+    void anotherScriptIsReadToo(String call) throws IOException {
+        Shell.program(folder.resolve("java"), "touch x");
+        assertRefused("cd \"$(dirname \"$0\")\"¶" + call + "¶java Main", "java:2");
+    }
+
+    /** Whatever a typing error makes of a script, the reader ends, and without an exception. */
+    @Test
+    void aDamagedScriptIsAdmittedOnlyIfItStillStartsJava() throws IOException {
+        Random random = new Random(1);
+        String symbols = "\"'`$(){}[]<>|&;#\\ ¶";
+        for (String script : admitted().toList()) {
+            for (int i = 0; i < 20; i++) {
+                int at = random.nextInt(script.length());
+                String damaged = script.substring(0, at) + symbols.charAt(random.nextInt(symbols.length()))
+                        + (random.nextBoolean() ? script.substring(at + 1) : "");
+                assertTrue(read(damaged) instanceof Refused || damaged.matches("(?s).*(java|\\.sh).*"), damaged);
+            }
+        }
+    }
+}
