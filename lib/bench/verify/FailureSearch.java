@@ -64,11 +64,13 @@ final class FailureSearch {
         if (leading.isEmpty()) {
             return state.with(search).after(Outcome.PASSED);
         }
-        runs.parity.admit(leading.get().failure().map(RecordedRun::result));
-        engine.fallbacks(request.withOptions(leading.get().failure().orElseThrow().result().test()))
-                .forEach(runs::notice);
-        return state.with(search.withRemembered(Optional.of(leading.get().finding()))
-                .withFailure(leading.get().failure().orElseThrow())).after(Outcome.FOUND);
+        RecordedRun failure = leading.get().failure().orElseThrow();
+        if (!runs.parity.admits(failure.result())) {
+            return state.after(Outcome.DIFFERS);
+        }
+        engine.fallbacks(request.withOptions(failure.result().test())).forEach(runs::notice);
+        return state.with(search.withRemembered(Optional.of(leading.get().finding())).withFailure(failure))
+                .after(Outcome.FOUND);
     }
 
     /** An exceeded limit waits for the official run, which comes next and measures it better. */
@@ -114,8 +116,9 @@ final class FailureSearch {
     /** A failing run is explained later. Any other evidence becomes part of the verdict here. */
     After summarize(TestState state) {
         SearchResult search = state.search();
-        if (search.failure().isEmpty() && state.result().isValid()) { // a failing run has been admitted
-            runs.parity.admit(Optional.empty());
+        boolean passes = search.failure().isEmpty() && state.result().isValid(); // a failing run has been admitted
+        if (passes && !runs.parity.admitsPass()) {
+            return state.after(Outcome.DIFFERS);
         }
         SearchResult reported = search.showsBug() || !state.result().isValid() ? search.withoutFixes() : search;
         runs.listener.on(new TestEvent.Searched(reported));
@@ -147,8 +150,9 @@ final class FailureSearch {
             return state.with(found).after(found.showsBug() ? Outcome.FAILED : Outcome.PASSED);
         }
         RunResult run = found.failure().map(RecordedRun::result).orElseThrow();
-        runs.parity.admit(Optional.of(run));
-        if (cores > 1 && !runs.failsAlone(run)) {
+        if (!runs.parity.admits(run)) {
+            return state.after(Outcome.DIFFERS);
+        } else if (cores > 1 && !runs.failsAlone(run)) {
             return state.after(Outcome.DISTURBED);
         }
         remembered.keep(run);

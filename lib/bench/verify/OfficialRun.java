@@ -31,7 +31,9 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         if (runs.test.isPartOfSearch(step)) {
             return runInSearch(step, state);
         }
-        TestResult result = runs.official(step, runs.test.seed(), _ -> { });
+        if (!(runs.official(step, runs.test.seed(), _ -> { }).orElse(null) instanceof TestResult result)) {
+            return state.after(Outcome.DIFFERS);
+        }
         boolean lacksFault = result.ending() == Status.REFUSED && runs.test.isConfirmedUpstream();
         return lacksFault ? state.after(Outcome.PASSED) : replace(state, result);
     }
@@ -43,12 +45,15 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         if (replayed.isEmpty() && state.result().isValid()) { // otherwise this run is likely to fail
             search.beginHeadStart();
         }
-        TestResult result = runs.official(step, seed, run -> {
+        Optional<TestResult> admitted = runs.official(step, seed, run -> {
             if (run.ending() != Status.VALID) {
                 search.cancelHeadStart();
             }
             remembered.keep(run);
         });
+        if (!(admitted.orElse(null) instanceof TestResult result)) {
+            return state.after(Outcome.DIFFERS);
+        }
         TestState next = state.withOfficialRun(result).with(state.search()
                 .withRemembered(replayed.flatMap(entry -> remembered.afterOfficialRun(entry, result))));
         if (state.result().isValid()) {
@@ -64,7 +69,8 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         NodeFailure failure = state.result().run().flatMap(RunResult::failure).orElseThrow();
         Engine engine = step.isUpstream() ? step.engine() : runs.engines.liveBecause(Finding.of(Code.REAL_TIME)
                 .at(List.of(failure.node()), OptionalLong.empty()).with("failure", failure.firstClause()));
-        return replace(state, runs.official(new Step(step.kind(), engine, true), runs.test.seed(), _ -> { }));
+        return replace(state,
+                runs.official(new Step(step.kind(), engine, true), runs.test.seed(), _ -> { }).orElseThrow());
     }
 
     /** Lets a run take the place of the verdict so far. */

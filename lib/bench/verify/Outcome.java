@@ -17,7 +17,9 @@ public enum Outcome {
     /** Upstream Maelstrom does not accept the test. */
     REFUSED,
     /** A run has failed beside others, but not alone. Correct nodes may use a fixed file or port. */
-    DISTURBED;
+    DISTURBED,
+    /** The program differs as a process, so its runs in the bench's JVM say nothing about it. */
+    DIFFERS;
 
     /** The outcome of a step that has shown this result. */
     static Outcome of(TestResult result) {

@@ -16,27 +16,26 @@ import bench.search.why.RaceDiagnosis;
 /**
  * Decides whether a verdict from the bench's JVM counts, or the test must begin again on processes. A test always
  * begins in this JVM, and asks before it gives a verdict. So it does not matter when the {@link ParityCheck} ends.
- *
- * @param check empty if every verdict counts
  */
-record ParityGate(SimEngine sim, TestPlan plan, Optional<ParityCheck> check) implements AutoCloseable {
+final class ParityGate implements AutoCloseable {
 
-    /** Ends the steps of a test, whose runs so far say nothing about the program. */
-    static final class DifferenceException extends RuntimeException {
+    private final SimEngine sim;
+    private final TestPlan plan;
+    /** Empty if every verdict counts. */
+    private final Optional<ParityCheck> check;
+    private Optional<ProcessDifference> difference = Optional.empty();
 
-        final transient ProcessDifference difference;
-
-        DifferenceException(ProcessDifference difference) {
-            super(difference.symptom());
-            this.difference = difference;
-        }
+    private ParityGate(SimEngine sim, TestPlan plan, Optional<ParityCheck> check) {
+        this.sim = sim;
+        this.plan = plan;
+        this.check = check;
     }
 
     static ParityGate begin(SimEngine sim, TestPlan plan) throws IOException {
-        ParityGate open = open(sim, plan);
-        boolean isNeeded = plan.steps().stream().anyMatch(step -> step.engine().isRepeatable()) && !open.isExempt()
+        boolean isNeeded = plan.steps().stream().anyMatch(step -> step.engine().isRepeatable()) && !isExempt(sim, plan)
                 && plan.spec().difference().isEmpty() && sim.sharesJvm(plan.request());
-        return isNeeded ? new ParityGate(sim, plan, Optional.of(new ParityCheck(sim, plan.request()))) : open;
+        return isNeeded ? new ParityGate(sim, plan, Optional.of(new ParityCheck(sim, plan.request())))
+                : open(sim, plan);
     }
 
     static ParityGate open(SimEngine sim, TestPlan plan) {
@@ -44,7 +43,7 @@ record ParityGate(SimEngine sim, TestPlan plan, Optional<ParityCheck> check) imp
     }
 
     /** A scenario has requests of its own, and a debugger would stop in the trials. */
-    private boolean isExempt() {
+    private static boolean isExempt(SimEngine sim, TestPlan plan) {
         return plan.spec().options().hasPlan() || plan.spec().policy() == TestSpec.Policy.DEBUG
                 || sim.context().isDebugged();
     }
@@ -54,44 +53,49 @@ record ParityGate(SimEngine sim, TestPlan plan, Optional<ParityCheck> check) imp
      * time could help, and its process is checked. One process says nothing about load.
      */
     RunResult confirm(RunResult run) {
-        boolean isScript = !isExempt() && sim.runtime(plan.request()) instanceof NodeRuntime.SharedJvm;
-        Optional<NodeFailure> own = run.failure()
-                .filter(failure -> isScript && failure.kind() != NodeFailure.Kind.OVERLOAD).map(NodeFailure::confirmed);
-        return sim.unsimulatedDifference(plan.request()).map(ProcessDifference::asFailure).or(() -> own)
-                .map(run::brokenBy).orElse(run);
-    }
-
-    /** What speaks against a pass. */
-    Optional<ProcessDifference> againstPass() {
-        return check.flatMap(ParityCheck::ofOneNode);
-    }
-
-    /** What speaks against any verdict on runs with these options. */
-    Optional<ProcessDifference> againstAny(TestOptions runs) {
-        return runs.get(TestOption.NODE_COUNT) > 1 ? check.flatMap(ParityCheck::ofCluster) : againstPass();
-    }
-
-    /** What speaks against the verdict on a run. A race stands in any case, since processes would not show it. */
-    private Optional<ProcessDifference> against(RunResult run) {
-        if (!run.ending().isFailure()) {
-            return againstPass();
-        } else if (run.gaveUp()) {
-            return Optional.empty(); // it has no verdict
+        if (sim.unsimulatedDifference(plan.request()).orElse(null) instanceof ProcessDifference unsimulated) {
+            return run.brokenBy(unsimulated.asFailure());
         }
-        return (run.wasStopped() ? check.flatMap(ParityCheck::ofHangingNode) : againstAny(run.test()))
-                .filter(_ -> RaceDiagnosis.of(sim, plan.request().withOptions(run.test())).isEmpty());
+        if (run.failure().orElse(null) instanceof NodeFailure failure && failure.kind() != NodeFailure.Kind.OVERLOAD
+                && !isExempt(sim, plan) && sim.runtime(plan.request()) instanceof NodeRuntime.SharedJvm) {
+            return run.brokenBy(failure.confirmed());
+        }
+        return run;
     }
 
-    /** Returns if the verdict on this run counts, or without one, that the test has passed. */
-    void admit(Optional<RunResult> run) {
-        run.map(this::against).orElseGet(this::againstPass).ifPresent(difference -> {
-            throw new DifferenceException(difference);
-        });
+    boolean admitsPass() {
+        return passes(ParityCheck::ofOneNode);
+    }
+
+    /** Whether any verdict on runs with these options counts. */
+    boolean admitsAny(TestOptions runs) {
+        return runs.get(TestOption.NODE_COUNT) > 1 ? passes(ParityCheck::ofCluster) : admitsPass();
+    }
+
+    /** Whether the verdict on this run counts. A race does in any case, since processes would not show it. */
+    boolean admits(RunResult run) {
+        if (!run.ending().isFailure()) {
+            return admitsPass();
+        } else if (run.gaveUp()) {
+            return true; // it has no verdict
+        }
+        boolean isAlike = run.wasStopped() ? passes(ParityCheck::ofHangingNode) : admitsAny(run.test());
+        return isAlike || RaceDiagnosis.of(sim, plan.request().withOptions(run.test())).isPresent();
+    }
+
+    private boolean passes(Function<ParityCheck, Optional<ProcessDifference>> comparison) {
+        difference = check.flatMap(comparison);
+        return difference.isEmpty();
+    }
+
+    /** The test as it must begin again, after a verdict was not admitted. */
+    TestSpec onProcesses(TestSpec spec) {
+        return spec.withDifference(Optional.of(difference.orElseThrow()));
     }
 
     /** A note if the process did not get far enough. The next test tries it again. */
     List<Finding> gaps() {
-        return check.filter(ParityCheck::isIncomplete).map(_ -> Finding.of(Code.NO_PARITY)).stream().toList();
+        return check.isPresent() && check.get().isIncomplete() ? List.of(Finding.of(Code.NO_PARITY)) : List.of();
     }
 
     @Override

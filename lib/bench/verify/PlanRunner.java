@@ -16,6 +16,16 @@ final class PlanRunner {
     private final FailureSearch search;
     private final FailureExplainer explainer;
 
+    sealed interface Ending { }
+
+    record Finished(TestResult result) implements Ending { }
+
+    /** The test must begin again with one run at a time. */
+    record Disturbed() implements Ending { }
+
+    /** The test must begin again on processes. */
+    record Differs() implements Ending { }
+
     PlanRunner(Engines engines, TestPlan plan, TestListener listener, ParityGate parity, int cores) {
         this.plan = plan;
         this.transitions = new Transitions(plan, engines.live());
@@ -27,8 +37,8 @@ final class PlanRunner {
         this.explainer = new FailureExplainer(runs, remembered);
     }
 
-    /** Empty if a run has failed only beside others. */
-    Optional<TestResult> run() throws IOException, InterruptedException {
+    Ending run() throws IOException, InterruptedException {
+        runs.listener.on(new TestEvent.Built(plan));
         plan.omissions(Finding.Kind.FALLBACK).forEach(runs::noticeOnceStarted);
         TestState state = new TestState(runs.withoutRun(), SearchResult.empty(plan.seed(), 0), Optional.empty(),
                 Optional.empty());
@@ -36,7 +46,9 @@ final class PlanRunner {
             for (List<Step> steps = plan.steps(); !steps.isEmpty();) {
                 After after = carryOut(steps.getFirst(), state);
                 if (after.outcome() == Outcome.DISTURBED) {
-                    return Optional.empty();
+                    return new Disturbed();
+                } else if (after.outcome() == Outcome.DIFFERS) {
+                    return new Differs();
                 }
                 state = after.state();
                 steps = transitions.next(steps.getFirst(), after.outcome(), steps.subList(1, steps.size()));
@@ -46,7 +58,7 @@ final class PlanRunner {
             runs.awaitPages();
         }
         TestResult result = state.result().with(state.result().runs().endingWith(state));
-        return Optional.of(runs.finish(result.and(BlindSpots.of(runs, state)), state.search()));
+        return new Finished(runs.finish(result.and(BlindSpots.of(runs, state)), state.search()));
     }
 
     private After carryOut(Step step, TestState state) throws IOException, InterruptedException {

@@ -55,7 +55,10 @@ record QuietCheck(TestRuns runs) {
 
     /** Makes the run again, and shows it. In real time, it counts only if it fails both times. */
     private Optional<After> failure(Step step, TestState state) throws IOException, InterruptedException {
-        TestResult result = runs.single(step.engine(), request(), _ -> { }).withFiguresOf(runs.withoutRun());
+        if (!(runs.single(step.engine(), request(), _ -> { }).orElse(null) instanceof TestResult shown)) {
+            return Optional.of(state.after(Outcome.DIFFERS));
+        }
+        TestResult result = shown.withFiguresOf(runs.withoutRun());
         return result.isValid() ? Optional.empty() : Optional.of(state.with(result).after(runs.outcomeOf(result)));
     }
 }

@@ -62,7 +62,7 @@ record RememberedRuns(TestRuns runs) {
         if (scenario.filter(this::fails).isPresent() && !failsOnlyForItsSize(entry)) {
             return Finding.of(Code.REMEMBERED_SCENARIO_FAILS).with(new Detail.Remembered(entry.scenarioFile()));
         } else if (isRunUndecided || scenario.filter(RememberedRuns::isUndecided).isPresent()
-                || runs.parity.againstPass().isPresent()) {
+                || !runs.parity.admitsPass()) {
             return undecided(entry);
         }
         change(Code.NOT_FORGOTTEN, memory -> memory.forget(entry));

@@ -89,14 +89,16 @@ final class TestRuns {
      * Makes the official run as often as the test asks, until one is not valid.
      *
      * @param checked gets each run as soon as it has its verdict
+     * @return empty if the {@link ParityGate} has not admitted a run
      */
-    TestResult official(Step step, long seed, Consumer<RunResult> checked) throws IOException, InterruptedException {
+    Optional<TestResult> official(Step step, long seed, Consumer<RunResult> checked)
+            throws IOException, InterruptedException {
         int count = test.isConfirmedUpstream() && step.engine().isRepeatable() ? 1 : test.spec().testCount();
         for (int ran = 1; true; ran++) {
             // With a search, the last run has its seed.
             int offset = test.spec().policy().searches() ? count - ran : ran - 1;
-            TestResult result = conclusive(step, seed + offset, checked);
-            if (ran == count || !result.isValid()) {
+            Optional<TestResult> result = conclusive(step, seed + offset, checked);
+            if (ran == count || result.isEmpty() || !result.get().isValid()) {
                 return result;
             }
             listener.on(TestEvent.Restart.REPETITION);
@@ -107,18 +109,19 @@ final class TestRuns {
      * Tries further seeds until a run has tested what its level is about, or has failed. A test without requirements
      * gets one run, as on upstream Maelstrom, and so does one whose simulated run was conclusive.
      */
-    private TestResult conclusive(Step step, long seed, Consumer<RunResult> checked)
+    private Optional<TestResult> conclusive(Step step, long seed, Consumer<RunResult> checked)
             throws IOException, InterruptedException {
         boolean getsOneRun = test.spec().options().required().isEmpty()
                 || step.isUpstream() && test.isConfirmedUpstream();
         for (int runs = 1; true; runs++) {
-            TestResult result = single(step.engine(), test.request().withSeed(seed + runs - 1), checked);
-            if (getsOneRun || result.ending().isFailure() || result.findings().with(Finding.Kind.UNTESTED).isEmpty()) {
-                return result;
+            Optional<TestResult> admitted = single(step.engine(), test.request().withSeed(seed + runs - 1), checked);
+            if (!(admitted.orElse(null) instanceof TestResult result) || getsOneRun || result.ending().isFailure()
+                    || result.findings().with(Finding.Kind.UNTESTED).isEmpty()) {
+                return admitted;
             } else if (runs == MAX_INCONCLUSIVE_RUNS) {
                 Finding why = Finding.of(Code.NEVER_CONCLUSIVE).with("runs", runs);
                 notice(why);
-                return result.and(List.of(why)).withEnding(Status.UNKNOWN);
+                return Optional.of(result.and(List.of(why)).withEnding(Status.UNKNOWN));
             }
             listener.on(TestEvent.Restart.INCONCLUSIVE);
         }
@@ -148,27 +151,21 @@ final class TestRuns {
         }
     }
 
-    /** Makes and shows one run. The consumer gets it as soon as it has its verdict. */
-    TestResult single(Engine engine, Request request, Consumer<RunResult> checked)
+    /** Makes one run, and shows it if it is admitted. The consumer gets it as soon as it has its verdict. */
+    Optional<TestResult> single(Engine engine, Request request, Consumer<RunResult> checked)
             throws IOException, InterruptedException {
         listener.on(new TestEvent.RunBegan(engine, request));
         announce(engine, request);
         RunResult run = run(engine, request);
-        return show(engine, engine.isRepeatable() ? admitted(run) : run, checked);
-    }
-
-    /** A valid run does not wait for the parity check if a search follows. */
-    private RunResult admitted(RunResult simulated) {
-        RunResult run = parity.confirm(simulated);
-        try {
-            if (run.ending().isFailure() || !test.has(Step.Kind.SEARCH)) {
-                parity.admit(Optional.of(run));
+        if (engine.isRepeatable()) {
+            run = parity.confirm(run);
+            boolean decides = run.ending().isFailure() || !test.has(Step.Kind.SEARCH); // or the search asks later
+            if (decides && !parity.admits(run)) {
+                FileTree.delete(run.store().orElseThrow().folder());
+                return Optional.empty();
             }
-            return run;
-        } catch (ParityGate.DifferenceException e) {
-            FileTree.delete(run.store().orElseThrow().folder());
-            throw e;
         }
+        return Optional.of(show(engine, run, checked));
     }
 
     private RunResult run(Engine engine, Request request) throws IOException, InterruptedException {

@@ -5,7 +5,6 @@ import bench.base.Context;
 import bench.base.UsageException;
 import bench.engine.Engine.Request;
 import bench.engine.Engines;
-import bench.engine.ProcessDifference;
 import bench.history.Journal;
 import bench.program.BuildException;
 import bench.program.BuildMemo;
@@ -46,8 +45,7 @@ public record TestService(Engines engines, int cores) {
     public TestPlan prepareSeries(TestSpec spec) throws IOException {
         TestPlan plan = prepare(spec);
         try (ParityGate parity = ParityGate.begin(engines.sim(), plan)) {
-            Optional<ProcessDifference> difference = parity.againstAny(spec.options());
-            return difference.isEmpty() ? plan : prepare(spec.withDifference(difference));
+            return parity.admitsAny(spec.options()) ? plan : prepare(parity.onProcesses(spec));
         }
     }
 
@@ -64,30 +62,29 @@ public record TestService(Engines engines, int cores) {
     /** Runs a whole test. */
     public TestResult run(TestSpec spec, TestListener listener) throws IOException, InterruptedException {
         TestPlan plan = prepare(spec);
-        Optional<TestResult> result;
-        try (ParityGate parity = ParityGate.begin(engines.sim(), plan)) {
-            result = carryOut(plan, listener, parity);
-        } catch (ParityGate.DifferenceException e) {
-            listener.on(TestEvent.Restart.PROCESSES);
-            return run(spec.withDifference(Optional.of(e.difference)), listener);
+        ParityGate parity = ParityGate.begin(engines.sim(), plan);
+        PlanRunner.Ending ending;
+        try (parity) {
+            ending = new PlanRunner(engines, plan, listener, parity, cores).run();
         }
-        if (result.isPresent()) {
-            return result.get();
-        }
-        listener.on(TestEvent.Restart.SERIAL);
-        return new TestService(engines, 1).run(spec, listener);
+        return switch (ending) {
+            case PlanRunner.Finished(TestResult result) -> result;
+            case PlanRunner.Differs _ -> {
+                listener.on(TestEvent.Restart.PROCESSES);
+                yield run(parity.onProcesses(spec), listener);
+            }
+            case PlanRunner.Disturbed _ -> {
+                listener.on(TestEvent.Restart.SERIAL);
+                yield new TestService(engines, 1).run(spec, listener);
+            }
+        };
     }
 
     /** Runs just this plan, without a parity check. Empty if a run has failed only in parallel with others. */
     public Optional<TestResult> carryOut(TestPlan plan, TestListener listener)
             throws IOException, InterruptedException {
-        return carryOut(plan, listener, ParityGate.open(engines.sim(), plan));
-    }
-
-    private Optional<TestResult> carryOut(TestPlan plan, TestListener listener, ParityGate parity)
-            throws IOException, InterruptedException {
-        listener.on(new TestEvent.Built(plan));
-        return new PlanRunner(engines, plan, listener, parity, cores).run();
+        PlanRunner runner = new PlanRunner(engines, plan, listener, ParityGate.open(engines.sim(), plan), cores);
+        return runner.run() instanceof PlanRunner.Finished(TestResult result) ? Optional.of(result) : Optional.empty();
     }
 
     /** Looks into the one run that the plan's options name. */

@@ -32,7 +32,7 @@ public record Transitions(TestPlan plan, Engine live) {
             case FAILED -> concat(summary(step, rest), afterFailure(step, rest));
             case STOPPED -> concat(summary(step, rest), afterStop(step, rest));
             case REFUSED -> afterRefusal(step);
-            case DISTURBED -> List.of();
+            case DISTURBED, DIFFERS -> List.of();
         };
     }
 
