@@ -14,7 +14,10 @@ import bench.base.os.ShutdownHook;
  */
 public final class NodeDisks implements AutoCloseable {
 
-    private final Path root = Path.of(System.getProperty("java.io.tmpdir"), "maelstrom-" + UUID.randomUUID());
+    private static final String PREFIX = "maelstrom-";
+    private static final Pattern ROOT = Pattern.compile(PREFIX + "[0-9a-f-]{36}");
+
+    private final Path root = Path.of(System.getProperty("java.io.tmpdir"), PREFIX + UUID.randomUUID());
     private final Optional<Path> kept;
     private final Lock starts = new ReentrantLock();
     private ShutdownHook cleaner;
@@ -31,6 +34,11 @@ public final class NodeDisks implements AutoCloseable {
     /** Disks in a run's folder, where people can look at them afterwards. */
     public static NodeDisks in(Path run) {
         return new NodeDisks(Optional.of(run.resolve("disks")));
+    }
+
+    /** Whether a file lies on the disk of a node, in any run. */
+    static boolean contains(File file) {
+        return ROOT.matcher(file.getPath()).find();
     }
 
     /** The folder of a node, which exists from now on. */

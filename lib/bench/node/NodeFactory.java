@@ -17,6 +17,11 @@ public interface NodeFactory {
         return this;
     }
 
+    /** What its nodes have written outside their disks. Nothing is known of processes. */
+    default LeftoverFiles leftovers() {
+        return new LeftoverFiles();
+    }
+
     /** Makes nodes of the same kind in another way. */
     default NodeFactory madeBy(Function<NodeContext, SimulatedNode> maker) {
         return of(maker, this::thread);

@@ -1,6 +1,7 @@
 package bench.node.jvm;
 
 import module java.base;
+import bench.node.LeftoverFiles;
 import bench.node.NodeContext;
 import bench.node.NodeFactory;
 import bench.node.SimulatedNode;
@@ -29,6 +30,7 @@ public final class Script implements NodeFactory {
     /** Has the helper: the bench, unless the script brings another version, because somebody changes it. */
     private final ClassLoader helper;
     private final Loader shared;
+    private final LeftoverFiles leftovers = new LeftoverFiles();
 
     public Script(List<Path> classpath, String mainClass, List<String> args) {
         this(classpath, mainClass, args, new JavaOptions(List.of()));
@@ -66,6 +68,11 @@ public final class Script implements NodeFactory {
     private static RewrittenClasses.Rewriter rewriter(boolean hasProbes) {
         return (_, bytes, entry) -> entry == 0 ? ClassRewriter.with(Redirector.OF_MACHINE, bytes, hasProbes)
                 : ClassRewriter.ofLibrary(bytes);
+    }
+
+    @Override
+    public LeftoverFiles leftovers() {
+        return leftovers;
     }
 
     /** Loads the classes again, with probes. Other runs keep the plain ones. */

@@ -379,7 +379,7 @@ final class ScriptNode extends SimulatedNode {
         private final Set<Object> sharedMonitors = Collections.newSetFromMap(new IdentityHashMap<>());
 
         private NodeMachine() {
-            super(around, script.options());
+            super(around, script.options(), script.leftovers());
         }
 
         @Override

@@ -1,6 +1,7 @@
 package bench.node.jvm;
 
 import module java.base;
+import bench.node.LeftoverFiles;
 import bench.node.NodeClock;
 import bench.node.NodeContext;
 import bench.node.jvm.rewrite.Machine;
@@ -19,13 +20,20 @@ public abstract class SimulatedMachine extends Machine {
     private final Map<Object, Integer> hashCodes = new IdentityHashMap<>();
     private final Map<Long, Long> threadIds = new HashMap<>();
     private final Properties properties;
+    private final Consumer<File> changedFiles;
 
-    protected SimulatedMachine(NodeContext around, JavaOptions options) {
+    protected SimulatedMachine(NodeContext around, JavaOptions options, LeftoverFiles leftovers) {
         this.around = around;
         this.maxIterations = around.patience().toMillis() * ITERATIONS_PER_MILLI;
         this.hashes = new SplittableRandom(~around.random().seed());
         this.salt = hashes.nextInt();
         this.properties = options.newProperties();
+        this.changedFiles = leftovers.newWriter();
+    }
+
+    @Override
+    protected void changes(File file) {
+        changedFiles.accept(file);
     }
 
     @Override

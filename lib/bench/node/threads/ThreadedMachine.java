@@ -35,10 +35,10 @@ final class ThreadedMachine extends SimulatedMachine {
     private long busyIterations;
     private long lastReadingNanos;
 
-    ThreadedMachine(ThreadedNode node, NodeContext around, ThreadedProgram.Command command) {
-        super(around, command.options());
+    ThreadedMachine(ThreadedNode node, NodeContext around, ThreadedProgram program) {
+        super(around, program.command().options(), program.leftovers());
         this.node = node;
-        properties().setProperty("user.dir", command.folder().toString());
+        properties().setProperty("user.dir", program.command().folder().toString());
         if (node.follows(Rule.LOGGING_IN_JVM)) { // the default since Log4j 2.24; all nodes would share their MBeans
             properties().putIfAbsent("log4j2.disable.jmx", "true");
         }

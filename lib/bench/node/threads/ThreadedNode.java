@@ -46,7 +46,7 @@ final class ThreadedNode extends SimulatedNode {
         this.command = program.command();
         this.around = around;
         this.stack = new CallStack(program);
-        this.machine = new ThreadedMachine(this, around, command);
+        this.machine = new ThreadedMachine(this, around, program);
         this.process = new ProcessState(program, around);
         this.streams = new NodeStreams(this, around);
         this.observer = new ThreadObserver(this, around);

@@ -1,6 +1,7 @@
 package bench.node.threads;
 
 import module java.base;
+import bench.node.LeftoverFiles;
 import bench.node.NodeContext;
 import bench.node.NodeFactory;
 import bench.node.SimulatedNode;
@@ -25,6 +26,7 @@ public final class ThreadedProgram implements NodeFactory {
     private final int mainEntry;
     private final Map<String, Boolean> isOwn = new ConcurrentHashMap<>();
     private final Optional<ClassLoader> commonLoader;
+    private final LeftoverFiles leftovers = new LeftoverFiles();
 
     /** What {@code java} would be given, and the folder in which it would start. */
     public record Command(List<Path> classpath, String mainClass, List<String> args, JavaOptions options,
@@ -79,6 +81,11 @@ public final class ThreadedProgram implements NodeFactory {
     @Override
     public ThreadedProgram reportingLines() {
         return new ThreadedProgram(command, rules, ThreadRewriter.Part.PROBED_PROGRAM, commonLoader.isPresent());
+    }
+
+    @Override
+    public LeftoverFiles leftovers() {
+        return leftovers;
     }
 
     public Command command() {

@@ -85,6 +85,7 @@ final class FileCalls {
         Operands arguments = Operands.take(code, type.parameterList());
         Operands receiver = Operands.take(code.dup(), List.of(ConstantDescs.CD_Object));
         hook(receiver.load(0), "before");
+        reportTargetOfMove(arguments, 0);
         arguments.loadAll();
         original.accept(code);
         hook(receiver.load(0), "after");
@@ -93,6 +94,7 @@ final class FileCalls {
     private void onArgument(CodeBuilder code, int file) {
         Operands arguments = Operands.take(code, type.parameterList());
         hook(arguments.load(file), "before");
+        reportTargetOfMove(arguments, 1);
         if (isConstructor()) {
             code.dup();
         }
@@ -128,6 +130,12 @@ final class FileCalls {
                 type.changeParameterType(0, ConstantDescs.CD_Object).changeReturnType(ConstantDescs.CD_void));
         arguments.loadAll();
         original.accept(code);
+    }
+
+    private void reportTargetOfMove(Operands arguments, int target) {
+        if (name.equals("move") || name.equals("renameTo")) {
+            arguments.load(target).invokestatic(HOOKS, "changes", OF_FILE_AND_CALL.dropParameterTypes(1, 2));
+        }
     }
 
     private void hook(CodeBuilder withFile, String hook) {

@@ -14,10 +14,16 @@ public final class KillHooks {
 
     /** @param file a path, a name, a stream or a channel */
     public static void before(Object file, String call) {
+        changes(file);
         Machine machine = Machine.current();
         if (machine.hasKillPoints() && isFile(file, machine) && machine.diesAt(KillPoint.BEFORE + call)) {
             machine.halt();
         }
+    }
+
+    /** Reports a file that a call may change. By itself, as for the target of a move, this is no kill point. */
+    public static void changes(Object file) {
+        named(file).ifPresent(changed -> Machine.current().changes(changed));
     }
 
     public static void after(Object file, String call) {

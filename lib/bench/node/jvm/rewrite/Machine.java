@@ -68,6 +68,11 @@ public class Machine {
         // A real stream sees to that itself.
     }
 
+    /** Says that the program is about to make a call that may change this file. */
+    protected void changes(File file) {
+        // Only a simulation has later runs, which would find it.
+    }
+
     /** Whether a kill can land inside a step. */
     protected boolean hasKillPoints() {
         return false;
