@@ -3,6 +3,7 @@ package bench.engine;
 import module java.base;
 import bench.base.Context;
 import bench.base.shell.ShellQuoting;
+import bench.engine.sim.StartScript;
 import bench.finding.Finding;
 import bench.history.Journal;
 import bench.node.LaunchSpec;
@@ -167,9 +168,8 @@ public interface Engine {
 
         /** What the program's JVM is given; empty unless it is Java in a form that the bench can read. */
         public Optional<JavaCommand> javaCommand(Context context) {
-            if (program instanceof Program.Executable && options.follows(Rule.START_SCRIPTS_IN_JVM)) {
-                return JavaCommand.of(program, args, context).or(() ->
-                        executable.javaStartedBy(launch(context, withArguments(List.of(file().toString())))));
+            if (startScript(context).orElse(null) instanceof StartScript.OnlyJava script) {
+                return Optional.of(script.command());
             }
             try {
                 return build.isEmpty() ? JavaCommand.of(program, args, context)
@@ -177,6 +177,15 @@ public interface Engine {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
+        }
+
+        /** Present for a shell script other than Gradle's, if the run's rules let its nodes share a JVM. */
+        public Optional<StartScript> startScript(Context context) {
+            if (program instanceof Program.Executable && options.follows(Rule.START_SCRIPTS_IN_JVM)
+                    && JavaCommand.of(program, args, context).isEmpty()) {
+                return executable.startScript(launch(context, withArguments(List.of(file().toString()))));
+            }
+            return Optional.empty();
         }
 
         /** Whether the program is a script on lib/Maelstrom.java. */

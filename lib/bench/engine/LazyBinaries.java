@@ -2,12 +2,12 @@ package bench.engine;
 
 import module java.base;
 import bench.engine.sim.JavaStandIn;
+import bench.engine.sim.StartScript;
 import bench.node.LaunchSpec;
 import bench.node.go.GoPatchException;
 import bench.node.go.PatchedGoBuild;
 import bench.program.Builder;
 import bench.program.Program;
-import bench.program.java.JavaCommand;
 
 /**
  * What the system starts if a program is no Java script. The simulator and real time need different builds of a program
@@ -17,7 +17,7 @@ final class LazyBinaries {
 
     private final Program program;
     private final Builder builder;
-    private final Map<LaunchSpec, Optional<JavaCommand>> startedJava = new HashMap<>();
+    private final Map<LaunchSpec, Optional<StartScript>> scripts = new HashMap<>();
     private Path file;
     private Path withClock;
     private GoPatchException whyNoClock;
@@ -32,9 +32,9 @@ final class LazyBinaries {
         return file;
     }
 
-    /** What a shell script starts, if that is only Java. It is tried once for each test. */
-    synchronized Optional<JavaCommand> javaStartedBy(LaunchSpec script) {
-        return startedJava.computeIfAbsent(script, JavaStandIn::commandOf);
+    /** Empty if the command has no shell script. One is examined once for each test. */
+    synchronized Optional<StartScript> startScript(LaunchSpec command) {
+        return scripts.computeIfAbsent(command, JavaStandIn::examine);
     }
 
     /**

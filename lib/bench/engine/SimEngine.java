@@ -3,6 +3,8 @@ package bench.engine;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.FileTree;
+import bench.base.text.Nouns;
+import bench.base.text.Printable;
 import bench.engine.sim.JvmProbe;
 import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.NodeRuntime.PatchedGo;
@@ -14,8 +16,10 @@ import bench.engine.sim.Player;
 import bench.engine.sim.ProcessReasons;
 import bench.engine.sim.ScriptCache;
 import bench.engine.sim.SimulationProbe;
+import bench.engine.sim.StartScript;
 import bench.finding.Code;
 import bench.finding.Finding;
+import bench.node.NodeFactory;
 import bench.node.NodeFailure;
 import bench.node.external.ExternalSimNode;
 import bench.node.jvm.InJvmEligibility;
@@ -134,6 +138,9 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
                 if (!ignored.isEmpty()) {
                     found.add(Finding.of(Code.IGNORED_OPTIONS).with("options", String.join(" ", ignored)));
                 }
+                if (request.startScript(context()).orElse(null) instanceof StartScript.OnlyJava script) {
+                    found.addAll(script.findings());
+                }
                 jvm.fallback().note().ifPresent(found::add);
             }
             case Preloaded process -> {
@@ -158,7 +165,7 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
         JvmProbe.Result probed = jvms.probe(request);
         List<String> reasons = new ArrayList<>(goesByCalls ? obstacles(request) : List.of());
         if (!goesByCalls || probed instanceof JvmProbe.EarlierVersion) {
-            ProcessReasons.of(probed, runtime, request).ifPresent(reasons::add);
+            ProcessReasons.of(probed, runtime, request, context()).ifPresent(reasons::add);
         }
         return reasons;
     }
@@ -204,7 +211,7 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
         Player player = player(request);
         RunResult run = run(player, request, folder, observer);
         if (!(player.replacementAfter(run).orElse(null) instanceof Player processes)) {
-            return run;
+            return run.ending().isFailure() ? withLeftovers(run, player.nodes()) : run;
         }
         FileTree.delete(run.store().orElseThrow().folder());
         return run(processes, request, folder, observer);
@@ -213,6 +220,11 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
     private RunResult run(Player player, Request request, Path folder, Observer observer) throws IOException {
         return new EmbeddedRun(context(), this, request).run(folder, observer, (disks, journal) ->
                 player.run(request.options(), disks, journal, observer));
+    }
+
+    private static RunResult withLeftovers(RunResult failed, NodeFactory nodes) {
+        List<String> files = nodes.leftovers().list().stream().map(file -> Printable.text(file.toString())).toList();
+        return files.isEmpty() ? failed : failed.with(Finding.of(Code.LEFTOVER_FILES).with("files", Nouns.list(files)));
     }
 
     private static String name(Request request) {

@@ -62,6 +62,7 @@ public enum Code {
     FAULT_MISSED(Kind.UNTESTED, Severity.NOTE),
     NO_DEPENDENCIES(Kind.UNTESTED, Severity.NOTE),
     NEEDED_SIZES(Kind.CAVEAT, Severity.NOTE),
+    LEFTOVER_FILES(Kind.CAVEAT, Severity.NOTE),
     BENCH_LATE(Kind.CAVEAT, Severity.NOTE),
     KILL_POINT_MISSED(Kind.CAVEAT, Severity.NOTE),
     NODE_NOT_ENDED(Kind.CAVEAT, Severity.NOTE),
@@ -102,6 +103,8 @@ public enum Code {
     SOME_PROCESSES(Kind.FALLBACK, Severity.NOTE),
     SHARED_JVM(Kind.FALLBACK, Severity.NOTE),
     IGNORED_OPTIONS(Kind.FALLBACK, Severity.NOTE),
+    LOG_NOT_REDIRECTED(Kind.FALLBACK, Severity.NOTE),
+    SCRIPT_CANNOT_START(Kind.FALLBACK, Severity.WARNING),
     NO_RACE_DETECTOR(Kind.FALLBACK, Severity.NOTE),
     NO_STALLS(Kind.FALLBACK, Severity.NOTE);
 

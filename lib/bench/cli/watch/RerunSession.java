@@ -2,12 +2,12 @@ package bench.cli.watch;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.io.FileTree;
 import bench.base.term.Keys;
 import bench.base.term.Pager;
 import bench.base.text.Nouns;
 import bench.check.Status;
 import bench.engine.sim.JavaStandIn;
+import bench.engine.sim.StartScript;
 import bench.node.LaunchSpec;
 import bench.program.Program;
 import bench.program.discover.WatchedFiles;
@@ -116,14 +116,13 @@ public final class RerunSession implements WatchLoop.Session {
         return Stream.concat(WatchedFiles.of(program, context).stream(), startedClasses.stream()).distinct().toList();
     }
 
-    /** The jars and classes of a shell script, except those that it builds itself: each run would cause the next. */
+    /** The jars and classes of a shell script that only starts Java. Another script may build them in each run. */
     private static List<Path> classesStartedBy(Program program, Context context) {
         if (!(program instanceof Program.Executable)) {
             return List.of();
         }
-        Instant start = Instant.now();
-        return JavaStandIn.commandOf(new LaunchSpec(program.words(), context.absoluteFolder(), context.environment()))
-                .stream().flatMap(command -> command.files().stream())
-                .filter(file -> FileTree.lastModified(file).toInstant().isBefore(start)).toList();
+        LaunchSpec launch = new LaunchSpec(program.words(), context.absoluteFolder(), context.environment());
+        return JavaStandIn.examine(launch).orElse(null) instanceof StartScript.OnlyJava script
+                ? script.command().files() : List.of();
     }
 }

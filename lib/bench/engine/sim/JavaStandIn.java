@@ -5,103 +5,127 @@ import bench.base.io.FileTree;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
 import bench.base.os.ProcessTimeout;
+import bench.base.text.Printable;
+import bench.engine.sim.StartScript.OnlyJava;
+import bench.engine.sim.StartScript.RunsForEachNode;
 import bench.node.LaunchSpec;
 import bench.program.ShellWords;
+import bench.program.java.InstalledJava;
 import bench.program.java.JavaCommand;
+import bench.program.shell.StartScriptReader;
+import bench.program.shell.StartScriptReader.OnlyStartsJava;
+import bench.program.shell.StartScriptReader.Refused;
 
 /**
- * Finds out whether a shell script only starts Java, by running it twice with a stand-in for {@code java}. Each run
- * must call the stand-in once, in the same way, and leave stdin, stdout and the node's disk alone.
+ * Finds out what a shell script gives to Java, by running it twice with a stand-in for {@code java}. The script's other
+ * commands are real, so it is run only if {@link StartScriptReader} has shown that they do no harm.
  */
 public final class JavaStandIn {
 
-    /**
-     * Records its call, and copies stdin to stdout. Both are files, so that any pipe is the script's. A call that rules
-     * the script out never returns: a loop would go on, and a tool could act on a wrong answer to {@code -version}.
-     */
+    /** Records its call, and copies stdin to stdout, which shows whether the script has used either. */
     private static final String STAND_IN = """
             #!/bin/sh
-            set -C -- %s "$@"
-            if [ -f /dev/fd/0 ] && [ -f /dev/fd/1 ] && /usr/bin/env -0 > "$1/environment"; then
-                printf '%%s\\0' "$(pwd -P)" "$@" > "$1/call"
-                echo message >> "$1/stdin"
-                echo 'maelstrom has tried this script with a stand-in for java' >&2
-                command -p cat
-                [ -s "$1/stdout" ] && exit %d
-            fi
-            : >> "$1/refused"
-            command -p sleep 600
+            set -- %s "$@"
+            /usr/bin/env -0 > "$1/environment"
+            printf '%%s\\0' "$(pwd -P)" "$0" "$@" > "$1/call"
+            [ /dev/fd/2 -ef "$1/stderr" ] || : > "$1/redirected"
+            echo message >> "$1/stdin"
+            command -p cat
             """;
     /** The line that is in stdin from the start, which a script must not take, and the one that the stand-in adds. */
     private static final String COPIED = "\nmessage\n";
+    private static final String OWN_JDK = "chooses a JDK of its own";
 
     /** A script that is idle for so long waits for something other than the stand-in. */
     private static final Duration MAX_IDLE = Duration.ofSeconds(3);
-    /** Enough for a script that compiles first. */
+    /** Enough to search a large folder for a jar. */
     private static final Duration MAX_PROCESSOR_TIME = Duration.ofSeconds(30);
     /** Less than a real JVM needs to start. */
     private static final Duration POLL = Duration.ofMillis(10);
 
-    private final LaunchSpec script;
     private final Path folder;
     /** For each text that was put into the script's environment, the one that it stands for. */
     private final Map<String, String> originals = new HashMap<>();
 
-    private JavaStandIn(LaunchSpec script, Path folder) {
-        this.script = script;
+    private record Call(String java, List<String> args, Path folder, Map<String, String> environment,
+                        boolean redirectsStderr) {
+
+        /** Names the first option or variable that differs, without its value, which may be a secret. */
+        String differenceFrom(Call other) {
+            Stream<String> variables = environment.keySet().stream().sorted()
+                    .filter(name -> !environment.get(name).equals(other.environment.get(name)));
+            return Stream.concat(args.stream().filter(arg -> !other.args.contains(arg)), variables).findFirst()
+                    .map(first -> Printable.brief(first.split("=", 2)[0])).orElse("its command");
+        }
+    }
+
+    private JavaStandIn(Path folder) {
         this.folder = folder;
     }
 
-    /** Empty unless this is a shell script that only starts Java, with a jar or a main class. */
-    public static Optional<JavaCommand> commandOf(LaunchSpec script) {
-        if (!ShellScripts.mayStartJava(script.words(), script.folder())) {
+    /** Empty if the command has no shell script. */
+    public static Optional<StartScript> examine(LaunchSpec script) {
+        if (ShellScripts.in(script.words(), script.folder()).findAny().isEmpty()) {
             return Optional.empty();
         }
-        Optional<LaunchSpec> call = callOf(script, false);
-        if (call.isEmpty() || !call.equals(callOf(script, true))) {
-            return Optional.empty();
-        }
-        return JavaCommand.ofCall(call.get().words(), call.get().environment(), call.get().folder());
+        boolean mentionsJava = ShellScripts.mayStartJava(script.words(), script.folder());
+        return Optional.of(switch (StartScriptReader.read(script.words(), script.folder(), script.environment(),
+                LaunchSpec.DISK)) {
+            case Refused(String reason) -> new RunsForEachNode(reason, mentionsJava);
+            case OnlyStartsJava text when mentionsJava -> compareTwoStarts(script, text);
+            case OnlyStartsJava text -> new RunsForEachNode(text.line() + " " + OWN_JDK, true);
+        });
     }
 
-    /** @param isAfterCrash whether the disk has a file, and Java fails: a script may clean up, or try again */
-    private static Optional<LaunchSpec> callOf(LaunchSpec script, boolean isAfterCrash) {
-        try (TemporaryFolder folder = TemporaryFolder.create("maelstrom-java-")) {
-            return new JavaStandIn(script, folder.path()).run(isAfterCrash);
+    private static StartScript compareTwoStarts(LaunchSpec script, OnlyStartsJava text) {
+        try {
+            Call call = callOf(script);
+            Call second = callOf(script);
+            require(call.equals(second), call.differenceFrom(second) + " differs between two starts");
+            Optional<JavaCommand> command = JavaCommand.ofCall(call.args, call.environment, call.folder);
+            require(command.isPresent(), "with neither a main class nor a jar that has one");
+            InstalledJava java = InstalledJava.find(call.java, command.get());
+            return new OnlyJava(script, command.get(), java.file(), java.whyNoStart(),
+                    text.mayRedirectStderr() && call.redirectsStderr);
         } catch (IOException e) {
-            return Optional.empty(); // a script that cannot be started says why when it is tried as a process
+            return new RunsForEachNode(text.line() + " starts Java, but " + e.getMessage(), true);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CancellationException();
         }
     }
 
-    private Optional<LaunchSpec> run(boolean isAfterCrash) throws IOException, InterruptedException {
-        Path disk = Files.createDirectory(folder.resolve("disk"));
-        if (isAfterCrash) {
-            Files.setLastModifiedTime(Files.createFile(disk.resolve("state")), FileTime.fromMillis(0));
+    private static void require(boolean condition, String otherwise) throws IOException {
+        if (!condition) {
+            throw new IOException(otherwise);
         }
-        Map<Path, FileTime> before = modificationTimes(Files.setLastModifiedTime(disk, FileTime.fromMillis(0)));
-        Path stdout = folder.resolve("stdout");
-        ProcessBuilder builder = script.builder(disk).redirectError(ProcessBuilder.Redirect.DISCARD)
-                .redirectInput(Files.writeString(folder.resolve("stdin"), "\n").toFile())
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(stdout.toFile()));
-        install(builder.environment(), isAfterCrash ? 1 : 0);
-        boolean onlyStartsJava = runsToItsEnd(builder) && Files.size(stdout) == COPIED.length()
-                && Files.readString(stdout).equals(COPIED) && before.equals(modificationTimes(disk));
-        return onlyStartsJava ? recordedCall(disk) : Optional.empty();
     }
 
-    private static Map<Path, FileTime> modificationTimes(Path disk) {
-        return Stream.concat(Stream.of(disk), FileTree.children(disk))
-                .collect(Collectors.toMap(file -> file, FileTree::lastModified));
+    private static Call callOf(LaunchSpec script) throws IOException, InterruptedException {
+        try (TemporaryFolder folder = TemporaryFolder.create("maelstrom-java-")) {
+            return new JavaStandIn(folder.path()).run(script);
+        }
+    }
+
+    private Call run(LaunchSpec script) throws IOException, InterruptedException {
+        Path stdout = folder.resolve("stdout");
+        ProcessBuilder builder = script.builder(folder).redirectError(folder.resolve("stderr").toFile())
+                .redirectInput(Files.writeString(folder.resolve("stdin"), "\n").toFile())
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(stdout.toFile()));
+        install(builder.environment());
+        require(runsToItsEnd(builder) && Files.exists(folder.resolve("call")),
+                "the script does not get there, or " + OWN_JDK);
+        require(Files.size(stdout) == COPIED.length() && Files.readString(stdout).equals(COPIED),
+                "the script has read stdin or printed to stdout by then");
+        return recordedCall();
     }
 
     /** Puts the stand-in first on the PATH, and into a JAVA_HOME whose other files are those of the real one. */
-    private void install(Map<String, String> environment, int exitStatus) throws IOException {
+    private void install(Map<String, String> environment) throws IOException {
         Path java = Files.createDirectory(folder.resolve("path")).resolve("java");
-        Files.writeString(java, STAND_IN.formatted(ShellWords.join(List.of(folder.toString())), exitStatus));
+        Files.writeString(java, STAND_IN.formatted(ShellWords.join(List.of(folder.toString()))));
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
+        require(Files.isExecutable(java), "the bench cannot try that: no program may run in " + folder.getParent());
         String prefix = java.getParent() + File.pathSeparator;
         environment.computeIfPresent("PATH", (_, path) -> prefix + path);
         originals.put(prefix, "");
@@ -129,19 +153,15 @@ public final class JavaStandIn {
         try {
             return new ProcessTimeout(process, MAX_PROCESSOR_TIME).await(() -> {
                 while (!process.waitFor(POLL)) {
-                    if (isRefused() || runsRealJava(process)) {
+                    if (runsRealJava(process)) {
                         return false;
                     }
                 }
-                return !isRefused();
+                return true;
             }, MAX_IDLE).orElse(false);
         } finally {
             Children.kill(process);
         }
-    }
-
-    private boolean isRefused() {
-        return Files.exists(folder.resolve("refused"));
     }
 
     /** A script that chooses its own JDK gets past the stand-in, and its node may never end. */
@@ -150,19 +170,16 @@ public final class JavaStandIn {
                 .flatMap(each -> each.info().command().stream()).map(Path::of).anyMatch(JavaCommand::isJava);
     }
 
-    /** Its words are the arguments of {@code java}. Empty if the script has given the node another disk. */
-    private Optional<LaunchSpec> recordedCall(Path disk) throws IOException {
+    private Call recordedCall() throws IOException {
         Map<String, String> environment = new HashMap<>();
         for (String variable : recorded("environment")) {
             String[] parts = variable.split("=", 2);
             environment.put(parts[0], parts[parts.length - 1]);
         }
-        environment.remove(Children.MARK);
-        if (!disk.toString().equals(environment.remove(LaunchSpec.DISK))) {
-            return Optional.empty();
-        }
-        List<String> call = recorded("call"); // the working folder, the stand-in's own folder, and the arguments
-        return Optional.of(new LaunchSpec(call.subList(2, call.size()), Path.of(call.getFirst()), environment));
+        environment.keySet().removeAll(List.of(Children.MARK, LaunchSpec.DISK));
+        List<String> call = recorded("call"); // the working folder, java, the stand-in's own folder, and the arguments
+        return new Call(call.get(1), call.subList(3, call.size()), Path.of(call.getFirst()), environment,
+                Files.exists(folder.resolve("redirected")));
     }
 
     private List<String> recorded(String name) throws IOException {

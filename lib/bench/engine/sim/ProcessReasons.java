@@ -1,7 +1,9 @@
 package bench.engine.sim;
 
 import module java.base;
+import bench.base.Context;
 import bench.engine.Engine.Request;
+import bench.engine.sim.StartScript.RunsForEachNode;
 import bench.node.LaunchSpec;
 import bench.program.ShellWords;
 import bench.program.java.JavaCommand;
@@ -18,12 +20,14 @@ public final class ProcessReasons {
     }
 
     /** Empty for a program in another language. */
-    public static Optional<String> of(JvmProbe.Result probed, NodeRuntime runtime, Request request) {
+    public static Optional<String> of(JvmProbe.Result probed, NodeRuntime runtime, Request request, Context context) {
+        Optional<RunsForEachNode> script = request.startScript(context).filter(RunsForEachNode.class::isInstance)
+                .map(RunsForEachNode.class::cast);
         if (probed instanceof JvmProbe.NoJavaCommand && runtime instanceof NodeRuntime.Preloaded process
                 && JavaCommand.isJava(process.answering().program())) {
-            return Optional.of(advice(request, process.answering()));
+            return Optional.of(advice(request, script.map(RunsForEachNode::reason), process.answering()));
         }
-        return of(probed);
+        return script.isPresent() && script.get().mentionsJava() ? Optional.of(script.get().reason()) : of(probed);
     }
 
     /** The reason as far as it is known without starting a process. */
@@ -36,14 +40,14 @@ public final class ProcessReasons {
         };
     }
 
-    private static String advice(Request request, LaunchSpec java) {
+    private static String advice(Request request, Optional<String> reason, LaunchSpec java) {
         Path typed = request.file();
         String forms = "For one JVM, name a .java file or a jar by itself, or a command such as java -cp classes Main";
         if (JavaCommand.isJava(typed)) {
             return "The java command names neither a main class nor a jar that has one. " + forms;
         }
         List<String> args = java.words().subList(1, java.words().size());
-        String wrapper = typed.getFileName() + " starts Java. ";
+        String wrapper = reason.orElse(typed.getFileName() + " starts Java") + ". ";
         if (!request.options().follows(Rule.START_SCRIPTS_IN_JVM)) {
             wrapper += "With --sim-version %d, a shell script that does nothing else needs no processes. "
                     .formatted(SimVersion.LATEST);

@@ -3,15 +3,14 @@ package bench.engine.sim;
 import module java.base;
 import bench.base.io.LenientText;
 import bench.base.os.Platform;
+import bench.program.shell.StartScriptReader;
 
-/** What the text of a shell script tells without running it. */
+/** Recognizes shell scripts, and those that mention Java. */
 public final class ShellScripts {
 
     private static final Pattern SHELL = Pattern.compile("(.*/)?(ba|da|k|z|fi)?sh");
     private static final Pattern SHEBANG = Pattern.compile("(?s)#!\\s*\\S*?(env\\s+)?(\\S*/)?(ba|da|k|z|fi)?sh\\b.*");
     private static final int FIRST_LINE = 100;
-    /** Several times the size of a generated start script. A jar may follow the text. */
-    private static final int MAX_BYTES = 65_536;
 
     private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*#.*");
     private static final Pattern JAVA = Pattern.compile("(?<![\\w./])java(?![\\w./-])|\\$\\{?JAVA_HOME");
@@ -31,13 +30,16 @@ public final class ShellScripts {
 
     /**
      * Whether a command has a shell script that mentions {@code java} or {@code $JAVA_HOME}, itself or in a script that
-     * it names. This spares programs in other languages the runs of a {@link JavaStandIn}.
+     * it names. Only then can a {@link JavaStandIn} take the place of Java.
      */
     public static boolean mayStartJava(List<String> command, Path folder) {
+        return in(command, folder).anyMatch(script -> mentionsJava(script, new HashSet<>()));
+    }
+
+    static Stream<Path> in(List<String> command, Path folder) {
         boolean isForShell = isShell(command.getFirst()); // then a script needs no #!
-        return !Platform.IS_WINDOWS && command.stream().skip(isForShell ? 1 : 0).filter(Platform::isPath)
-                .map(folder::resolve).filter(file -> isForShell ? Files.isRegularFile(file) : isScript(file))
-                .anyMatch(script -> mentionsJava(script, new HashSet<>()));
+        return Platform.IS_WINDOWS ? Stream.empty() : command.stream().skip(isForShell ? 1 : 0).map(folder::resolve)
+                .filter(file -> isForShell ? Files.isRegularFile(file) : isScript(file));
     }
 
     private static boolean isScript(Path file) {
@@ -45,7 +47,7 @@ public final class ShellScripts {
     }
 
     private static boolean mentionsJava(Path script, Set<Path> seen) {
-        String code = COMMENT.matcher(LenientText.headOrEmpty(script, MAX_BYTES)).replaceAll("");
+        String code = COMMENT.matcher(LenientText.headOrEmpty(script, StartScriptReader.MAX_BYTES)).replaceAll("");
         return JAVA.matcher(code).find() || PATH.matcher(code).results().map(MatchResult::group)
                 .flatMap(path -> Stream.of(path, "./" + path)).map(script::resolveSibling).map(Path::normalize)
                 .anyMatch(other -> seen.add(other) && isScript(other) && mentionsJava(other, seen));

@@ -35,7 +35,8 @@ public record Explanation(Finding finding, String label, List<String> text, List
 
     /** The whole text, for a fallback. */
     public String asNote() {
-        return Printable.lines("Note: " + String.join("\n      ", text));
+        String label = finding.severity() == Finding.Severity.NOTE ? "Note: " : "Warning: ";
+        return Printable.lines(label + String.join("\n      ", text));
     }
 
     /** How it happened. */

@@ -3,12 +3,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.base.io.FileTree;
 import bench.engine.sim.JavaStandIn;
+import bench.engine.sim.StartScript;
+import bench.engine.sim.StartScript.OnlyJava;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.node.LaunchSpec;
 import bench.program.java.JavaCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which shell scripts only start Java, and what they give it. */
@@ -21,10 +27,14 @@ class JavaStandInTest {
     @TempDir
     Path folder;
 
-    private Optional<JavaCommand> commandOf(String script, String... args) throws IOException {
+    private StartScript examine(String script, String... args) throws IOException {
         Path file = Shell.program(folder.resolve("run"), script);
-        return JavaStandIn.commandOf(new LaunchSpec(
-                Stream.concat(Stream.of(file.toString()), Stream.of(args)).toList(), folder, ENVIRONMENT));
+        List<String> words = Stream.concat(Stream.of(file.toString()), Stream.of(args)).toList();
+        return JavaStandIn.examine(new LaunchSpec(words, folder, ENVIRONMENT)).orElseThrow();
+    }
+
+    private Optional<JavaCommand> commandOf(String script, String... args) throws IOException {
+        return examine(script, args) instanceof OnlyJava only ? Optional.of(only.command()) : Optional.empty();
     }
 
     @ParameterizedTest
@@ -58,6 +68,33 @@ class JavaStandInTest {
                 command.environment(), Optional.empty(), Optional.of(classes.getParent())), command);
         assertEquals("1\n=2", command.environment().get("A"));
         assertTrue(command.environment().entrySet().containsAll(ENVIRONMENT.entrySet()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            java -Dpid=$$ Main               | -Dpid differs between two starts
+            ID=$$ java Main                  | ID differs between two starts
+            true && echo starting; java Main | printed to stdout
+            false && java Main               | does not get there
+            $OWN_JDK/bin/java Main           | a JDK of its own
+            java -jar missing.jar            | neither a main class nor a jar
+            """)
+    void theReasonIsTheTrueOne(String script, String expected) throws IOException {
+        String reason = ((StartScript.RunsForEachNode) examine(script)).reason();
+        assertTrue(reason.startsWith("run:2 ") && reason.contains(expected), reason);
+    }
+
+    @Test
+    void aScriptThatDoesMoreIsNotRun() throws IOException {
+        assertEquals(Optional.empty(), commandOf("mkdir -p classes; java Build.java && touch built; java Main"));
+        assertEquals(List.of(folder.resolve("run")), FileTree.children(folder).toList());
+    }
+
+    @Test
+    void aRedirectedLogStaysEmptyAndGetsANote() throws IOException {
+        assertEquals(List.of(Finding.of(Code.LOG_NOT_REDIRECTED)),
+                ((OnlyJava) examine("\"$JAVA_HOME/bin/java\" Main 2>> node.log")).findings());
+        assertEquals("", Files.readString(folder.resolve("node.log")));
     }
 
     @Test
