@@ -20,9 +20,10 @@ final class ParityCache {
     record Result(Optional<ProcessDifference> difference) {
     }
 
-    ParityCache(Builder builder, Request request, JavaCommand command) throws IOException {
+    /** @param start what else decides how the process starts */
+    ParityCache(Builder builder, Request request, JavaCommand command, List<?> start) throws IOException {
         List<Object> parts = new ArrayList<>(List.of(builder.context().installation().build(), command.classpath(),
-                command.mainClass(), command.options(), command.args(), command.folder()));
+                command.mainClass(), command.options(), command.args(), command.folder(), start));
         Map<String, String> ownVariables = new TreeMap<>(command.environment());
         ownVariables.entrySet().removeAll(builder.context().environment().entrySet());
         parts.add(ownVariables);

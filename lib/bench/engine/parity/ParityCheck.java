@@ -3,12 +3,16 @@ package bench.engine.parity;
 import module java.base;
 import bench.base.Context;
 import bench.base.Lazy;
+import bench.base.io.TemporaryFolder;
 import bench.base.text.Printable;
 import bench.engine.Engine.Request;
 import bench.engine.ProcessDifference;
 import bench.engine.SimEngine;
+import bench.engine.parity.Trial.Fact;
 import bench.engine.sim.NodeRuntime.Preloaded;
+import bench.engine.sim.NodeRuntime.SharedJvm;
 import bench.engine.sim.Player;
+import bench.engine.sim.StartScript.OnlyJava;
 import bench.node.LaunchSpec;
 import bench.node.jvm.ClassFiles;
 import bench.node.threads.RedirectTable;
@@ -19,8 +23,8 @@ import bench.run.TestOptions;
 import bench.run.log.LoggedMistakes;
 
 /**
- * Compares a Java program in the bench's JVM with the same program as a process. They differ if a symptom repeats on
- * one side, and never shows on the other. Only the first process runs beside the test; the caller does the rest.
+ * Compares a Java program in the bench's JVM with the same program as a process. Only the first process runs beside
+ * the test; the caller does the rest. A start script is run itself, unless its Java cannot start the program.
  */
 public final class ParityCheck implements AutoCloseable {
 
@@ -30,11 +34,13 @@ public final class ParityCheck implements AutoCloseable {
     private final SimEngine sim;
     private final Request request;
     private final Context context;
-    private final ParityCache cache;
-    private final Supplier<LaunchSpec> launch;
-    private final Comparison ofOneNode;
+    /** The last of these can see the log of its process. */
+    private final List<Comparison> ofOneNode = new ArrayList<>();
     private final Comparison ofTwoNodes;
     private boolean isIncomplete;
+
+    /** One way to start the program as a process. */
+    private record Start(Supplier<LaunchSpec> launch, boolean hidesLog, ParityCache cache) { }
 
     /** Begins the check of a program whose nodes share the bench's JVM. */
     public ParityCheck(SimEngine sim, Request request) throws IOException {
@@ -43,15 +49,22 @@ public final class ParityCheck implements AutoCloseable {
         this.request = request;
         this.context = sim.context();
         JavaCommand command = request.javaCommand(context).orElseThrow();
-        this.cache = new ParityCache(builder, request, command);
-        this.launch = new Lazy<>(() -> new LaunchSpec(Stream.concat(
-                request.build().map(builder::command).orElseGet(command::startOnOurJdk).stream(),
-                command.args().stream()).toList(), command.folder().orElse(request.workingFolder(context)),
-                command.environment()));
-        this.ofOneNode = new Comparison(1);
-        this.ofTwoNodes = new Comparison(2);
-        if (ofOneNode.result.isEmpty() && !mayShareFiles(command)) {
-            ofOneNode.firstProcess();
+        if (request.startScript(context).orElse(null) instanceof OnlyJava script && script.whyNoStart().isEmpty()) {
+            List<?> key = List.of(script.java().orElseThrow().toRealPath(), script.redirectsLog());
+            ofOneNode.add(new Comparison(1,
+                    new Start(script::launch, script.redirectsLog(), new ParityCache(builder, request, command, key))));
+        }
+        if (ofOneNode.isEmpty() || ofOneNode.getFirst().start.hidesLog) {
+            Supplier<LaunchSpec> java = new Lazy<>(() -> new LaunchSpec(Stream.concat(
+                    request.build().map(builder::command).orElseGet(command::startOnOurJdk).stream(),
+                    command.args().stream()).toList(), command.folder().orElse(request.workingFolder(context)),
+                    command.environment()));
+            ofOneNode.add(new Comparison(1,
+                    new Start(java, false, new ParityCache(builder, request, command, List.of()))));
+        }
+        this.ofTwoNodes = new Comparison(2, ofOneNode.getLast().start);
+        if (ofOneNode.getFirst().result.isEmpty() && !mayShareFiles(command)) {
+            ofOneNode.getFirst().firstProcess();
         }
     }
 
@@ -63,14 +76,14 @@ public final class ParityCheck implements AutoCloseable {
 
     /** How a single node differs. */
     public Optional<ProcessDifference> ofOneNode() {
-        return ofOneNode.difference();
+        return ofOneNode.stream().flatMap(comparison -> comparison.difference().stream()).findFirst();
     }
 
     /** Also covers the messages between nodes. That takes further processes only if simulated nodes throw there. */
     public Optional<ProcessDifference> ofCluster() {
         if (ofOneNode().isEmpty() && ofTwoNodes.result.isEmpty()
-                && !ofTwoNodes.firstSimulated.get().throwsMoreThan(ofOneNode.firstSimulated.get())) {
-            cache.write(ofTwoNodes.options, Optional.empty());
+                && !ofTwoNodes.firstSimulated.get().throwsMoreThan(ofOneNode.getLast().firstSimulated.get())) {
+            ofTwoNodes.start.cache.write(ofTwoNodes.options, Optional.empty());
             return Optional.empty();
         }
         return ofOneNode().or(ofTwoNodes::difference);
@@ -78,8 +91,8 @@ public final class ParityCheck implements AutoCloseable {
 
     /** For a node that hangs in this JVM. That takes seconds each time, so it is tried only if its process does not. */
     public Optional<ProcessDifference> ofHangingNode() {
-        return ofOneNode.result.isPresent() || ofOneNode.firstProcess().completesPromptly() ? ofOneNode()
-                : Optional.empty();
+        Comparison first = ofOneNode.getFirst();
+        return first.result.isPresent() || first.firstProcess().completesPromptly() ? ofOneNode() : Optional.empty();
     }
 
     /** Whether a process has stopped short for no fault, as by silence, so that the rest is not compared. */
@@ -89,34 +102,38 @@ public final class ParityCheck implements AutoCloseable {
 
     @Override
     public void close() {
-        ofOneNode.process.ifPresent(ProcessTrial::close);
+        ofOneNode.forEach(comparison -> comparison.process.ifPresent(ProcessTrial::close));
         ofTwoNodes.process.ifPresent(ProcessTrial::close);
     }
 
-    /** The trials with one number of nodes. */
+    private Player player() {
+        return sim.player(request.withOptions(request.options().reset(TestOption.STALL_AT)));
+    }
+
+    /** The trials with one number of nodes, and one way to start them. */
     private final class Comparison {
 
+        private final Start start;
         private final TestOptions options;
         private final Supplier<Trial> firstSimulated = new Lazy<>(() -> simulate(Variation.FIRST));
-        private final List<Trial> simulated = new ArrayList<>();
-        private final List<Trial> real = new ArrayList<>();
         private Optional<ProcessTrial> process = Optional.empty();
         private Optional<ParityCache.Result> result;
 
-        private Comparison(int nodes) {
+        private Comparison(int nodes, Start start) {
+            this.start = start;
             options = TestOptions.minimal(request.options().workload(), nodes).withSeed(1)
                     .withValueFrom(request.options(), TestOption.WITHOUT).with(TestOption.QUIET_RUN, true);
-            result = cache.read(options);
+            result = start.cache.read(options);
         }
 
         private ProcessTrial firstProcess() {
-            process = process.or(() -> Optional.of(new ProcessTrial(launch, options)));
+            process = process.or(() -> Optional.of(new ProcessTrial(start.launch, options)));
             return process.orElseThrow();
         }
 
         private Trial simulate(Variation variation) {
-            return variation.run(sim.player(request.withOptions(request.options().reset(TestOption.STALL_AT))),
-                    options);
+            Trial trial = variation.run(player(), options);
+            return start.hidesLog ? trial.without(Symptom.Kind.EXCEPTION) : trial;
         }
 
         private Optional<ProcessDifference> difference() {
@@ -129,53 +146,57 @@ public final class ParityCheck implements AutoCloseable {
         }
 
         private Optional<ProcessDifference> compare() {
-            Trial first = firstSimulated.get();
-            simulated.add(first);
-            real.add(firstProcess().awaitMatchFor(first));
-            isIncomplete |= real.getFirst().symptoms().isEmpty() && real.getFirst().steps() < first.essentialSteps();
-            repeatWhileSuspicious();
-            Optional<ProcessDifference> difference = suspects().stream().filter(this::repeats)
-                    .min(Comparator.comparing(Symptom::kind)).map(this::describe);
+            Trial simulated = firstSimulated.get();
+            Trial real = firstProcess().awaitMatchFor(simulated);
+            Optional<ProcessDifference> difference = repeatWhileSuspicious(simulated, real).difference()
+                    .filter(symptom -> real.shows(symptom) || !followsFromLeftovers(symptom))
+                    .map(symptom -> describe(symptom, real.shows(symptom)));
+            isIncomplete |= difference.isEmpty() && real.steps() < simulated.essentialSteps();
             // An exception of the process may have its cause outside the program, such as a file that is missing.
-            if ((difference.isPresent() || !isIncomplete) && !real.getFirst().throwsMoreThan(new Trial())) {
-                cache.write(options, difference);
+            boolean mayHaveThrown = real.symptoms().anyMatch(each -> start.hidesLog || !each.kind().isOfRequest());
+            if ((difference.isPresent() || !isIncomplete) && !mayHaveThrown) {
+                start.cache.write(options, difference);
             }
             return difference;
         }
 
         /** The cheap trials come first. */
-        private void repeatWhileSuspicious() {
+        private TrialComparison repeatWhileSuspicious(Trial firstInJvm, Trial firstReal) {
+            List<Trial> simulated = new ArrayList<>(List.of(firstInJvm));
+            List<Trial> real = new ArrayList<>(List.of(firstReal));
+            TrialComparison trials = new TrialComparison(simulated, real);
             for (Variation variation : Variation.OTHERS) {
-                if (!suspects().isEmpty() && simulated.stream().filter(Trial::wasStopped).count() < 2) {
+                if (!trials.suspects().isEmpty() && simulated.stream().filter(it -> it.has(Fact.STOPPED)).count() < 2) {
                     simulated.add(simulate(variation));
                 }
             }
-            while (!suspects().isEmpty() && real.size() < PROCESS_TRIALS) {
-                try (ProcessTrial next = new ProcessTrial(launch, options)) {
-                    real.add(next.awaitMatchFor(simulated.getFirst()));
-                }
+            while (!trials.suspects().isEmpty() && real.size() < PROCESS_TRIALS) {
+                real.add(tryProcess(start.launch.get()));
+            }
+            return trials;
+        }
+
+        private Trial tryProcess(LaunchSpec launch) {
+            try (ProcessTrial next = new ProcessTrial(() -> launch, options)) {
+                return next.awaitMatchFor(firstSimulated.get());
             }
         }
 
-        /** The symptoms that have been on one side only so far. Whether a process makes later steps is chance. */
-        private List<Symptom> suspects() {
-            return Stream.concat(onlyIn(simulated, real), onlyIn(real, simulated)
-                    .filter(symptom -> symptom.step() < simulated.getFirst().essentialSteps())).toList();
+        /** Whether a process has the symptom too, once its folder has the files that simulated nodes have left. */
+        private boolean followsFromLeftovers(Symptom symptom) {
+            if (!(sim.runtime(request) instanceof SharedJvm)) {
+                return false; // other Java uses relative names in this JVM only if its process has the same folder
+            }
+            LaunchSpec launch = start.launch.get();
+            try (TemporaryFolder copy = TemporaryFolder.create("maelstrom-parity-")) {
+                LaunchSpec inCopy = new LaunchSpec(launch.words(), copy.path(), launch.environment());
+                return player().nodes().leftovers().copyTo(copy.path()) && !tryProcess(inCopy).avoids(symptom);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
 
-        private static Stream<Symptom> onlyIn(List<Trial> side, List<Trial> other) {
-            return side.getFirst().symptoms().stream()
-                    .filter(symptom -> side.stream().noneMatch(trial -> trial.avoids(symptom)))
-                    .filter(symptom -> other.getFirst().avoids(symptom))
-                    .filter(symptom -> other.stream().noneMatch(trial -> trial.shows(symptom)));
-        }
-
-        private boolean repeats(Symptom symptom) {
-            return Stream.concat(simulated.stream(), real.stream()).filter(trial -> trial.shows(symptom)).count() > 1;
-        }
-
-        private ProcessDifference describe(Symptom symptom) {
-            boolean isReal = real.getFirst().shows(symptom);
+        private ProcessDifference describe(Symptom symptom, boolean isReal) {
             String cause = LoggedMistakes.cause(symptom.text()).filter(_ -> isReal).map(". "::concat).orElse("");
             boolean needsRealTime = onSimulatedProcesses()
                     .filter(trial -> isReal ? !trial.shows(symptom) : trial.hasFailed() && !trial.avoids(symptom))

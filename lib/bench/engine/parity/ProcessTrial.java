@@ -1,6 +1,7 @@
 package bench.engine.parity;
 
 import module java.base;
+import bench.engine.parity.Trial.Fact;
 import bench.history.Event;
 import bench.net.EventLoop;
 import bench.net.Node;
@@ -28,7 +29,7 @@ final class ProcessTrial implements AutoCloseable {
     /** If they have thrown an exception that the process has not shown, a difference is more likely. */
     private static final long LONG_GRACE_MILLIS = 2_000;
 
-    private final Trial trial = new Trial();
+    private final TrialRecorder recorder = new TrialRecorder();
     private final List<Node> nodes = new ArrayList<>();
     private final Thread thread;
     /** Since the last step, and since the last request. */
@@ -51,16 +52,16 @@ final class ProcessTrial implements AutoCloseable {
         EventLoop loop = new EventLoop(new EventLoop.Clock.Wall());
         try (NodeDisks disks = NodeDisks.temporary()) {
             Node.Launcher processes = ProcessNode.launcher(loop, launch.get(), disks::of,
-                    (node, line) -> trial.record(loop.now(), new Event.Log(node, line)));
+                    (node, line) -> recorder.record(loop.now(), new Event.Log(node, line)));
             Node.Launcher launcher = (id, output) -> {
                 nodes.add(processes.launch(id, output));
                 return nodes.getLast();
             };
             watch(loop);
             Duration forTimers = Variation.FOR_TIMERS.multipliedBy(2);
-            Testbed bed = new Testbed(options, loop, launcher, new WallClocks(), false, trial).withoutTimeouts();
-            trial.ended(new TestRun(bed, TestRun.Observer.NOBODY)
-                    .drivenBy(to -> new TrialClient(trial, to, Duration.ZERO).run(options, forTimers)).run());
+            Testbed bed = new Testbed(options, loop, launcher, new WallClocks(), false, recorder).withoutTimeouts();
+            recorder.ended(new TestRun(bed, TestRun.Observer.NOBODY)
+                    .drivenBy(to -> new TrialClient(recorder, to, Duration.ZERO).run(options, forTimers)).run());
         } catch (CancellationException | BuildException _) {
             // The trial has all that happened until now.
         }
@@ -69,9 +70,11 @@ final class ProcessTrial implements AutoCloseable {
     private void watch(EventLoop loop) {
         loop.after(TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS), () -> {
             boolean isIdle = nodes.stream().noneMatch(node -> node.isStarved(TIMEOUT));
+            Trial trial = recorder.trial();
             atStep = atStep.tick(trial.steps(), isIdle);
-            atRequest = atRequest.tick(trial.exchanges(), isIdle);
-            if (trial.hasCrashed() || atRequest.millis >= TIMEOUT.toMillis()) {
+            atRequest = atRequest.tick(trial.outcomes().size(), isIdle);
+            boolean hasCrashed = trial.symptoms().anyMatch(symptom -> symptom.kind() == Symptom.Kind.CRASH);
+            if (hasCrashed || atRequest.millis >= TIMEOUT.toMillis()) {
                 throw new CancellationException("no reply will come");
             }
             watch(loop);
@@ -80,31 +83,31 @@ final class ProcessTrial implements AutoCloseable {
 
     /** Waits until the processes have done enough to be compared with this simulated trial, and ends them. */
     Trial awaitMatchFor(Trial simulated) {
-        await(() -> {
-            if (simulated.symptoms().stream().allMatch(trial::shows)) {
+        await(trial -> {
+            if (simulated.symptoms().allMatch(trial::shows)) {
                 return trial.steps() >= simulated.essentialSteps();
             }
-            return simulated.hasFailed() && trial.steps() == simulated.steps() && !trial.isComplete()
+            return simulated.hasFailed() && trial.steps() == simulated.steps() && !trial.has(Fact.COMPLETE)
                     && hasIdled(simulated.throwsMoreThan(trial) ? LONG_GRACE_MILLIS : SHORT_GRACE_MILLIS);
         });
         close();
-        return trial;
+        return recorder.trial();
     }
 
-    /** Whether the processes get through the whole script without a longer wait. */
+    /** Whether the processes get through all requests without a longer wait. */
     boolean completesPromptly() {
-        await(() -> trial.isComplete() || hasIdled(SHORT_GRACE_MILLIS));
-        return trial.isComplete();
+        await(trial -> trial.has(Fact.COMPLETE) || hasIdled(SHORT_GRACE_MILLIS));
+        return recorder.trial().has(Fact.COMPLETE);
     }
 
     private boolean hasIdled(long millis) {
         Idleness idleness = atStep;
-        return idleness.progress == trial.steps() && idleness.millis >= millis;
+        return idleness.progress == recorder.trial().steps() && idleness.millis >= millis;
     }
 
-    private void await(BooleanSupplier condition) {
+    private void await(Predicate<Trial> condition) {
         try {
-            while (thread.isAlive() && !condition.getAsBoolean()) {
+            while (thread.isAlive() && !condition.test(recorder.trial())) {
                 thread.join(POLL);
             }
         } catch (InterruptedException e) {
@@ -112,10 +115,10 @@ final class ProcessTrial implements AutoCloseable {
         }
     }
 
-    /** Returns when the processes are gone, and their logs are read. */
+    /** Kills the processes, as upstream Maelstrom does, and returns when their logs are read. */
     @Override
     public void close() {
         thread.interrupt();
-        await(() -> false);
+        await(_ -> false);
     }
 }

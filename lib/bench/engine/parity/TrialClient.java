@@ -7,7 +7,7 @@ import bench.workload.Invocation;
 import bench.workload.model.Exchange;
 import bench.workload.model.QuietRun.Transport;
 
-/** Sends the first requests of a quiet run, without its long pauses, and tells a {@link Trial} how they end. */
+/** Sends the first requests of a quiet run, without its long pauses, and records how they end. */
 final class TrialClient implements Transport {
 
     /** Each model has sent every type of request by then. */
@@ -17,7 +17,7 @@ final class TrialClient implements Transport {
     /** A node may refuse a request now and then, which the model does not allow. */
     private static final int MAX_REFUSALS = 3;
 
-    private final Trial trial;
+    private final TrialRecorder recorder;
     private final Transport nodes;
     private final Duration pace;
     private int tries;
@@ -27,32 +27,32 @@ final class TrialClient implements Transport {
     }
 
     /** @param pace the pause before each request */
-    TrialClient(Trial trial, Transport nodes, Duration pace) {
-        this.trial = trial;
+    TrialClient(TrialRecorder recorder, Transport nodes, Duration pace) {
+        this.recorder = recorder;
         this.nodes = nodes;
         this.pace = pace;
     }
 
     /** @param forTimers how long the nodes run on after the script */
     void run(TestOptions options, Duration forTimers) {
-        trial.started();
+        recorder.started();
         options.newQuietRun().drive(this, options.without());
         if (last.orElse(null) instanceof Sent(Invocation request, Exchange exchange)) {
             if (tries > 0) {
-                trial.rejected(exchange);
+                recorder.rejected(exchange);
             } else {
-                trial.completed();
+                recorder.completed();
             }
-            nodes.perform(forTimers, exchange.request().node(), request).ifPresent(trial::outlastedTimers);
+            nodes.perform(forTimers, exchange.request().node(), request).ifPresent(recorder::outlastedTimers);
         }
     }
 
     @Override
     public Optional<Exchange> perform(Duration pause, String node, Invocation request) {
-        if (trial.steps() == MAX_STEPS || tries == MAX_TRIES) {
+        if (recorder.trial().steps() == MAX_STEPS || tries == MAX_TRIES) {
             return Optional.empty();
         }
-        trial.asked(((Map<?, ?>) RequestExpectation.of(request.value()).body()).get("type").toString());
+        recorder.asked(((Map<?, ?>) RequestExpectation.of(request.value()).body()).get("type").toString());
         Optional<Exchange> exchange = nodes.perform(tries++ == 0 ? pace : pace.plus(pause), node, request);
         for (int i = 0; i < MAX_REFUSALS && exchange.filter(Exchange::isRefused).isPresent(); i++) {
             exchange = nodes.perform(Duration.ZERO, node, request);
@@ -64,6 +64,6 @@ final class TrialClient implements Transport {
     @Override
     public void accepted(Exchange exchange) {
         tries = 0;
-        trial.accepted(exchange);
+        recorder.accepted(exchange);
     }
 }

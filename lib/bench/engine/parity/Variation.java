@@ -40,16 +40,16 @@ record Variation(long seed, int paceMillis, int serviceMillis, IntPredicate slow
         TestOptions options = test.withSeed(seed).with(TestOption.SERVICE_LATENCY, serviceMillis);
         NodeFactory nodes = player.nodes() instanceof ThreadedProgram program
                 ? program.stallingAt(new StallPlaces.InThreads(slowThreads)) : player.nodes();
-        Trial trial = new Trial();
+        TrialRecorder recorder = new TrialRecorder();
         try (NodeDisks disks = NodeDisks.temporary()) {
             RunResult run = Simulator.runQuietly(options,
-                    new SimulatedLauncher(options, nodes, disks::of, trial, player.patience(), List.of()), trial,
-                    to -> new TrialClient(trial, to, Duration.ofMillis(paceMillis)).run(options, FOR_TIMERS));
-            trial.ended(run);
+                    new SimulatedLauncher(options, nodes, disks::of, recorder, player.patience(), List.of()), recorder,
+                    to -> new TrialClient(recorder, to, Duration.ofMillis(paceMillis)).run(options, FOR_TIMERS));
+            recorder.ended(run);
             if (!run.gaveUp() || player.fallback().isEmpty()) { // or else each run that gets there falls back by itself
-                trial.blameSilence();
+                recorder.blameSilence();
             }
         }
-        return trial;
+        return recorder.trial();
     }
 }

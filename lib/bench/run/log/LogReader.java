@@ -18,6 +18,9 @@ public final class LogReader {
     private static final Pattern THREAD_ENDS = Pattern.compile(
             "Exception in thread |thread '.*' .*panicked at |terminated with exception|killed on uncaught exception"
                     + "|future: <Task finished ");
+    /** The class of a Java exception that has ended a thread, begins a line, or is named with its package. */
+    private static final Pattern JAVA_CLASS = Pattern.compile("(?:^Exception in thread \".*?\" "
+            + "|(?:^|(?<=\\s)(?=\\w+\\.|RpcError))(?=[\\w.$]+\\w(?:Exception|Error)\\b))([\\w.$]+)");
     /** It matches any text. */
     private static final Pattern FAILURE = Pattern.compile("(?:(?<task>\\{.*?}|.*?) failed: )?(?<exception>.*)");
 
@@ -56,6 +59,23 @@ public final class LogReader {
             trace.next(log.line());
         }
         return Optional.empty();
+    }
+
+    /**
+     * Takes the next line of a Java node, and also reports an exception that it only mentions, without a stack trace.
+     * One that the helper has not logged gets its class and no frames, so it is the same in a process and in this JVM.
+     */
+    public Optional<Thrown> readJava(long nanos, Event.Log log) {
+        Optional<Thrown> traced = read(nanos, log, _ -> { }).map(Supplier::get);
+        if (exceptionIn(log).isPresent() || HelperLine.parse(log.line()).isPresent()) {
+            return exceptionIn(log);
+        }
+        String text = traced.isPresent() && log.thrown().isEmpty() ? traced.get().text() : log.line();
+        Matcher named = JAVA_CLASS.matcher(text);
+        if (!text.startsWith("\t") && named.find()) {
+            return Optional.of(new Thrown(Fate.PRINTED, named.group(1), text, List.of()));
+        }
+        return traced.map(_ -> new Thrown(Fate.PRINTED, text.split("[: ]", 2)[0], text, List.of()));
     }
 
     /** The exception that the helper or the simulator has logged in this one line. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.finding.Code;
+import bench.finding.Finding;
 import bench.finding.Mistake;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -129,6 +130,29 @@ class ParityCheckTest {
         assertOnProcesses(run(255, ONCE), "NoSuchFileException: timeout.txt", "temporary folder");
         write(Form.SCRIPT, "", read);
         assertOnProcesses(run(1, SEARCH), "NoSuchFileException");
+    }
+
+    /** An error reply, a timeout on both sides, and a timeout of another request. */
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "new Maelstrom.RpcError(20, \"key does not exist\").printStackTrace();",
+        "new TimeoutException().printStackTrace();",
+        "if (!shared && count++ == 0) { new TimeoutException().printStackTrace(); Thread.sleep(200); return echo; }"})
+    void nothingElseInTheLogExcusesAFailureOfTheProcess(String logs) throws IOException {
+        write(Form.SCRIPT, "", logs + "if (!shared) List.of().getFirst();");
+        assertOnProcesses(run(1, ONCE + " --require liveness"), "NoSuchElementException");
+    }
+
+    @Test
+    void aFileOfAnEarlierRunIsNoDifferenceAndIsNamed() throws IOException {
+        maelstrom = MaelstromCommand::alone; // a script sees the working folder of its JVM
+        String name = folder.getFileName() + ".state";
+        write(Form.SCRIPT, "Path file = Path.of(\"" + name + "\"); count = Files.exists(file) ? 1 : 0;"
+                + "if (shared) Files.move(Files.createTempFile(Path.of(\"\"), null, null), file, "
+                + "StandardCopyOption.ATOMIC_MOVE);", "if (count > 0) return \"stale\";");
+        String printed = run(1, SEARCH);
+        assertInJvm(printed);
+        assertHas(printed, CodeText.of(Finding.of(Code.LEFTOVER_FILES).with("files", name)));
     }
 
     @Test

@@ -75,7 +75,9 @@ class JvmProbeTest {
 
     /** What a test prints, without its line breaks. */
     private String test(int status, String bin, String options) {
-        Shell.Result run = MaelstromCommand.run(folder, Stream.concat(
+        Shell shell = Shell.in(folder).with("PATH", String.join(File.pathSeparator, folder.resolve("path").toString(),
+                Path.of(JAVA).getParent().toString(), System.getenv("PATH")));
+        Shell.Result run = MaelstromCommand.run(shell, Stream.concat(
                 Stream.of("test", "--bin", bin.replace("JAVA", JAVA)),
                 Stream.of(("-w echo --node-count 1 --time-limit 2 --engine sim " + options).split(" ")))
                 .toArray(String[]::new));
@@ -143,6 +145,49 @@ class JvmProbeTest {
         var request = service.prepare(TestSpec.of("./run.sh", latest)).request();
         assertEquals(new JvmProbe.NoJavaCommand(),
                 service.engines().sim().jvms().probe(request.withOptions(latest.with(TestOption.SIM_VERSION, 2))));
+    }
+
+    /** Puts a launcher first on the PATH, which claims this version, and executes a command before Java. */
+    private void installJava(int version, String command) throws IOException {
+        Shell.program(Files.createDirectories(folder.resolve("path")).resolve("java"), """
+                [ "$1" != -version ] || exec echo 'openjdk version "%d.0.1"' >&2
+                %s
+                '%s' "$@"
+                """.formatted(version, command, JAVA));
+    }
+
+    @Test
+    void theParityCheckRunsTheScriptAndKillsIt() throws IOException {
+        build("");
+        installJava(Runtime.version().feature(), "touch started; trap 'touch ended' EXIT TERM");
+        Shell.program(folder.resolve("run.sh"), "cd \"$(dirname \"$0\")\"; java -jar thin.jar");
+        assertInOneJvm("./run.sh");
+        assertTrue(Files.exists(folder.resolve("started")));
+        assertFalse(Files.exists(folder.resolve("ended")));
+    }
+
+    @Test
+    void aScriptWithTooOldAJavaGetsAWarning() throws IOException {
+        build("");
+        installJava(17, "exit 1");
+        Shell.program(folder.resolve("run.sh"), "exec java -jar \"$(dirname \"$0\")/thin.jar\"");
+        String printed = test(0, "./run.sh", "--once");
+        assertOnce(printed, "Engine: sim (in this JVM", "Warning: upstream Maelstrom could not start", "is Java 17");
+        assertFalse(printed.contains(CodeText.of(Code.NO_PARITY)), printed);
+    }
+
+    @Tag("slow")
+    @Test
+    void aScriptThatCleansUpRunsForEachNode() throws IOException {
+        Shell.assumeThereIs("cc");
+        build("new java.io.FileReader(args[0]).close();");
+        Shell.program(folder.resolve("run.sh"), """
+                cd "$(dirname "$0")"
+                touch settings
+                trap 'rm settings' EXIT
+                java -jar thin.jar "$PWD/settings"
+                """);
+        assertOnce(test(0, "./run.sh", "--once"), PROCESSES, "run.sh:3 (touch settings)");
     }
 
     @Test
