@@ -94,7 +94,7 @@ class LayersTest {
     /** A command that reads no single keys then does not load it. */
     @Test
     void onlyKeysAndTheScreenUseJLine() {
-        noClasses().that().haveNameNotMatching("bench.base.term.(Keys|Screen)")
+        noClasses().that().haveNameNotMatching("bench.base.term.(Keys|JobControl|Screen)")
                 .should().dependOnClassesThat().resideInAPackage("org.jline..").check(CLASSES);
     }
 

@@ -78,11 +78,22 @@ final class Terminal implements AutoCloseable {
         return result.out();
     }
 
+    /** Sends a signal, such as TSTP, to the JVMs that run in it. */
+    void signal(String name) {
+        String ids = programs().stream().filter(program -> program.info().command().orElse("").endsWith("/java"))
+                .map(program -> " " + program.pid()).collect(Collectors.joining());
+        shell.run("", "sh", "-c", "kill -s " + name + ids);
+    }
+
+    private List<ProcessHandle> programs() {
+        long shellId = Long.parseLong(tmux("display-message", "-p", "#{pane_pid}").strip());
+        return ProcessHandle.of(shellId).stream().flatMap(ProcessHandle::descendants).toList();
+    }
+
     /** Ends what runs in it, and waits for that: programs may still write into the test's folder, which goes next. */
     @Override
     public void close() {
-        long shellId = Long.parseLong(tmux("display-message", "-p", "#{pane_pid}").strip());
-        List<ProcessHandle> programs = ProcessHandle.of(shellId).stream().flatMap(ProcessHandle::descendants).toList();
+        List<ProcessHandle> programs = programs();
         tmux("kill-server");
         programs.forEach(program -> program.onExit().join());
     }

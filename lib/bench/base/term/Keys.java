@@ -35,23 +35,25 @@ public final class Keys implements AutoCloseable {
             "H", HOME, "1~", HOME, "F", END, "4~", END);
 
     private final InputStream in;
-    /** Null if the input is no terminal, and so are the next two. */
+    /** Null if the input is no terminal. */
     private final Terminal terminal;
-    private Attributes original;
-    private Attributes raw;
-    private volatile Consumer<Runnable> aroundSuspension = Runnable::run;
+    /** Null without a terminal, and on Windows. */
+    private JobControl jobControl;
 
     public Keys(InputStream in) {
         this.in = in;
         this.terminal = openTerminal();
         if (terminal != null) {
-            original = terminal.getAttributes();
-            raw = new Attributes(original);
+            Attributes original = terminal.getAttributes();
+            Attributes raw = new Attributes(original);
             raw.setLocalFlags(EnumSet.of(LocalFlag.ICANON, LocalFlag.ECHO), false);
             raw.setControlChar(ControlChar.VMIN, 1);
             raw.setControlChar(ControlChar.VTIME, 0);
-            raw.setControlChar(ControlChar.VSUSP, NO_CHARACTER); // Ctrl-Z becomes a key; see suspend
+            raw.setControlChar(ControlChar.VSUSP, NO_CHARACTER); // Ctrl-Z becomes a key; see JobControl.suspendJob
             terminal.setAttributes(raw);
+            if (!Platform.IS_WINDOWS) {
+                jobControl = new JobControl(() -> terminal.setAttributes(original), () -> terminal.setAttributes(raw));
+            }
         }
     }
 
@@ -83,9 +85,11 @@ public final class Keys implements AutoCloseable {
         }
     }
 
-    /** @param wrapper gets what stops the process after Ctrl-Z, and returns when it goes on */
+    /** @param wrapper gets what stops the process, and returns when it goes on */
     void aroundSuspension(Consumer<Runnable> wrapper) {
-        aroundSuspension = wrapper;
+        if (jobControl != null) {
+            jobControl.aroundSuspension(wrapper);
+        }
     }
 
     /** Tells the listener each key up to the last one, on a thread of its own. Later keys are left to the shell. */
@@ -108,8 +112,8 @@ public final class Keys implements AutoCloseable {
 
     private int readFromTerminal() throws IOException {
         int key = awaitCharacter();
-        while (key == CTRL_Z && !Platform.IS_WINDOWS) {
-            aroundSuspension.accept(this::suspend);
+        while (key == CTRL_Z && jobControl != null) {
+            jobControl.suspendJob();
             key = awaitCharacter();
         }
         if (key != ESCAPE || "[O".indexOf(terminal.reader().peek(SEQUENCE_MILLIS)) < 0) {
@@ -133,19 +137,11 @@ public final class Keys implements AutoCloseable {
         return next;
     }
 
-    /** Stops the whole job, as the terminal would, but only once the shell can use the terminal. */
-    private void suspend() {
-        terminal.setAttributes(original);
-        try {
-            new ProcessBuilder("sh", "-c", "kill -s TSTP 0").start().onExit().join();
-        } catch (IOException e) {
-            // Without a shell, there is nothing to return to.
-        }
-        terminal.setAttributes(raw);
-    }
-
     @Override
     public void close() {
+        if (jobControl != null) {
+            jobControl.close();
+        }
         try {
             if (terminal != null) {
                 terminal.close();

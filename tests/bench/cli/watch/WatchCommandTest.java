@@ -178,6 +178,28 @@ class WatchCommandTest {
 
     @Tag("slow")
     @Test
+    void keysNeedNoEnterAfterAStopFromOutside() throws IOException {
+        try (Terminal terminal = watch("echo.java", "./maelstrom watch")) {
+            terminal.await("edit it and save");
+            terminal.signal("TSTP");
+            terminal.await("Stopped");
+            assertFalse(terminal.isTaken());
+            terminal.type("fg");
+            terminal.await("q quit");
+            terminal.press("h");
+            terminal.await("Hint 1 of");
+
+            terminal.signal("STOP");
+            terminal.await("Stopped");
+            terminal.type("fg");
+            terminal.await("Level 1 │");
+            terminal.press("h");
+            terminal.await("Hint 2 of");
+        }
+    }
+
+    @Tag("slow")
+    @Test
     void aProgramsTextCannotMoveTheCursor() throws IOException {
         try (Terminal terminal = watch("echo.java", "./maelstrom watch")) {
             terminal.await("edit it and save");
