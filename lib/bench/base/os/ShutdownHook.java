@@ -5,6 +5,11 @@ import module java.base;
 /** What a piece of work leaves to do if the JVM ends before it does: after a signal, for example. */
 public final class ShutdownHook implements AutoCloseable {
 
+    /** The JVM's own exit status after SIGINT: 128 and the number of the signal. */
+    private static final int STATUS_AFTER_CTRL_C = 130;
+
+    private static volatile boolean endsByCtrlC;
+
     private final Thread thread;
 
     private ShutdownHook(Runnable action) {
@@ -36,6 +41,12 @@ public final class ShutdownHook implements AutoCloseable {
         of(() -> { }).close();
     }
 
+    /** Ends the JVM as SIGINT does, where Ctrl-C arrives as a key. */
+    public static void exitAsAfterCtrlC() {
+        endsByCtrlC = true;
+        System.exit(STATUS_AFTER_CTRL_C);
+    }
+
     @Override
     public void close() {
         try {
@@ -47,7 +58,7 @@ public final class ShutdownHook implements AutoCloseable {
 
     /** Whether a signal ends the program that is ending now. The JVM handles each signal on a thread of its own. */
     public static boolean endsBySignal() {
-        return Thread.getAllStackTraces().values().stream().flatMap(Stream::of)
+        return endsByCtrlC || Thread.getAllStackTraces().values().stream().flatMap(Stream::of)
                 .anyMatch(frame -> frame.getClassName().startsWith("java.lang.Terminator"));
     }
 }

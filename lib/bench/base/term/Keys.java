@@ -2,11 +2,13 @@ package bench.base.term;
 
 import module java.base;
 import bench.base.os.Platform;
+import bench.base.os.ShutdownHook;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Attributes.ControlChar;
 import org.jline.terminal.Attributes.LocalFlag;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
+import org.jline.terminal.impl.AbstractWindowsTerminal;
 import org.jline.utils.NonBlockingReader;
 import org.jline.utils.Signals;
 
@@ -51,13 +53,15 @@ public final class Keys implements AutoCloseable {
             raw.setControlChar(ControlChar.VTIME, 0);
             raw.setControlChar(ControlChar.VSUSP, NO_CHARACTER); // Ctrl-Z becomes a key; see JobControl.suspendJob
             terminal.setAttributes(raw);
-            if (!Platform.IS_WINDOWS) {
+            if (terminal instanceof AbstractWindowsTerminal) { // it reads Ctrl-C as a key, so the JVM gets no signal
+                terminal.handle(Terminal.Signal.INT, _ -> ShutdownHook.exitAsAfterCtrlC());
+            } else if (!Platform.IS_WINDOWS) {
                 jobControl = new JobControl(() -> terminal.setAttributes(original), () -> terminal.setAttributes(raw));
             }
         }
     }
 
-    /** Ctrl-C stays with the JVM, whose shutdown hooks stop the nodes. */
+    /** Signals stay with the JVM, whose shutdown hooks stop the nodes. */
     private static Terminal openTerminal() {
         try {
             return TerminalBuilder.builder().system(true).dumb(false).jni(false).type("xterm").nativeSignals(false)
