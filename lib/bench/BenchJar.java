@@ -16,7 +16,7 @@ static final long COMPILER_BYTES = 300_000_000;
 static final int MIN_FILES_OF_COMPILER = 100;
 
 void main(String[] args) throws IOException, InterruptedException, NoSuchAlgorithmException {
-    Path lib = Path.of(args[0]);
+    Path lib = Path.of(args[0]).toRealPath(); // as the compiler names its files
     Path folder = Path.of(args[1]);
     List<Path> libraries = new BenchLibraries(lib, Path.of(args[2])).jars(folder);
     Path classes = Files.createDirectories(folder.resolve("classes"));
@@ -34,9 +34,9 @@ void main(String[] args) throws IOException, InterruptedException, NoSuchAlgorit
 
 /** The bench and the helper. */
 List<Path> sources(Path lib) throws IOException {
-    try (Stream<Path> bench = Files.walk(lib.resolve("bench")); Stream<Path> helper = Files.list(lib)) {
+    try (Stream<Path> bench = Files.walk(lib.resolve("bench"))) {
         return Stream.concat(bench.filter(file -> file.toString().endsWith(".java")),
-                helper.filter(file -> file.getFileName().toString().matches("Maelstrom.*\\.java"))).toList();
+                Stream.of(lib.resolve("Maelstrom.java"))).toList();
     }
 }
 
@@ -55,10 +55,27 @@ boolean compile(Path lib, List<Path> sources, List<Path> libraries, Path classes
         files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
         files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of(lib, lib.resolve("bench")));
         List<String> options = List.of("-g", "-parameters", "-proc:none", "-nowarn", "-implicit:none");
-        return compiler.getTask(null, files, null, options, null, files.getJavaFileObjectsFromPaths(sources)).call();
+        return compiler.getTask(null, withSourcesOnlyIn(lib.resolve("bench"), files), null, options, null,
+                files.getJavaFileObjectsFromPaths(sources)).call();
     } catch (IOException e) {
         throw new UncheckedIOException(e);
     }
+}
+
+/** The root of the bench's packages is lib. A user's file there, such as Process.java, would hide a class of Java. */
+JavaFileManager withSourcesOnlyIn(Path bench, StandardJavaFileManager files) {
+    return new ForwardingJavaFileManager<>(files) {
+        @Override
+        public Iterable<JavaFileObject> list(Location location, String packageName, Set<JavaFileObject.Kind> kinds,
+                                             boolean recurse) throws IOException {
+            Iterable<JavaFileObject> all = super.list(location, packageName, kinds, recurse);
+            if (location != StandardLocation.SOURCE_PATH) {
+                return all;
+            }
+            return StreamSupport.stream(all.spliterator(), false)
+                    .filter(file -> files.asPath(file).startsWith(bench)).toList();
+        }
+    };
 }
 
 /** Puts pages and texts among the classes, each into the folder {@code bench} as it lies here. */

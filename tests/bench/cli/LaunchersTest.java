@@ -54,6 +54,15 @@ class LaunchersTest {
         }
     }
 
+    @Test
+    void aUsersFilesInLibAreNoPartOfTheBuild() throws IOException {
+        Path maelstrom = machine.smallBenchWithCompiledLauncher();
+        Files.writeString(maelstrom.getParent().resolveSibling("Path.java"), "class Path { }");
+        Files.writeString(maelstrom.getParent().resolveSibling("MaelstromNode.java"), "class Unfinished {");
+        Shell.Result result = shell.with("XDG_CACHE_HOME", folder.resolve("cache")).run("", maelstrom);
+        assertEquals("a small bench []\n", result.out(), result.err());
+    }
+
     /** A cache folder with the JBang of the user's own. Its files are new, as on a USB stick or in an image. */
     private Path copiedCache() throws IOException {
         Path cache = Files.createDirectories(folder.resolve("cache/gossip-glomers"));
