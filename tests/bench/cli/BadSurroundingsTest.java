@@ -32,6 +32,20 @@ class BadSurroundingsTest {
         assertTrue(said.contains("in memory") || said.contains("OutOfMemoryError"), said);
     }
 
+    @Tag("slow")
+    @Test
+    void aTemporaryFolderTooLongForASocketKeepsVirtualTime() throws IOException {
+        Python.assumeSimulated();
+        Path temporary = Files.createDirectory(folder.resolve("long".repeat(50)));
+        Files.writeString(folder.resolve("echo.py"), Python.ECHO);
+        JsonResult result = JsonResult.run(Shell.in(folder).with("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + temporary),
+                "test", "-w", "echo", "--bin", "python3 echo.py", "--node-count", "1", "--time-limit", "1",
+                "--seed", "1v3");
+        assertEquals(0, result.status(), result::toString);
+        assertEquals("sim", result.engine());
+        assertEquals(List.of(), List.of(temporary.toFile().list()));
+    }
+
     /** What is done on a disk of 1 MB. */
     private interface Work {
         void on(Path disk) throws IOException;

@@ -81,7 +81,7 @@ public final class PreloadProcess implements SteppedProcess {
         this.wallLag = around.wallLag();
         this.startLagNanos = wallLag.getAsLong();
         this.library = library.getFileName().toString();
-        ShimSocket server = ShimSocket.INSTANCE;
+        ShimSocket server = ShimSocket.open();
         number = server.register(this::connect);
         ProcessBuilder builder = launch.builder(around.disk().get());
         Map<String, String> environment = builder.environment();
@@ -308,7 +308,7 @@ public final class PreloadProcess implements SteppedProcess {
 
     @Override
     public void kill(boolean isAlone) {
-        ShimSocket.INSTANCE.forget(number);
+        ShimSocket.open().forget(number);
         PipeDrainer.remove(stdout);
         PipeDrainer.remove(stderr);
         if (isAlone && program().pid() == process.pid()) {

@@ -59,7 +59,9 @@ public record ShimBuild(Context context, Cache cache) {
      * @throws NotSimulatableException if this machine cannot have it
      */
     public Library library() {
-        return cache.exclusively(this::firstThatWorks);
+        Library library = cache.exclusively(this::firstThatWorks);
+        ShimSocket.open(); // the library needs it, and the caller can still choose real time
+        return library;
     }
 
     private Library firstThatWorks() throws IOException {

@@ -2,6 +2,7 @@ package bench.node.preload;
 
 import module java.base;
 import bench.base.os.Platform;
+import bench.program.NotSimulatableException;
 
 /**
  * The socket on which programs in virtual time report, one for all simulations of this JVM. The other side is {@code
@@ -9,25 +10,54 @@ import bench.base.os.Platform;
  */
 final class ShimSocket {
 
-    static final ShimSocket INSTANCE = new ShimSocket();
+    /** For a temporary folder that cannot hold the socket, whose whole path may have only about 100 bytes. */
+    private static final String SHORT_FOLDER = "/tmp";
+
+    private static ShimSocket instance;
 
     private final Path path;
     private final ServerSocketChannel server;
     private final Map<Long, Consumer<ShimConnection>> nodes = new ConcurrentHashMap<>();
     private final AtomicLong lastNode = new AtomicLong();
 
-    private ShimSocket() {
+    private ShimSocket(String parent) throws IOException {
+        // The name always has the same length: it is in the programs' memory, and addresses follow it.
+        path = Path.of(parent, UUID.randomUUID().toString(), "time");
+        server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
-            // The name always has the same length: it is in the programs' memory, and addresses follow it.
-            Path folder = Path.of(System.getProperty("java.io.tmpdir"), UUID.randomUUID().toString());
-            Platform.createPrivateFolder(folder);
-            path = folder.resolve("time");
-            server = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(path));
+            Platform.createPrivateFolder(path.getParent());
+            server.bind(UnixDomainSocketAddress.of(path));
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            close();
+            throw e;
         }
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
         Thread.ofPlatform().daemon().name("time server").start(this::accept);
+    }
+
+    /**
+     * Returns the socket of this JVM, which the first call opens.
+     *
+     * @throws NotSimulatableException if no folder can hold it
+     */
+    static synchronized ShimSocket open() {
+        if (instance == null) {
+            instance = openIn(System.getProperty("java.io.tmpdir"));
+        }
+        return instance;
+    }
+
+    private static ShimSocket openIn(String temporaryFolder) {
+        try {
+            return new ShimSocket(temporaryFolder);
+        } catch (IOException e) {
+            try {
+                return new ShimSocket(SHORT_FOLDER);
+            } catch (IOException _) {
+                throw new NotSimulatableException("cannot run in virtual time, because no socket can be opened in "
+                        + temporaryFolder + " (" + e.getMessage() + "): set java.io.tmpdir to another folder");
+            }
+        }
     }
 
     Path path() {
