@@ -216,7 +216,7 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
     public static String closingLine(Status ending) {
         return switch (ending) {
             case VALID -> "Everything looks good! ヽ(‘ー`)ノ";
-            case UNKNOWN -> "Errors occurred during analysis, but no anomalies shown. ಠ~ಠ";
+            case UNKNOWN -> "Errors occurred during analysis, but no anomalies found. ಠ~ಠ";
             case INVALID -> "Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻";
             case REFUSED, BROKEN -> "A test broke.";
         };
