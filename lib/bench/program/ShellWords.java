@@ -2,6 +2,7 @@ package bench.program;
 
 import module java.base;
 import bench.base.os.UserShell;
+import bench.base.shell.Passwords;
 import bench.base.shell.ShellSplitter;
 
 /** Reads a user's command. It refuses what {@link ShellSplitter} does not support: ignoring it would be a surprise. */
@@ -22,7 +23,7 @@ public final class ShellWords {
         return ShellSplitter.split(text, c -> {
             if (c.matches("['\"]")) {
                 boolean isSplitByCmd = UserShell.CURRENT == UserShell.CMD && owner.equals(BIN) && text.startsWith("'");
-                throw new BuildException(owner + ": a quote is not closed in " + text
+                throw new BuildException(owner + ": a quote is not closed in " + Passwords.maskRestOfLine(text)
                         + (isSplitByCmd ? ". cmd knows only double quotes, as in: --bin \"jbang echo.java\"" : ""));
             }
             throw new BuildException(!owner.equals(BIN) ? owner + ": " + c + " has no meaning among the options of a "

@@ -19,6 +19,8 @@ final class OptionsChecker {
 
     /** Such names are safe as names of folders and log files. Names that begin with c are clients'. */
     private static final Pattern NODE_NAME = Pattern.compile("(?!c)[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+    static final String NODE_NAME_RULE = "of letters, digits, ., - and _; a name that begins with c is a client's, and "
+            + String.join(", ", Service.NAMES) + " are services";
 
     private OptionsChecker() {
     }
@@ -75,12 +77,13 @@ final class OptionsChecker {
     }
 
     static void checkNodes(String flag, List<String> nodes) {
-        require(!nodes.isEmpty() && nodes.size() <= MAX_NODES
-                        && nodes.stream().allMatch(NODE_NAME.asMatchPredicate())
-                        && Set.copyOf(nodes).size() == nodes.size() && Collections.disjoint(nodes, Service.NAMES),
-                flag, String.join(",", nodes),
-                "Must be different names with commas between them, of letters, digits, ., - and _; a name that begins "
-                        + "with c is a client's, and " + String.join(", ", Service.NAMES) + " are services");
+        require(!nodes.isEmpty() && nodes.size() <= MAX_NODES && nodes.stream().allMatch(OptionsChecker::isNodeName)
+                        && Set.copyOf(nodes).size() == nodes.size(),
+                flag, String.join(",", nodes), "Must be different names with commas between them, " + NODE_NAME_RULE);
+    }
+
+    static boolean isNodeName(String name) {
+        return NODE_NAME.matcher(name).matches() && !Service.NAMES.contains(name);
     }
 
     static void checkModels(String flag, List<String> models) {

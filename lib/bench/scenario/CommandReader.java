@@ -5,6 +5,7 @@ import static bench.base.UsageException.require;
 import module java.base;
 import bench.base.UsageException;
 import bench.base.shell.Arguments;
+import bench.base.shell.Passwords;
 import bench.base.text.Misspelling;
 import bench.run.TestOption;
 import bench.run.TestOptions;
@@ -17,7 +18,7 @@ public final class CommandReader {
 
     /** The test that the arguments before {@code --} define. Refuses anything there that is no {@link TestOption}. */
     public static TestOptions parse(List<String> arguments) {
-        return read(arguments, other -> {
+        return read(Passwords.mask(arguments), other -> {
             List<String> names = TestOption.all().stream().flatMap(option -> option.names().stream()).toList();
             throw new UsageException("Unknown option: '" + other + "'"
                     + Misspelling.nearest(other, names).map("; did you mean %s?"::formatted).orElse(""));

@@ -3,6 +3,7 @@ package bench.scenario;
 import module java.base;
 import bench.base.io.LenientText;
 import bench.base.shell.Arguments;
+import bench.base.shell.Passwords;
 import bench.history.ClockStep;
 import bench.history.FaultTarget;
 import bench.history.KillPoint;
@@ -67,14 +68,14 @@ final class ScenarioReader {
                 part++;
             } else if (!said.isEmpty() && !said.startsWith(CODE)) {
                 if (part >= parts.size()) {
-                    throw new LenientText.Unreadable(file, i + 1, "nothing may follow the verdict: " + line);
+                    throw unreadable(i + 1, line, "nothing may follow the verdict");
                 }
                 try {
                     parts.get(part).accept(said);
                 } catch (NumberFormatException e) {
-                    throw new LenientText.Unreadable(file, i + 1, "a number has only digits: " + line);
+                    throw unreadable(i + 1, line, "a number has only digits");
                 } catch (IllegalArgumentException e) {
-                    throw new LenientText.Unreadable(file, i + 1, e.getMessage() + ": " + line);
+                    throw unreadable(i + 1, line, e.getMessage());
                 }
             }
         }
@@ -91,6 +92,10 @@ final class ScenarioReader {
         faults.sort(Comparator.comparingLong(Plan.FaultChange::nanos));
         return new Scenario(String.join("\n", title), words, new Plan(calls, faults, mishaps, null),
                 String.join("\n", expected));
+    }
+
+    private LenientText.Unreadable unreadable(int number, String line, String reason) {
+        return new LenientText.Unreadable(file, number, reason + ": " + Passwords.maskRestOfLine(line));
     }
 
     private void step(String line) {

@@ -18,13 +18,13 @@ public record Arguments(List<String> all) {
         return ShellSplitter.split(command, _ -> { }); // its --bin is not used, and may contain variables
     }
 
-    /** The options in a command that was pasted whole: without prompt, {@code maelstrom test}, and program. */
+    /** The options in a pasted command: without prompt, {@code maelstrom test}, program and password. */
     public static List<String> options(List<String> command) {
         int first = 0;
         while (first < command.size() && command.get(first).matches("[$%>]|(.*/)?maelstrom|(?i:test|why)")) {
             first++;
         }
-        return new Arguments(command.subList(first, command.size())).without("--bin").all();
+        return new Arguments(Passwords.mask(command.subList(first, command.size()))).without("--bin").all();
     }
 
     /** Whether a line is the beginning of a command, and no prose. */

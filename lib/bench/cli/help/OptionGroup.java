@@ -11,7 +11,8 @@ import picocli.CommandLine;
 /** The sections in which the help of {@code test} and {@code challenge} lists the options, after the ten main ones. */
 public enum OptionGroup {
 
-    NODES("Nodes", "--bin", "--node-count", "--nodes", "--topology", "--engine", "--let-nodes-end"),
+    NODES("Nodes", "--bin", "--node-count", "--nodes", "--node", "--nodes-file", "--topology", "--engine",
+            "--let-nodes-end"),
     CLIENTS("Clients and their requests", "--workload", "--time-limit", "--rate", "--concurrency", "--added-clients",
             "--key-count", "--max-txn-length", "--max-writes-per-key", "--writes", "--hot-node", "--without"),
     FAULTS("Network and faults", "--latency", "--latency-dist", "--service-latency", "--nemesis", "--nemesis-interval",
@@ -22,7 +23,9 @@ public enum OptionGroup {
             "--keep-going", "--shard", "--sim-version"),
     INVESTIGATION("Investigating a failure", "--debug", "--scenario", "--shrink", "--shrink-time", "--exhaustive",
             "--bound", "--exhaustive-time", "--check-determinism"),
-    OUTPUT("Output", "--log-net-send", "--log-net-recv", "--junit", "--json", "--help", "--version");
+    OUTPUT("Output", "--log-net-send", "--log-net-recv", "--junit", "--json", "--help", "--version"),
+    IGNORED("Options of Jepsen that are ignored", "--no-ssh", "--username", "--password", "--ssh-private-key",
+            "--strict-host-key-checking", "--leave-db-running", "--logging-json");
 
     /** What a learner needs, by command. A level already chooses the nodes, the load and the faults. */
     private static final Map<String, List<String>> MAIN_OPTIONS = Map.of(

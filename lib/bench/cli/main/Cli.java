@@ -9,6 +9,7 @@ import bench.base.os.Capability;
 import bench.base.os.CommandLauncher;
 import bench.base.os.ShutdownHook;
 import bench.base.shell.Arguments;
+import bench.base.shell.Passwords;
 import bench.check.Status;
 import bench.cli.RootCommand;
 import bench.cli.compare.CompareCommand;
@@ -84,7 +85,8 @@ public final class Cli extends RootCommand {
     }
 
     /** Runs a command line, and returns its exit status. */
-    public static int run(Context context, CommandLauncher launcher, String... words) {
+    public static int run(Context context, CommandLauncher launcher, String... arguments) {
+        String[] words = Passwords.mask(List.of(arguments)).toArray(String[]::new);
         String command = words.length > 0 ? words[0] : "";
         try {
             Optional<String> refusal = Capability.refusalOfCommand(command);

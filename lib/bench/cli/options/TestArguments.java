@@ -1,6 +1,9 @@
 package bench.cli.options;
 
 import module java.base;
+import bench.base.UsageException;
+import bench.base.shell.Arguments;
+import bench.run.NodesFile;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.workload.Workloads;
@@ -8,13 +11,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 
-/** Adds each {@link TestOption} to a command. */
+/** Adds each {@link TestOption} to a command, and Jepsen's other ways to name the nodes. */
 public final class TestArguments {
 
     /** The help on an option that the real Maelstrom does not know begins with this. */
     public static final String OURS = "Extension: ";
 
     private final Map<TestOption<?>, OptionSpec> specs = new LinkedHashMap<>();
+    private final OptionSpec nodesFile = OptionSpec.builder("--nodes-file").type(Path.class).paramLabel("FILE")
+            .description("A file with the name of one node on each line. --nodes or --node-count adds more.").build();
+    private final OptionSpec node = OptionSpec.builder("--node").type(String.class).paramLabel("NAME")
+            .description("The name of one node. It can be repeated, and adds to the other options for nodes.").build();
     /** Parsed on first use and not by picocli, so that a mistake also reaches the files of --junit and --json. */
     private TestOptions typed;
 
@@ -30,33 +37,84 @@ public final class TestArguments {
             specs.put(option, spec.build());
             command.addOption(specs.get(option));
         }
+        command.addOption(nodesFile).addOption(node);
+    }
+
+    /** Whether the value of this option goes into the result of {@link #over}. */
+    public boolean declares(OptionSpec option) {
+        return specs.containsValue(option) || option == nodesFile || option == node;
     }
 
     public List<TestOption<?>> given() {
-        return specs.keySet().stream().filter(option -> specs.get(option).getValue() != null).toList();
+        return specs.keySet().stream().filter(option -> isTyped(option) || option == TestOption.NODES && addsNodes())
+                .toList();
+    }
+
+    private boolean isTyped(TestOption<?> option) {
+        return specs.get(option).getValue() != null;
+    }
+
+    private boolean addsNodes() {
+        return nodesFile.getValue() != null || node.getValue() != null;
     }
 
     /** The options that were typed, over these defaults. */
     public TestOptions over(TestOptions defaults) {
-        List<TestOption<?>> given = given();
-        if (typed == null) {
-            typed = TestOptions.parse(given.stream()
-                    .collect(Collectors.toMap(option -> option.flag, option -> specs.get(option).stringValues())));
-        }
         TestOptions result = defaults;
-        for (TestOption<?> option : given) {
-            result = result.withValueFrom(typed, option);
+        for (TestOption<?> option : given()) {
+            result = result.withValueFrom(typed(), option);
         }
         return result;
     }
 
-    /** What is said of a number or a range, which {@code --nodes} takes for the name of one node. */
+    private TestOptions typed() {
+        if (typed == null) {
+            TestOptions parsed = TestOptions.parse(specs.keySet().stream().filter(this::isTyped)
+                    .collect(Collectors.toMap(option -> option.flag, option -> specs.get(option).stringValues())));
+            typed = addsNodes() ? parsed.with(TestOption.NODES, allNodes(parsed)) : parsed;
+        }
+        return typed;
+    }
+
+    /** The nodes of all options, in Jepsen's order. */
+    private List<String> allNodes(TestOptions parsed) {
+        List<String> all = new ArrayList<>();
+        if (nodesFile.getValue() != null) {
+            all.addAll(NodesFile.read(nodesFile.getValue()));
+        }
+        if (isTyped(TestOption.NODES) || isTyped(TestOption.NODE_COUNT)) {
+            all.addAll(parsed.get(TestOption.NODES));
+        }
+        all.addAll(node.stringValues());
+        Set<String> seen = new HashSet<>();
+        for (String name : all) {
+            UsageException.require(seen.add(name), "The node " + name + " is named twice: the nodes of --nodes-file "
+                    + "and --node are added to those of --nodes or --node-count");
+        }
+        return List.copyOf(all);
+    }
+
+    /**
+     * Puts added nodes into one {@code --nodes}, for a command that repeats the test. By then the file may have
+     * changed, and the {@code --node-count} of a level would add to it.
+     */
+    public Arguments withNodesListed(Arguments command) {
+        if (!addsNodes()) {
+            return command;
+        }
+        return command.without("--nodes-file", "--node", "--nodes", "--node-count")
+                .with(List.of("--nodes", String.join(",", typed().get(TestOption.NODES))));
+    }
+
+    /** What is said of a number or a range, which {@code --nodes} and {@code --node} take for the name of one node. */
     public Optional<String> rangeOfNodes() {
-        String name = specs.get(TestOption.NODES).getValue();
+        OptionSpec option = node.stringValues().size() == 1 ? node : specs.get(TestOption.NODES);
+        String name = option.getValue();
         if (name == null || given().contains(TestOption.NODE_COUNT)
                 || !name.matches("\\d+|\\w*\\d(-|\\.{2,})\\w*\\d")) {
             return Optional.empty();
         }
-        return Optional.of("--nodes " + name + " is one node of that name; --node-count says how many there are");
+        return Optional.of(option.longestName() + " " + name
+                + " is one node of that name; --node-count says how many there are");
     }
 }

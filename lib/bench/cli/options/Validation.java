@@ -7,6 +7,7 @@ import bench.base.io.LenientText;
 import bench.base.os.Capability;
 import bench.base.os.UserShell;
 import bench.base.shell.Arguments;
+import bench.base.shell.Passwords;
 import bench.base.text.Misspelling;
 import bench.net.nemesis.Faults;
 import bench.program.Program;
@@ -54,7 +55,7 @@ public record Validation(CommandSpec spec, Context context) {
                     String program = ShellWords.join(List.of(ShellWords.join(words.subList(0, at))));
                     return "%s is inside the quotes of --bin, so the nodes get it, and not the test. If it is for the "
                             .formatted(option) + "test, close the quote before it: --bin " + program + " "
-                            + ShellWords.join(words.subList(at, words.size()));
+                            + ShellWords.join(Passwords.mask(words.subList(at, words.size())));
                 });
     }
 

@@ -7,10 +7,10 @@ import bench.base.Context;
 import bench.base.UsageException;
 import bench.cli.options.Completions;
 import bench.cli.options.HuntOptions;
+import bench.cli.options.IgnoredOptions;
 import bench.cli.options.OutputOptions;
 import bench.cli.options.TestArguments;
 import bench.cli.options.Validation;
-import bench.run.TestOption;
 import bench.scenario.SeedText;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -50,6 +50,9 @@ final class TestFlags {
     @Mixin
     HuntOptions search;
 
+    @Mixin
+    IgnoredOptions ignored;
+
     @Parameters(index = "0..*", paramLabel = "ARGS", description = "Arguments after -- are passed to every node.")
     List<String> args = new ArrayList<>();
 
@@ -78,7 +81,7 @@ final class TestFlags {
     void fillFrom(TestFlags file) {
         for (OptionSpec option : file.spec.commandLine().getParseResult().matchedOptions()) {
             OptionSpec own = spec.findOption(option.longestName());
-            if (own.originalStringValues().isEmpty() && TestOption.named(option.longestName()).isEmpty()) {
+            if (own.originalStringValues().isEmpty() && !test.declares(own)) {
                 own.setValue(option.getValue());
             }
         }

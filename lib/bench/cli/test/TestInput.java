@@ -54,7 +54,7 @@ final class TestInput {
         String doubts = validation.notes(bin, flags.test.rangeOfNodes(), stray, typed);
         Program program = Program.parse(bin, validation.context());
         String sources = addDefaults(program, validation);
-        return doubts + sources
+        return doubts + sources + flags.ignored.note()
                 + StaleBinary.warning(program.file(), validation.context()).map("Note: %s\n"::formatted).orElse("");
     }
 

@@ -209,15 +209,17 @@ final class TestInvocation {
     private int debug(String command, TestPlan test) throws IOException, InterruptedException {
         require(test.engine().isRepeatable(), "--engine", test.engine().name(), "--debug needs --engine sim");
         UsageException.refuse(cli.engines.sim().refusalInJvm(test.request()));
-        return new DebugLauncher(context).run(input.typed.startingWith(command), test.request().file());
+        Arguments arguments = input.flags.test.withNodesListed(input.typed);
+        return new DebugLauncher(context).run(arguments.startingWith(command), test.request().file());
     }
 
-    /** What was typed, without these options and those that choose among runs or look into one. */
+    /** What was typed, without these options, ignored ones, and those that choose among runs or look into one. */
     private Arguments argumentsOfOneRun(String... without) {
         Set<String> options = new HashSet<>(input.flags.search.names());
         options.remove("--scenario");
         options.add("--engine");
         options.addAll(List.of(without));
-        return input.typed.without(options, validation::takesValue);
+        options.addAll(input.flags.ignored.given());
+        return input.flags.test.withNodesListed(input.typed).without(options, validation::takesValue);
     }
 }

@@ -1,0 +1,48 @@
+package bench.cli.options;
+
+import module java.base;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/**
+ * Options that upstream Maelstrom inherits from Jepsen, and that the bench only accepts. Upstream does not get them
+ * either: it never uses SSH, its nodes must end with the test, and the bench reads its log as text.
+ */
+public final class IgnoredOptions {
+
+    @Option(names = "--no-ssh", description = "Nodes always run on this machine, without SSH.")
+    private Boolean noSsh;
+
+    @Option(names = "--username", paramLabel = "USER", description = "For SSH.")
+    private String username;
+
+    @Option(names = "--password", paramLabel = "PASS", description = "For SSH. It is never printed or stored.")
+    private String password;
+
+    @Option(names = "--ssh-private-key", paramLabel = "FILE", description = "For SSH. The file is not read.")
+    private String sshPrivateKey;
+
+    @Option(names = "--strict-host-key-checking", description = "For SSH.")
+    private Boolean strictHostKeyChecking;
+
+    @Option(names = "--leave-db-running", description = "Nodes always end with the test.")
+    private Boolean leaveDbRunning;
+
+    @Option(names = "--logging-json", description = "Logs are always text. For the result as JSON, use --json.")
+    private Boolean loggingJson;
+
+    @Spec
+    private CommandSpec spec;
+
+    public List<String> given() {
+        return spec.options().stream().filter(option -> option.getValue() != null).map(OptionSpec::longestName)
+                .toList();
+    }
+
+    /** A line that names those that were given, or "" if there are none. */
+    public String note() {
+        return given().isEmpty() ? "" : "Note: the bench ignores Jepsen's " + String.join(", ", given()) + "\n";
+    }
+}
