@@ -11,6 +11,30 @@ class UnsupportedSamples extends Samples {
         String RESULT = thrownBy(() -> Thread.sleep(1));
     }
 
+    private interface Joinable {
+        void join() throws InterruptedException;
+    }
+
+    private interface Countable {
+        int activeCount();
+    }
+
+    public void reflectedInterface() throws ReflectiveOperationException {
+        class Worker extends Thread implements Joinable {
+        }
+        Joinable.class.getMethod("join").invoke(new Worker());
+    }
+
+    public Object throughInterface() {
+        class Group extends ThreadGroup implements Countable {
+            Group() {
+                super("group");
+            }
+        }
+        Countable group = new Group();
+        return group.activeCount();
+    }
+
     public Object socket() {
         try (Socket unconnected = new Socket()) {
             return unconnected;

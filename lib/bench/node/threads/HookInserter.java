@@ -145,8 +145,8 @@ final class HookInserter implements CodeTransform {
             wrapCallback(code, call.typeSymbol().parameterList());
         }
         check(code, call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol());
-        if (callee.equals("java.lang.reflect.Method#invoke")) { // the receiver lies below two arguments
-            call(code.dup2_x1().pop2().dup_x2(), "reflects", OF_EXECUTABLE);
+        if (callee.equals("java.lang.reflect.Method#invoke")) { // the method and its receiver lie below an array
+            call(code.dup_x2().pop().dup2_x1(), "reflects", "(Ljava/lang/reflect/Method;Ljava/lang/Object;)V");
         } else if (callee.equals("java.lang.reflect.Constructor#newInstance")) {
             call(code.dup2().pop(), "reflects", OF_EXECUTABLE);
         }

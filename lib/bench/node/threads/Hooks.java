@@ -57,6 +57,10 @@ public final class Hooks {
                 target instanceof Method ? target.getName() : ConstantDescs.INIT_NAME);
     }
 
+    public static void reflects(Method target, Object receiver) {
+        reflects(InheritedMethods.reachedBy(target, receiver));
+    }
+
     /** The call of a handle does not show its target, so it counts when it is looked up. */
     public static void reflects(MethodHandle handle) {
         if (handle.describeConstable().orElse(null) instanceof DirectMethodHandleDesc target) {

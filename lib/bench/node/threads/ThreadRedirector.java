@@ -31,6 +31,11 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
         return type.describeConstable().orElseThrow();
     }
 
+    static MethodTypeDesc typeOf(Method method) {
+        return MethodType.methodType(method.getReturnType(), method.getParameterTypes()).describeConstable()
+                .orElseThrow();
+    }
+
     @Override
     public ClassDesc instantiated(ClassDesc type) {
         return type.equals(THREAD) ? describe(NodeThread.class) : Redirector.super.instantiated(type);
@@ -152,8 +157,7 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
         String plain = MEMORY_ORDER.matcher(name).replaceFirst("").replace("weakCompare", "compare");
         return SUBSTITUTES.getOrDefault(plain, List.of()).stream().filter(method -> takes(method, operands)).findFirst()
                 .map(method -> code -> {
-                    code.invokestatic(describe(method.getDeclaringClass()), plain, MethodType.methodType(
-                            method.getReturnType(), method.getParameterTypes()).describeConstable().orElseThrow());
+                    code.invokestatic(describe(method.getDeclaringClass()), plain, typeOf(method));
                     if (!describe(method.getReturnType()).equals(operands.returnType())) {
                         code.checkcast(operands.returnType());
                     }

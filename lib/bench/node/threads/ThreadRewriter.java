@@ -33,11 +33,18 @@ record ThreadRewriter(ClassHierarchy hierarchy, Set<Rule> rules, Predicate<Strin
         try {
             byte[] hooked = transformCode(JdkCopy.rename(name, classFile, rules), ClassFile.ACC_SYNCHRONIZED,
                     code -> new StandardFiles().andThen(new HookInserter(code, redirector)));
-            return ClassRewriter.with(redirector, hooked, part == Part.PROBED_PROGRAM);
+            byte[] redirected = ClassRewriter.with(redirector, hooked, part == Part.PROBED_PROGRAM);
+            return part == Part.JDK ? redirected : redirectInterfaceCalls(redirected, redirector);
         } catch (IllegalArgumentException e) { // such as a method that has grown too long
             throw ThreadedNode.current().scheduler.refuseAndUnwind(
                     "has the class %s, which cannot be rewritten (%s)".formatted(name, e.getMessage()));
         }
+    }
+
+    private static byte[] redirectInterfaceCalls(byte[] classFile, ThreadRedirector redirector) {
+        ClassModel model = FILES.parse(classFile);
+        InterfaceCalls calls = new InterfaceCalls(model, redirector);
+        return calls.areNeeded() ? FILES.transformClass(model, calls) : classFile;
     }
 
     /** A shared library only reports its caches, and lets a thread stall before each step of some iterators. */

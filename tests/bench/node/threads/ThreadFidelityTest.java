@@ -14,6 +14,12 @@ class ThreadFidelityTest {
     }
 
     @TestFactory
+    Stream<DynamicTest> callsThroughInterfacesOfTheProgram() throws IOException {
+        SampleProgram program = SampleProgram.named("InterfaceSamples");
+        return program.comparisons(program.samples(), SEEDS);
+    }
+
+    @TestFactory
     Stream<DynamicTest> executorsLocksAndCollections() throws IOException {
         SampleProgram program = SampleProgram.named("ConcurrentSamples");
         return program.comparisons(program.samples(), SEEDS);

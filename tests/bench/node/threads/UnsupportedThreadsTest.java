@@ -25,6 +25,8 @@ class UnsupportedThreadsTest {
             brokenInitializer,      Error (
             deserialization,        ClassNotFoundException
             reflectedThread,        uses Thread by reflection
+            reflectedInterface,     uses Thread by reflection
+            throughInterface,       uses ThreadGroup.activeCount at UnsupportedSamples.java:
             reflectedPool,          uses Executors by reflection
             threadByHandle,         uses Thread by reflection
             deviceFile,             uses /dev/stdout
