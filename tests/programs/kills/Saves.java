@@ -6,6 +6,7 @@ record Saves(Path file) {
 
     /** Saves in the named way, and returns what the file then has. */
     String perform(String way) {
+        CopyOption replace = StandardCopyOption.REPLACE_EXISTING;
         try {
             switch (way) {
                 case "prepare" -> Files.writeString(file, "1");
@@ -13,7 +14,16 @@ record Saves(Path file) {
                 case "append" -> Files.writeString(file, "22", StandardOpenOption.APPEND);
                 case "jackson" -> new JsonMapper().writeValue(file.toFile(), 22);
                 case "move" -> Files.move(draft(), file, StandardCopyOption.ATOMIC_MOVE);
-                case "copy" -> Files.copy(draft(), file, StandardCopyOption.REPLACE_EXISTING);
+                case "copy" -> Files.copy(draft(), file, replace);
+                case "stream" -> Files.copy(Files.newInputStream(draft()), file, replace);
+                case "copy to link" -> Files.copy(draft(), Files.createLink(link(), file), replace);
+                case "stream to link" ->
+                        Files.copy(Files.newInputStream(draft()), Files.createLink(link(), file), replace);
+                case "copy to symlink" -> Files.copy(draft(), Files.createSymbolicLink(link(), file), replace);
+                case "copy to itself" -> Files.copy(Files.createLink(link(), file), file, replace);
+                case "copy a symlink" ->
+                        Files.copy(Files.createSymbolicLink(link(), draft()), file, replace, LinkOption.NOFOLLOW_LINKS);
+                case "refused copy" -> Files.copy(draft(), file, replace, StandardCopyOption.ATOMIC_MOVE);
                 case "delete" -> deleteAndRename();
                 case "buffer" -> buffer();
                 case "channel" -> channel();
@@ -24,6 +34,10 @@ record Saves(Path file) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private Path link() {
+        return file.resolveSibling("link");
     }
 
     private Path draft() throws IOException {

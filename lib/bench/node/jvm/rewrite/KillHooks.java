@@ -51,12 +51,41 @@ public final class KillHooks {
 
     /** A copy begins as an empty file, unless its source is a folder or missing. */
     public static void beforeCopy(Object source, Path target, CopyOption[] options) {
-        if (source instanceof InputStream || named(source).filter(File::isFile).isPresent() && !source.equals(target)) {
-            boolean replaces = Arrays.asList(options).contains(StandardCopyOption.REPLACE_EXISTING);
-            beforeRewrite(target, "Files.copy",
-                    replaces ? new OpenOption[0] : new OpenOption[] {StandardOpenOption.CREATE_NEW});
-        } else {
-            before(target, "Files.copy");
+        before(target, "Files.copy");
+        Machine machine = Machine.current();
+        if (machine.hasKillPoints() && mayCreateFile(source, target, options)
+                && machine.diesAt(KillPoint.INSIDE + "Files.copy")) {
+            try {
+                copyWithoutContent(source, target, options);
+            } catch (IOException | RuntimeException _) {
+                // The node dies before it learns that the copy has failed.
+            }
+            machine.halt();
+        }
+    }
+
+    private static boolean mayCreateFile(Object source, Path target, CopyOption[] options) {
+        boolean hasContent = source instanceof InputStream
+                || named(source).filter(File::isFile).isPresent() && !source.equals(target);
+        return hasContent && named(target).isPresent()
+                && (Arrays.asList(options).contains(StandardCopyOption.REPLACE_EXISTING) || !Files.exists(target));
+    }
+
+    /** The JDK makes the copy, and so decides what becomes of links. Only a file that it has created is emptied. */
+    private static void copyWithoutContent(Object source, Path target, CopyOption[] options) throws IOException {
+        if (!(source instanceof Path path)) {
+            Files.copy(InputStream.nullInputStream(), target, options);
+            return;
+        }
+        Files.copy(path, target, options);
+        if (Files.isSymbolicLink(target) || Files.isSameFile(path, target)) {
+            return;
+        }
+        File copy = target.toFile();
+        boolean wasReadOnly = !copy.canWrite() && copy.setWritable(true);
+        Files.write(target, new byte[0]);
+        if (wasReadOnly) {
+            copy.setWritable(false);
         }
     }
 

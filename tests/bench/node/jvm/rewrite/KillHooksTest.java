@@ -86,6 +86,20 @@ class KillHooksTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            stream,          []
+            copy to link,    [1]
+            stream to link,  [1]
+            copy to symlink, [1]
+            copy to itself,  [1]
+            copy a symlink,  [22]
+            refused copy,    [1]
+            """)
+    void aKillInsideACopyEmptiesOnlyAFileThatTheJdkCreates(String way, String file) {
+        nothingAfterThePointHasAnEffect(way, "inside Files.copy", file);
+    }
+
     private static List<String> replies(List<Event> events) {
         return events.stream().filter(Event.Send.class::isInstance)
                 .flatMap(send -> FakeNode.JSON.readTree(((Event.Send) send).body()).optional("file").stream())
