@@ -115,7 +115,7 @@ public final class TestOption<T> {
     public static final TestOption<Boolean> AIM = new TestOption<>("--aim", "", OptionType.SWITCH, false,
             "Extension: with --stress, partitions and kills begin right after a node has sent or received a message, "
                     + "and a kill can land inside a step of Java. With --chaos, single messages and whole links are "
-                    + "also held, for up to twice the --nemesis-interval.");
+                    + "also held, including those of services, for up to twice the --nemesis-interval.");
 
     public static final TestOption<Integer> ADDED_CLIENTS = new TestOption<>("--added-clients", "N",
             range(INT, 0, 100), 0,
