@@ -27,6 +27,7 @@ public final class Network {
     private final Fates fates;
     private final DeliveryCost cost;
     private final Journal journal;
+    private final HoldClocks holdClocks;
     private final BodyFactory bodies = new BodyFactory();
     private final Map<String, Inbox> inboxes = new LinkedHashMap<>();
     private final Map<String, Set<String>> cuts = new LinkedHashMap<>();
@@ -49,6 +50,7 @@ public final class Network {
         this.fates = fates;
         this.cost = cost;
         this.journal = journal;
+        this.holdClocks = new HoldClocks(loop);
     }
 
     /** From now on, not even a message that is held until just before the init of a restarted node gets to it. */
@@ -139,6 +141,7 @@ public final class Network {
             return;
         }
         if (isHeld(src, dest)) {
+            holdClocks.hold(message);
             held.get(List.of(src, dest)).add(message);
             return;
         }
@@ -150,6 +153,7 @@ public final class Network {
         long untilNanos = fate.heldUntilNanos() > 0 ? fate.heldUntilNanos() : lateUntilNanos(message, fate);
         if (untilNanos > 0) {
             journal.record(loop.now(), new Event.Late(message.id(), src, dest, untilNanos));
+            holdClocks.hold(message);
             loop.at(untilNanos, () -> arriveLate(message, fate, inbox));
             return;
         }
@@ -180,6 +184,7 @@ public final class Network {
 
     /** A node that has started again gets its init first. For a message that is held, see {@link #putInitFirst}. */
     private void arriveLate(Message message, Fates.Fate fate, Inbox sentTo) {
+        holdClocks.release(message);
         Inbox inbox = inboxes.get(message.dest());
         if (inbox != sentTo && inbox.isNew && (putsInitFirst || fate.heldUntilNanos() == 0)) {
             lose(message, Event.Loss.DEAD);
@@ -212,7 +217,15 @@ public final class Network {
 
     /** Sends on the messages of a link that is held. */
     public void release(String src, String dest) {
-        held.remove(List.of(src, dest)).forEach(this::route);
+        for (Message message : held.remove(List.of(src, dest))) {
+            holdClocks.release(message);
+            route(message);
+        }
+    }
+
+    /** The time of the run so far in which no message from or to this server was late or held. */
+    public long unheldNanos(String id) {
+        return holdClocks.nanos(id);
     }
 
     /** Loses the messages of this type that servers send to each other, until {@link #stopDropping}. */

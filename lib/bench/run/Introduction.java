@@ -6,6 +6,7 @@ import bench.finding.Mistake;
 import bench.finding.Mistake.Type;
 import bench.history.Thrown;
 import bench.net.Cluster;
+import bench.net.Network;
 import bench.net.Node;
 import bench.run.client.Conduct;
 import bench.run.client.RpcClient;
@@ -17,8 +18,9 @@ import tools.jackson.databind.node.ObjectNode;
  * Tells nodes what they must know before clients come: who they are ({@code init}), and what the workload sets up. A
  * node that does not answer as it should ends the test.
  */
-record Introduction(List<String> nodes, Workload workload, Cluster cluster, Supplier<RpcClient> clients,
-                    Conduct conduct, BiConsumer<String, Mistake> abort) {
+record Introduction(List<String> nodes, Workload workload, Cluster cluster, Network network,
+                    Supplier<RpcClient> clients, Conduct conduct, StartupRequests requests,
+                    BiConsumer<String, Mistake> abort) {
 
     private static final long INIT_TIMEOUT_MILLIS = 10_000;
     /** On a busy machine, a node that is still at work on init gets further seconds, up to a minute in all. */
@@ -98,15 +100,22 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Supp
         Node node = cluster.node(id);
         Question question = new Question(client, id, node, type, timeoutMillis,
                 type.equals("init") ? Optional.empty() : node.lastFatalException(), next);
-        client.call(id, request, timeoutMillis, answer -> judge(question, answer, 0));
+        requests.watch(id);
+        long sinceNanos = network.unheldNanos(id);
+        client.call(id, request, timeoutMillis, answer -> judge(question, answer, sinceNanos, 0));
         client.giveUpOnceDeaf(id, false);
     }
 
-    private void judge(Question asked, RpcClient.Answer answer, int extensions) {
+    /** @param sinceNanos when the timeout began, as {@link Network#unheldNanos} counts */
+    private void judge(Question asked, RpcClient.Answer answer, long sinceNanos, int extensions) {
         String type = asked.type;
+        long nowNanos = network.unheldNanos(asked.id);
+        long leftMillis = asked.timeoutMillis - TimeUnit.NANOSECONDS.toMillis(nowNanos - sinceNanos);
         switch (answer) {
-            case RpcClient.Reply(ObjectNode body) when body.path("type").asString("").equals(type + "_ok") ->
-                    asked.next.accept(body);
+            case RpcClient.Reply(ObjectNode body) when body.path("type").asString("").equals(type + "_ok") -> {
+                requests.stopWatching(asked.id);
+                asked.next.accept(body);
+            }
             case RpcClient.Reply(ObjectNode body) -> abort.accept(asked.id, Type.WRONG_TYPE.with(type, body));
             case RpcClient.Failure(int code, String text) -> abort.accept(asked.id,
                     (code == NOT_SUPPORTED ? Type.NOT_SUPPORTED : Type.ERROR_REPLY)
@@ -114,14 +123,21 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Supp
             case RpcClient.Silence _ when cluster.node(asked.id) != asked.node -> { } // it was killed in the meantime
             case RpcClient.Silence _ when asked.node.exit().isPresent() -> { } // which will end the test
             case RpcClient.Silence(boolean isExcused, _) when isExcused && !cluster.isDeaf(asked.id) -> // it was paused
-                    asked.client.await(asked.id, asked.timeoutMillis, later -> judge(asked, later, extensions));
+                    await(asked, asked.timeoutMillis, nowNanos, extensions);
             case RpcClient.Silence _ when cluster.isDeaf(asked.id) -> abort.accept(asked.id,
                     Type.DEAF_BEFORE_ANSWER.with(type));
+            // Its messages were held. That is no excuse for a node that has asked nobody.
+            case RpcClient.Silence _ when leftMillis > 0 && requests.latestOf(asked.id).isPresent() ->
+                    await(asked, leftMillis, sinceNanos, extensions);
             case RpcClient.Silence _ when type.equals("init") && extensions < MAX_EXTENSIONS
                     && asked.node.isStarved(Duration.ofMillis(INIT_TIMEOUT_MILLIS)) ->
-                    asked.client.await(asked.id, EXTENSION_MILLIS, later -> judge(asked, later, extensions + 1));
+                    await(asked, EXTENSION_MILLIS, sinceNanos, extensions + 1);
             case RpcClient.Silence _ -> abort.accept(asked.id, heardFrom(asked));
         }
+    }
+
+    private void await(Question asked, long millis, long sinceNanos, int extensions) {
+        asked.client.await(asked.id, millis, answer -> judge(asked, answer, sinceNanos, extensions));
     }
 
     /** What a silent node has printed so far. Output that stays in a buffer is the classic mistake. */
@@ -139,6 +155,10 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Supp
             return Type.THREW_BEFORE_ANSWER.with(new Thrown.Origin(fatal.get().stack()), asked.type,
                     Printable.text(fatal.get().text()));
         }
-        return Type.NO_ANSWER.with(asked.type, seconds, asked.type.equals("init") ? "protocol" : "broadcast");
+        String topic = asked.type.equals("init") ? "protocol" : "broadcast";
+        if (requests.latestOf(asked.id).orElse(null) instanceof StartupRequests.Request(String type, String dest)) {
+            return Type.NO_ANSWER_AFTER_REQUEST.with(asked.type, seconds, Printable.text(type), dest, topic);
+        }
+        return Type.NO_ANSWER.with(asked.type, seconds, topic);
     }
 }

@@ -115,6 +115,7 @@ public final class Testbed {
         Journal causalNemesis = options.hasPlan() && !options.plan().causalMishaps().isEmpty()
                 ? new CausalNemesis(options, fates) : Journal.NOBODY;
         this.closing = new ClosingChecks(options, workload, loop, this::newClient, this::endTest);
+        StartupRequests startupRequests = new StartupRequests();
         Journal ofClosing = closing.journal();
         this.journal = (nanos, event) -> {
             journal.record(nanos, event);
@@ -125,6 +126,7 @@ public final class Testbed {
             deliveryCost.record(nanos, event);
             safety.record(nanos, event);
             serviceUse.record(nanos, event);
+            startupRequests.record(nanos, event);
             ofClosing.record(nanos, event);
         };
         this.network = new Network(loop, fates, deliveryCost, stress.watchNetwork(this.journal, this::hurryClients));
@@ -136,7 +138,8 @@ public final class Testbed {
         this.serviceDice = new Fates.Dice(seeds.nextLong());
         this.services = Service.all(serviceDice, stress.lagsSeqKv());
         services.forEach(this::addService);
-        this.introduction = new Introduction(nodes(), workload, cluster, this::newClient, conduct, this::abort);
+        this.introduction = new Introduction(nodes(), workload, cluster, network, this::newClient, conduct,
+                startupRequests, this::abort);
         this.interpreter = new Interpreter(loop, workload, options.settings(), recorder, random, this::newClient,
                 conduct, this.journal);
         this.faults = new Faults(loop, nodes(), network, fates, cluster, wallClocks, this::restart, random,

@@ -24,7 +24,7 @@ final class TrialRecorder implements Journal {
     /** The errors not-supported, malformed-request and crash. A correct node may reply with the others. */
     private static final Set<Integer> FAULTY_CODES = Set.of(10, 12, 13);
     private static final Set<Mistake.Type> SILENCES = Set.of(Mistake.Type.NO_ANSWER, Mistake.Type.UNUSABLE_ANSWER,
-            Mistake.Type.UNFINISHED_ANSWER, Mistake.Type.NOT_STARTED);
+            Mistake.Type.UNFINISHED_ANSWER, Mistake.Type.NO_ANSWER_AFTER_REQUEST, Mistake.Type.NOT_STARTED);
     /** A process has to make the steps that a simulated node makes in this time. */
     private static final long QUICK_NANOS = 500_000_000;
 

@@ -107,7 +107,8 @@ public final class CrashExplainer implements Journal {
 
     /** What a silent node has printed in place of its answer: after the request, or as a thread died before it. */
     private Optional<Thrown> printedInstead() {
-        if (broken.mistake().type() != Mistake.Type.NO_ANSWER) {
+        Mistake.Type type = broken.mistake().type();
+        if (type != Mistake.Type.NO_ANSWER && type != Mistake.Type.NO_ANSWER_AFTER_REQUEST) {
             return Optional.empty();
         }
         return thrown.map(printed -> printed.exception().get()).filter(exception -> last == null
@@ -136,7 +137,7 @@ public final class CrashExplainer implements Journal {
         } else if (printedInstead().orElse(null) instanceof Thrown exception) {
             lines.add("%s threw an exception, and did not answer %s: %s".formatted(broken.node(), unanswered(),
                     Phrases.plain(exception.text())));
-            if (exception.fate() == Thrown.Fate.PRINTED) {
+            if (exception.fate() == Thrown.Fate.PRINTED && broken.mistake().type() == Mistake.Type.NO_ANSWER) {
                 lines.add("If it has recovered from that, its answer may still be in an output buffer.");
             }
         } else if (broken.mistake().type() == Mistake.Type.THREW_BEFORE_ANSWER) {
