@@ -40,7 +40,7 @@ public final class ParityCheck implements AutoCloseable {
     private boolean isIncomplete;
 
     /** One way to start the program as a process. */
-    private record Start(Supplier<LaunchSpec> launch, boolean hidesLog, ParityCache cache) { }
+    private record Start(Supplier<LaunchSpec> launch, boolean isScript, boolean hidesLog, ParityCache cache) { }
 
     /** Begins the check of a program whose nodes share the bench's JVM. */
     public ParityCheck(SimEngine sim, Request request) throws IOException {
@@ -51,8 +51,8 @@ public final class ParityCheck implements AutoCloseable {
         JavaCommand command = request.javaCommand(context).orElseThrow();
         if (request.startScript(context).orElse(null) instanceof OnlyJava script && script.whyNoStart().isEmpty()) {
             List<?> key = List.of(script.java().orElseThrow().toRealPath(), script.redirectsLog());
-            ofOneNode.add(new Comparison(1,
-                    new Start(script::launch, script.redirectsLog(), new ParityCache(builder, request, command, key))));
+            ofOneNode.add(new Comparison(1, new Start(script::launch, true, script.redirectsLog(),
+                    new ParityCache(builder, request, command, key))));
         }
         if (ofOneNode.isEmpty() || ofOneNode.getFirst().start.hidesLog) {
             Supplier<LaunchSpec> java = new Lazy<>(() -> new LaunchSpec(Stream.concat(
@@ -60,7 +60,7 @@ public final class ParityCheck implements AutoCloseable {
                     command.args().stream()).toList(), command.folder().orElse(request.workingFolder(context)),
                     command.environment()));
             ofOneNode.add(new Comparison(1,
-                    new Start(java, false, new ParityCache(builder, request, command, List.of()))));
+                    new Start(java, false, false, new ParityCache(builder, request, command, List.of()))));
         }
         this.ofTwoNodes = new Comparison(2, ofOneNode.getLast().start);
         if (ofOneNode.getFirst().result.isEmpty() && !mayShareFiles(command)) {
@@ -148,6 +148,10 @@ public final class ParityCheck implements AutoCloseable {
         private Optional<ProcessDifference> compare() {
             Trial simulated = firstSimulated.get();
             Trial real = firstProcess().awaitMatchFor(simulated);
+            if (real.has(Fact.NO_JVM) && !start.isScript) { // the bench has chosen that JDK, and not the user
+                isIncomplete = true;
+                return Optional.empty();
+            }
             Optional<ProcessDifference> difference = repeatWhileSuspicious(simulated, real).difference()
                     .filter(symptom -> real.shows(symptom) || !followsFromLeftovers(symptom))
                     .map(symptom -> describe(symptom, real.shows(symptom)));

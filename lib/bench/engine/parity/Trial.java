@@ -22,6 +22,8 @@ record Trial(List<Outcome> outcomes, int steps, int essentialSteps, Set<Fact> fa
         OUTLASTED_TIMERS,
         /** A future has swallowed an exception. A process would not show that, but only what follows from it. */
         HIDDEN_EXCEPTION,
+        /** Java itself has refused to start. */
+        NO_JVM,
         /** The simulator had to stop a node, which takes seconds. */
         STOPPED
     }

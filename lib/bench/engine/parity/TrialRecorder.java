@@ -18,7 +18,7 @@ import bench.workload.model.Exchange;
 /** Makes a {@link Trial} from the replies and the logs of nodes. One thread may read it while others record. */
 final class TrialRecorder implements Journal {
 
-    /** What Java says if it cannot start on this machine. Like a timeout, that says nothing about the program. */
+    /** What Java says if it cannot start on this machine, or with its options. */
     private static final Pattern NO_JVM =
             Pattern.compile("initialization of VM|insufficient memory|Could not create the Java Virtual Machine");
     /** The errors not-supported, malformed-request and crash. A correct node may reply with the others. */
@@ -57,7 +57,9 @@ final class TrialRecorder implements Journal {
             add(Kind.CRASH, "", state == Event.State.DEAF ? "goes deaf, because " + why : why);
         } else if (event instanceof Event.Log log) {
             logs.readJava(nanos, log).ifPresent(thrown -> threw(thrown, HelperLine.withoutCodes(log.line())));
-            NO_JVM.matcher(log.line()).results().map(MatchResult::group).forEach(timeouts::add);
+            if (NO_JVM.matcher(log.line()).find()) {
+                facts.add(Fact.NO_JVM);
+            }
         }
     }
 

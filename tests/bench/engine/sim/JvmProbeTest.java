@@ -172,8 +172,18 @@ class JvmProbeTest {
         installJava(17, "exit 1");
         Shell.program(folder.resolve("run.sh"), "exec java -jar \"$(dirname \"$0\")/thin.jar\"");
         String printed = test(0, "./run.sh", "--once");
-        assertOnce(printed, "Engine: sim (in this JVM", "Warning: upstream Maelstrom could not start", "is Java 17");
+        assertOnce(printed, "Engine: sim (in this JVM", "Warning: upstream Maelstrom could not start");
+        assertTrue(printed.contains("which is Java 17"), printed);
         assertFalse(printed.contains(CodeText.of(Code.NO_PARITY)), printed);
+    }
+
+    @Tag("slow")
+    @Test
+    void aScriptWhoseJavaRejectsAnOptionFails() throws IOException {
+        Shell.assumeThereIs("cc");
+        build("");
+        Shell.program(folder.resolve("run.sh"), "cd \"$(dirname \"$0\")\"; java -XX:+UseNoSuchGC -jar thin.jar");
+        assertTrue(test(255, "./run.sh", "--once").contains(PROCESSES));
     }
 
     @Tag("slow")
