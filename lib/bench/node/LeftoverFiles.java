@@ -7,27 +7,20 @@ public final class LeftoverFiles {
 
     /** A program may write a new temporary file for each request. */
     private static final int MAX_FILES = 10_000;
-    private static final Object SEVERAL_WRITERS = new Object();
 
-    private final Map<File, Object> writers = new ConcurrentHashMap<>();
+    private final Set<File> written = ConcurrentHashMap.newKeySet();
 
-    /** Gives one start of one node a way to report the files that it changes. */
-    public Consumer<File> newWriter() {
-        Object writer = new Object();
-        return file -> {
-            if (writers.size() < MAX_FILES && !NodeDisks.contains(file)) {
-                writers.merge(file, writer, (first, _) -> first == writer ? first : SEVERAL_WRITERS);
-            }
-        };
+    /** Comes before the change. A folder or a device that is there already is not the program's own. */
+    public void add(File file) {
+        if (written.size() < MAX_FILES && !NodeDisks.contains(file) && (file.isFile() || !file.exists())) {
+            written.add(file);
+        }
     }
 
-    /**
-     * Those that are still there, under the program's names for them. A full path that only one node has used is left
-     * out: it may be a temporary file, which no later run finds.
-     */
+    /** Those that are still there, under the program's names for them. */
     public List<Path> list() {
-        return writers.keySet().stream().filter(file -> !file.isAbsolute() || writers.get(file) == SEVERAL_WRITERS)
-                .filter(File::isFile).map(file -> file.toPath().normalize()).distinct().sorted().toList();
+        return written.stream().filter(File::exists).map(file -> file.toPath().normalize()).distinct().sorted()
+                .toList();
     }
 
     /** Copies those below the current folder, so that a process in another folder finds them. False without any. */

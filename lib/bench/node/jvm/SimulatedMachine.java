@@ -20,7 +20,7 @@ public abstract class SimulatedMachine extends Machine {
     private final Map<Object, Integer> hashCodes = new IdentityHashMap<>();
     private final Map<Long, Long> threadIds = new HashMap<>();
     private final Properties properties;
-    private final Consumer<File> changedFiles;
+    private final LeftoverFiles leftovers;
 
     protected SimulatedMachine(NodeContext around, JavaOptions options, LeftoverFiles leftovers) {
         this.around = around;
@@ -28,12 +28,12 @@ public abstract class SimulatedMachine extends Machine {
         this.hashes = new SplittableRandom(~around.random().seed());
         this.salt = hashes.nextInt();
         this.properties = options.newProperties();
-        this.changedFiles = leftovers.newWriter();
+        this.leftovers = leftovers;
     }
 
     @Override
     protected void changes(File file) {
-        changedFiles.accept(file);
+        leftovers.add(file);
     }
 
     @Override
