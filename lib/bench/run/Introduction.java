@@ -113,7 +113,9 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Netw
         long leftMillis = asked.timeoutMillis - TimeUnit.NANOSECONDS.toMillis(nowNanos - sinceNanos);
         switch (answer) {
             case RpcClient.Reply(ObjectNode body) when body.path("type").asString("").equals(type + "_ok") -> {
-                requests.stopWatching(asked.id);
+                if (cluster.node(asked.id) == asked.node) { // or it has restarted since, and owes another answer
+                    requests.stopWatching(asked.id);
+                }
                 asked.next.accept(body);
             }
             case RpcClient.Reply(ObjectNode body) -> abort.accept(asked.id, Type.WRONG_TYPE.with(type, body));

@@ -70,6 +70,22 @@ class HeldInitTest {
     }
 
     @Test
+    void anAnswerFromBeforeTheLastRestartChangesNothing() {
+        var scenario = Scripts.parse(Scripts.scenario("""
+                test -w echo --nodes n0 --sim-version 3
+                ----
+                3 s  kill n0
+                4 s  restart
+                4.001 s  kill n0
+                4.001 s  restart
+                50 s  n0 {"type":"plan","before":0,"after":0}
+                delay lin-tso -> n0 #3 until 30 s
+                """));
+
+        assertEquals(Optional.empty(), scripts.player("starter").play(scenario, Journal.NOBODY).failure());
+    }
+
+    @Test
     void aLinkThatATestHoldsStopsTheClockUntilItsRelease() {
         NodeFactory nodes = new Script(List.of(folder), "starter", List.of());
         try (SteppedRun run = new SteppedRun(Scripts.parse(List.of("-w", "echo", "--node-count", "1"), 1), nodes,
