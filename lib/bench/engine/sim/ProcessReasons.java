@@ -58,7 +58,7 @@ public final class ProcessReasons {
         List<String> absolute = args.stream()
                 .map(arg -> new File(java.folder().toFile(), arg).exists() ? java.folder().resolve(arg) : arg)
                 .map(Object::toString).toList();
-        return wrapper + "For one JVM, type in its place: "
+        return wrapper + "For one JVM, do its other work before the test, and type in its place: "
                 + ShellWords.join(List.of("java " + ShellWords.join(absolute)));
     }
 }
