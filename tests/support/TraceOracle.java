@@ -279,10 +279,14 @@ final class TraceOracle {
                         !value.equals(journal.storeReply(at).orElseThrow().path("value"))).isPresent();
             } else if (label.startsWith("overwrites ")) {
                 return message.type().equals("write") && newest(label, message, at).isPresent();
+            } else if (label.startsWith("sent before step ")) { // of repetitions, only the first was
+                int other = Integer.parseInt(label.replaceAll("\\D", "")) - 1;
+                return at != position || other < index && message.position < trace.steps().get(other).position();
             } else if (label.startsWith("the last of ")) {
                 return label.equals("the last of " + tries(message) + " tries");
             }
             return switch (label) {
+                case "held back" -> message.isHeldBack;
                 case "overtaken" -> message.isOvertaken();
                 case "never answered" -> message.body().has("msg_id") && message.replies.isEmpty();
                 case "changes nothing" -> step.changes().isEmpty() && message.arrivals.contains(at);
@@ -296,11 +300,13 @@ final class TraceOracle {
             return journal.newestValue(request, at).filter(value -> abbreviates(shown, value.toString()));
         }
 
-        /** How often a request was sent to its node, from the first operation on that has its letter. */
+        /** How often a request was sent to its node, since the operation of its client that is shown before it. */
         private long tries(JournalFacts.Sent last) {
-            String letter = name(last.send.src(), last.operation());
+            int own = last.operation().orElseThrow().index();
+            int first = trace.clients().keySet().stream().filter(other -> other < own
+                    && trace.clients().get(other).equals(trace.clients().get(own))).max(Integer::compare).orElse(own);
             return journal.messages().filter(it -> Message.isClient(it.send.src()) && it.position <= last.position)
-                    .dropWhile(it -> !name(it.send.src(), it.operation()).equals(letter))
+                    .dropWhile(it -> it.operation().filter(op -> op.index() == first).isEmpty())
                     .filter(it -> it.send.dest().equals(last.send.dest()) && saysTheSame(it, last)).count();
         }
 

@@ -79,6 +79,9 @@ public enum Code {
     NO_SOURCE_LINES(Kind.CAVEAT, Severity.NOTE),
     SOURCE_LINES_MISSING(Kind.CAVEAT, Severity.NOTE),
 
+    /** It only carries the trace of such a scenario, and is not among the findings of a test. */
+    SCENARIO_PASSES(Kind.CAVEAT, Severity.NOTE),
+
     // What a pass has not checked.
     NO_SEARCH(Kind.UNCHECKED, Severity.NOTE),
     FEW_RUNS(Kind.UNCHECKED, Severity.NOTE),

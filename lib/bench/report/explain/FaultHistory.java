@@ -87,12 +87,15 @@ public final class FaultHistory {
     }
 
     private static Map<Keyword, Object> shown(Event.Fault fault, List<String> nodes) {
-        List<String> hit = nodes.stream().filter(fault.target().nodes()::contains).toList();
+        return Keyword.map("words", describe(fault, nodes), "nodes", nodesHitBy(fault, nodes));
+    }
+
+    public static List<String> nodesHitBy(Event.Fault fault, List<String> nodes) {
         if (fault.target() instanceof Partition cut) {
             List<List<String>> sides = cut.sides(nodes);
-            hit = sides.stream().limit(Math.max(0, sides.size() - 1)).flatMap(List::stream).toList();
+            return sides.stream().limit(Math.max(0, sides.size() - 1)).flatMap(List::stream).toList();
         }
-        return Keyword.map("words", describe(fault, nodes), "nodes", hit);
+        return nodes.stream().filter(fault.target().nodes()::contains).toList();
     }
 
     /** A fault that begins, such as {@code partition: n2 | n0 n1} or {@code kill n0}. */

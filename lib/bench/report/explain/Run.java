@@ -26,6 +26,8 @@ public final class Run {
 
     public final History history;
     public final MessageGraph graph;
+    /** Whether a user or the shrinker has chosen each of its faults. */
+    public final boolean isScenario;
     private final Consumer<Journal> events;
     private final Set<String> nodes = new LinkedHashSet<>();
     private final Map<Integer, Event.Operation> lastOfProcess = new HashMap<>();
@@ -57,6 +59,11 @@ public final class Run {
 
     /** @param events replays all events of the run to a journal, any number of times */
     public Run(History history, Consumer<Journal> events) {
+        this(history, events, false);
+    }
+
+    public Run(History history, Consumer<Journal> events, boolean isScenario) {
+        this.isScenario = isScenario;
         this.history = history;
         this.events = events;
         this.graph = new MessageGraph(reader -> events.accept(Journal.all(List.of(this::note, reader))));

@@ -34,7 +34,11 @@ public final class RunExplainer {
 
     /** @param events replays all events of the run to a journal, any number of times */
     public RunExplainer(History history, Consumer<Journal> events) {
-        this.run = new Run(history, events);
+        this(new Run(history, events));
+    }
+
+    public RunExplainer(Run run) {
+        this.run = run;
     }
 
     /**

@@ -289,16 +289,16 @@ class JvmProbeTest {
     @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            pool.execute(() -> { }); count /= 0;                             | ArithmeticException
-            pool.submit(() -> { throw new IllegalStateException(); });       | IllegalStateException
-            pool.submit(() -> { throw new NoSuchMethodError("A.b()"); });    | NoSuchMethodError
-            try { count /= 0; } catch (Exception e) { e.printStackTrace(); } | ArithmeticException
+            pool.execute(() -> { }); count /= 0;                             | ArithmeticException   | 1,2
+            pool.submit(() -> { throw new IllegalStateException(); });       | IllegalStateException | 1
+            pool.submit(() -> { throw new NoSuchMethodError("A.b()"); });    | NoSuchMethodError     | 1,2
+            try { count /= 0; } catch (Exception e) { e.printStackTrace(); } | ArithmeticException   | 1,2
             """)
-    void anExceptionInInitLeadsWithItsLine(String statement, String type) throws IOException {
+    void anExceptionInInitLeadsWithItsLine(String statement, String type, String steps) throws IOException {
         build(statement + " if (count > 0) continue;");
         String printed = test(255, "thin.jar", "--seed 1v3");
         assertTrue(printed.contains(" init: java.lang." + type)
-                && printed.contains("points to Echo.java:7") && printed.contains("> 1 7 |"), printed);
+                && printed.contains("points to Echo.java:7") && printed.contains("> " + steps + " 7 |"), printed);
         assertFalse(printed.contains("flushed"), printed);
     }
 

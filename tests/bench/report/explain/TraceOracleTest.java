@@ -99,7 +99,7 @@ class TraceOracleTest {
                 : cells[2].startsWith("…") ? Trace.Kind.SERIES : Trace.Kind.MESSAGE;
         return new Trace.Step(Long.parseLong(cells[0]), nanos(cells[1]), kind, Trace.Role.CAUSE, 0,
                 messages.isEmpty() ? cells[2] : "", cells[2], cells[3], cells[5], cells[4], messages, Optional.empty(),
-                List.of(), Map.of(), List.of(), Map.of());
+                List.of(), Map.of(), List.of(), Map.of(), Optional.empty());
     }
 
     private static List<String> falseSteps(String rows) {

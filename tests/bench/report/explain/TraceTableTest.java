@@ -22,7 +22,7 @@ class TraceTableTest {
     private void add(Kind kind, Role role, String text, int... lines) {
         steps.add(new Step(steps.size(), 0, kind, role, role.ordinal(), "", "n0", text, "ok", "", List.of(1L),
                 Optional.empty(), List.of(), Map.of(),
-                IntStream.of(lines).mapToObj(line -> new Frame("a.py", line)).toList(), Map.of()));
+                IntStream.of(lines).mapToObj(line -> new Frame("a.py", line)).toList(), Map.of(), Optional.empty()));
     }
 
     private TraceTable table(Coverage coverage, SourceExcerpt... ofFinding) {

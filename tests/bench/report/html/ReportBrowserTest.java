@@ -344,7 +344,7 @@ class ReportBrowserTest {
                 "A → n0", "broadcast", "ok", "",
                 List.of(0L, 1L), Optional.of(main), List.of("n0.seen: +7", "n0.<img>: 0 → 1", "n0.sum: 0 → 7"),
                 Map.of("n0.seen: +7", main.frame(), "n0.<img>: 0 → 1", other),
-                List.of(new Frame("a.py", 10), main.frame(), other, new Frame("a.py", 20)), Map.of());
+                List.of(new Frame("a.py", 10), main.frame(), other, new Frame("a.py", 20)), Map.of(), Optional.empty());
         List<Trace.Code> code = Stream.of("a.py", "b.py").flatMap(file -> IntStream.rangeClosed(1, 30)
                 .mapToObj(line -> new Trace.Code(file, line, "<img src=" + line + ">"))).toList();
         return new Trace(List.of(step(3, 100, Role.CAUSE, "", "partition"), broadcast,
@@ -357,13 +357,14 @@ class ReportBrowserTest {
     private static Trace.Step step(long position, long millis, Role role, String node, String text, Long... messages) {
         return new Trace.Step(position, millis * 1_000_000, Trace.Kind.MESSAGE, role, 0, node, node, text, "", "",
                 List.of(messages),
-                Optional.empty(), List.of(), Map.of(), List.of(), Map.of());
+                Optional.empty(), List.of(), Map.of(), List.of(), Map.of(), Optional.empty());
     }
 
     /** A step that has this text wherever a node's text can be. */
     private static Trace.Step stepWithText(Trace.Kind kind, String actors, String text) {
         return new Trace.Step(4, 150_000_000, kind, Role.CONTEXT, 0, "", actors, text, text, text, List.of(),
-                Optional.empty(), List.of(text), Map.of(), List.of(), Map.of("n0", Map.of(text, text)));
+                Optional.empty(), List.of(text), Map.of(), List.of(), Map.of("n0", Map.of(text, text)),
+                Optional.empty());
     }
 
     /** The bench sees only at 1 s that n1 has ended. */

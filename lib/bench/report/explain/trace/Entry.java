@@ -61,7 +61,7 @@ abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault, Entry.
     final String content() {
         return switch (this) {
             case MessageEntry message -> Message.withoutIds(message.text);
-            case Log log -> log.event.line();
+            case Log log -> String.join("\n", log.lines);
             case Fault fault -> fault.event.toString();
             case NodeChange change -> change.event.toString();
             case Operation operation -> operation.op.toString();
@@ -116,6 +116,12 @@ abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault, Entry.
         return kind() == Trace.Kind.FAULT;
     }
 
+    /** Whether a line of a scenario can make it happen: a fault, or a message that is lost, late or duplicated. */
+    final boolean isInjected() {
+        return isFault() || this instanceof MessageEntry message
+                && (message.isLate || message.isCopy || message.loss().equals(Optional.of(Event.Loss.LOSS)));
+    }
+
     final boolean isSetup() {
         return kind() == Trace.Kind.SETUP;
     }
@@ -124,20 +130,35 @@ abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault, Entry.
         return !Message.isBetweenServers(src, dest);
     }
 
-    /** A line on a node's stderr. */
+    /** What a node has printed on stderr in one step. */
     static final class Log extends Entry {
         private static final Pattern ERROR = Pattern.compile("(?i)error|exception|^\\[handler]"
                 + "|\\b(?:err\\b|fail|fatal|panic|cannot|can't|could not|couldn't|unable to)");
 
+        /** Its most serious line. */
         final Event.Log event;
+        final List<String> lines;
         private final Optional<MessageEntry> cause;
         private final boolean isError;
 
         Log(Event.Log log, Moment moment, Owner owner, Optional<MessageEntry> cause) {
+            this(log, List.of(log.line()), moment, owner, cause);
+        }
+
+        private Log(Event.Log log, List<String> lines, Moment moment, Owner owner, Optional<MessageEntry> cause) {
             super(log.node(), log.node(), moment, owner);
             this.event = log;
+            this.lines = lines;
             this.cause = cause;
-            this.isError = ERROR.matcher(log.line()).find();
+            this.isError = soundsLikeError(log.line());
+        }
+
+        static boolean soundsLikeError(String text) {
+            return ERROR.matcher(text).find();
+        }
+
+        Log withLines(List<String> all) {
+            return all.equals(lines) ? this : new Log(event, all, begin, owner, cause);
         }
 
         @Override

@@ -19,7 +19,9 @@ final class Fold {
         NEW,
         REPETITION,
         /** The requests of operations whose own steps are left out: see {@link LikeOperations}. */
-        SERIES
+        SERIES,
+        /** Events of any kind that change nothing: see {@link PeriodicEvents}. */
+        PERIODIC
     }
 
     Fold(Form form, boolean hasReply, TurnEntries recorded) {
@@ -30,6 +32,15 @@ final class Fold {
 
     Entry first() {
         return entries.getFirst();
+    }
+
+    /** Whether it only counts its events, which need not be equal. */
+    boolean isSummary() {
+        return form == Form.SERIES || form == Form.PERIODIC;
+    }
+
+    Trace.Kind kind() {
+        return form == Form.SERIES ? Trace.Kind.SERIES : form == Form.PERIODIC ? Trace.Kind.PERIODIC : first().kind();
     }
 
     /** The reply to its first event, if that is folded. */
@@ -44,7 +55,7 @@ final class Fold {
     /** The turns that its first event at each receiver has begun, with those that their folded replies have begun. */
     List<Turn> turns() {
         Set<String> receivers = new HashSet<>();
-        return entries.stream().filter(entry -> form != Form.SERIES && receivers.add(entry.dest))
+        return entries.stream().filter(entry -> !isSummary() && receivers.add(entry.dest))
                 .flatMap(entry -> Stream.concat(Stream.of(entry), hasReply ? entry.reply().stream() : Stream.empty()))
                 .flatMap(entry -> recorded.turnAt(entry).stream()).toList();
     }

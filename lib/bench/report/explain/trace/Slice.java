@@ -4,10 +4,12 @@ import module java.base;
 import bench.base.text.Printable;
 import bench.check.Phrases;
 import bench.finding.Finding;
+import bench.history.Event;
 import bench.history.Op;
 import bench.history.format.Json;
 import bench.net.Message;
 import bench.net.Service;
+import bench.node.NodeFailure;
 import bench.report.explain.trace.Trace.Role;
 import bench.workload.model.QuietRun;
 
@@ -26,6 +28,9 @@ final class Slice {
     /** Enough to get from a reply through a leader and its quorum back to the request. */
     private static final int MAX_CAUSES = 6;
 
+    /** A scenario with more faults than this has not been shrunk, so few of them matter. */
+    private static final int MAX_NEEDED_FAULTS = 40;
+
     final Map<Entry, Role> roles = new HashMap<>();
     /** The nodes that the proof is about. */
     final Set<String> nodes = new HashSet<>();
@@ -37,6 +42,8 @@ final class Slice {
     final boolean isComplete;
     /** For the last try of a request that the quiet run has repeated, how many there were. */
     final Map<Entry, Integer> tries = new HashMap<>();
+    /** What is shown however long the trace is: the faults of a scenario, and the proof's calls to stores. */
+    final Set<Entry> essential = new HashSet<>();
 
     private final Timeline timeline;
     private final List<MessageEntry> messages;
@@ -45,6 +52,24 @@ final class Slice {
     private final Map<Op, List<Entry>> byOperation = new LinkedHashMap<>();
     /** Whether the finding names the messages that matter. Otherwise any could have carried the news. */
     private final boolean hasCarriers;
+
+    /** All events of a scenario that passes, or none if it is long. */
+    Slice(Timeline timeline) {
+        this.timeline = timeline;
+        hasCarriers = false;
+        audit = List.of();
+        retries = Set.of();
+        end = Long.MAX_VALUE;
+        entries = timeline.entries.stream().filter(entry -> entry.isInjected() || entry.isMishap()
+                || !(entry instanceof MessageEntry message) || message.hasArrived()).toList();
+        messages = messagesIn(entries).toList();
+        isComplete = isSmall();
+        if (isComplete) {
+            entries.stream().filter(Slice::isWorthAStep).forEach(entry -> roles.put(entry,
+                    entry.owner.operation().isPresent() || entry.isMishap() ? Role.CAUSE : Role.CONTEXT));
+            essential.addAll(neededFaults());
+        }
+    }
 
     /**
      * @param showsAtEnd whether the finding is about the state in which the run ends
@@ -59,16 +84,20 @@ final class Slice {
         known.forEach(operation -> exchangeOf(operation).forEach(entry -> add(entry, Role.PROOF)));
         finding.messages().forEach(id -> add(timeline.message(id), Role.PROOF));
         if (proof.isEmpty()) {
+            finding.messages().forEach(id -> add(timeline.message(id).filter(Entry::isSetup)
+                    .flatMap(Entry::reply).filter(Entry::isError), Role.PROOF));
             add(incident(finding), Role.PROOF);
         }
         List<Entry> anchors = timeline.entries.stream().filter(roles::containsKey).toList();
         audit = showsAtEnd ? values.stream().flatMap(this::auditOf).distinct().sorted(Entry.IN_ORDER).toList()
                 : List.of();
         audit.forEach(entry -> add(entry, entry.request.isEmpty() ? Role.PROOF : Role.FAILURE));
-        end = anchors.isEmpty() ? -1 : !showsAtEnd ? endOf(anchors.getLast())
+        end = anchors.isEmpty() ? -1 : !showsAtEnd ? endOf(anchors.getLast(), finding)
                 : audit.isEmpty() ? timeline.auditPosition : audit.getLast().position();
         retries = innerRetries(known);
-        entries = timeline.entries.stream().filter(it -> it.begin.position() <= end && !isLeftOut(it)).toList();
+        essential.addAll(anchors.isEmpty() ? List.of() : neededFaults());
+        entries = timeline.entries.stream()
+                .filter(it -> it.begin.position() <= end && !isLeftOut(it) || essential.contains(it)).toList();
         messages = messagesIn(entries).toList();
         byOperation.keySet().removeAll(retries);
         isComplete = !anchors.isEmpty() && isSmall();
@@ -89,6 +118,8 @@ final class Slice {
             addLastInputs(failure);
         }
         messagesIn(anchors.reversed()).filter(it -> it.loss().isPresent()).findFirst().ifPresent(this::addNextInputs);
+        addStoreCalls(anchors);
+        essential.forEach(entry -> add(entry, Role.CAUSE));
         addWrites();
         addInterruptions();
         addFaults(entries.stream().filter(entry -> has(entry, Role.CAUSE)).findFirst().orElseThrow().begin.position());
@@ -149,8 +180,34 @@ final class Slice {
         return inner;
     }
 
-    /** After an exception, the trace still shows what its client got. */
-    private long endOf(Entry last) {
+    private List<Entry> neededFaults() {
+        List<Entry> faults = timeline.entries.stream().filter(Entry::isInjected).toList();
+        if (!timeline.isScenario || faults.size() > MAX_NEEDED_FAULTS) {
+            return List.of();
+        }
+        return faults.stream().filter(fault -> !isDroppedAnyway(fault, faults)).toList();
+    }
+
+    /** A delay changes nothing if the partition that drops the message had begun before that was sent. */
+    private static boolean isDroppedAnyway(Entry late, List<Entry> faults) {
+        return late instanceof MessageEntry message && message.loss().equals(Optional.of(Event.Loss.CUT))
+                && faults.stream().filter(Entry::isFault).mapToLong(Entry::position)
+                        .noneMatch(begin -> late.begin.position() < begin && begin < late.position());
+    }
+
+    private void addStoreCalls(List<Entry> anchors) {
+        messagesIn(anchors.reversed()).filter(Entry::isClientRequest).limit(FEW_OPERATIONS)
+                .flatMap(request -> StoreCalls.of(request, messages).stream())
+                .flatMap(call -> Stream.concat(Stream.of(call), call.reply.stream())).forEach(essential::add);
+    }
+
+    /** After an exception, the trace still shows what its client got. After a failed init, it shows why that failed. */
+    private long endOf(Entry last, Finding finding) {
+        if (finding.detail() instanceof NodeFailure failure && failure.kind() == NodeFailure.Kind.PROTOCOL) {
+            return timeline.entries.reversed().stream()
+                    .filter(entry -> entry == last || List.of(entry.src, entry.dest).contains(failure.node()))
+                    .findFirst().orElseThrow().position();
+        }
         Optional<MessageEntry> reply = timeline.originOf(last).flatMap(Entry::reply);
         return last instanceof Entry.Log && reply.isPresent() ? Math.max(last.position(), reply.get().position())
                 : last.position();

@@ -8,18 +8,15 @@ import bench.check.Phrases;
 import bench.engine.replay.Turn;
 import bench.history.Cause;
 import bench.history.Event;
-import bench.history.Op;
 import bench.history.Partition;
 import bench.history.Thrown;
 import bench.net.Header;
-import bench.net.Message;
 import bench.node.stack.Stall;
 import bench.node.stack.Task;
 import bench.node.stack.Wait;
 import bench.report.explain.FaultHistory;
 import bench.run.log.HelperLine;
 import bench.run.log.LogReader;
-import bench.workload.model.QuietRun;
 import tools.jackson.databind.JsonNode;
 
 /** Describes the events of a trace. All text of nodes is made printable here. */
@@ -30,78 +27,27 @@ final class StepText {
     private static final int MAX_NESTED_LENGTH = 300;
     private static final int MAX_BRIEF_LENGTH = 30;
     private static final int MAX_FIELDS = 10;
-    /** In a cluster of five, this shows which peer a node has left out. */
-    private static final int MAX_NAMED_NODES = 3;
-    private static final int LETTERS = 26;
-    /** A request that arrives this shortly before the end of a run may just not have its reply yet. */
-    private static final long REPLY_TIME_NANOS = 100_000_000;
+    private static final int MAX_LOG_LINES = 5;
 
     private final List<String> nodes;
     private final ValueText values;
     private final Timeline timeline;
-    private final StepLines lines;
-    private final Map<Op, String> clients = new HashMap<>();
+    private final ClientNames clients;
 
     /** @param values what the finding is about */
-    StepText(List<String> nodes, List<Object> values, Timeline timeline, StepLines lines) {
-        this.lines = lines;
+    StepText(List<String> nodes, List<Object> values, Timeline timeline, ClientNames clients) {
+        this.clients = clients;
         this.nodes = nodes;
         this.values = new ValueText(values);
         this.timeline = timeline;
     }
 
-    /** Each operation gets a letter, but the transactions of a proof keep the names that their checker gives them. */
-    void nameClients(List<Op> proof, List<Entry> entries) {
-        proof.stream().filter(op -> op.f().equals("txn")).forEach(op -> clients.put(op, "T" + (clients.size() + 1)));
-        Optional<Op> firstTry = QuietRun.firstTry(proof);
-        List<Op> others = entries.stream().filter(Entry::isOfClient).flatMap(entry -> entry.owner.operation().stream())
-                .filter(op -> !clients.containsKey(op)).distinct()
-                .filter(op -> firstTry.isEmpty() || !op.equals(proof.getLast())).toList();
-        for (int i = 0; i < others.size(); i++) {
-            clients.put(others.get(i), Character.toString('A' + i % LETTERS) + (i < LETTERS ? "" : "." + i / LETTERS));
-        }
-        firstTry.ifPresent(first -> clients.put(proof.getLast(), clients.getOrDefault(first, "A")));
-    }
-
-    /** By the index of each invocation. */
-    Map<Integer, String> clients() {
-        Map<Integer, String> byIndex = new TreeMap<>();
-        clients.forEach((op, name) -> byIndex.put(op.index(), name));
-        return byIndex;
-    }
-
-    String actors(Fold fold) {
-        Entry first = fold.first();
-        List<String> receivers = fold.entries.stream().map(entry -> name(entry.dest, entry)).distinct().sorted()
-                .toList();
-        boolean isCounted = receivers.size() > (receivers.size() == nodes.size() ? 2 : MAX_NAMED_NODES);
-        String all = isCounted ? receivers.size() + " nodes" : String.join(",", receivers);
-        if (fold.form == Fold.Form.SERIES) {
-            return "… → " + all;
-        }
-        return first instanceof Entry.Replayed ? all
-                : name(first.src, first) + (first instanceof MessageEntry ? " → " + all : "");
-    }
-
-    /** A client without an operation is the bench itself. */
-    private String name(String id, Entry entry) {
-        Optional<MessageEntry> origin = timeline.originOf(entry);
-        if (!Message.isClient(id) || origin.isPresent() && !origin.get().src.equals(id)) {
-            return Printable.text(id);
-        }
-        return origin.isPresent() && entry.owner.operation().isEmpty() ? "bench" : clientOf(entry).orElse(id);
-    }
-
-    private Optional<String> clientOf(Entry entry) {
-        return entry.owner.operation().map(clients::get);
-    }
-
     private String whose(Entry entry) {
-        return clientOf(entry).map(name -> name + "'s").orElse("a");
+        return clients.of(entry).map(name -> name + "'s").orElse("a");
     }
 
     String what(Fold fold) {
-        return Printable.text(fold.form == Fold.Form.SERIES ? series(fold) : switch (fold.first()) {
+        return Printable.text(fold.isSummary() ? summary(fold) : switch (fold.first()) {
             case MessageEntry message -> message.isInit() ? message.type()
                     : waitingClient(message) + describe(message, message.type());
             case Entry.Replayed replayed -> switch (replayed.activity) {
@@ -113,7 +59,7 @@ final class StepText {
                         whose(replayed), stall.stack().getFirst().file().endsWith(".go") ? "goroutine" : "thread",
                         (stall.endNanos() - stall.beginNanos()) / 1e6);
             };
-            case Entry.Log log -> describe(log.event);
+            case Entry.Log log -> describe(log);
             case Entry.Fault fault -> describe(fault.event)
                     + fault.end.map(end -> ", until " + Times.exact(end.nanos())).orElse("");
             case Entry.NodeChange change -> switch (change.event.state()) {
@@ -128,9 +74,13 @@ final class StepText {
     }
 
     /** Such as {@code 12× send and 3× poll, like those above}. */
-    private static String series(Fold fold) {
+    private static String summary(Fold fold) {
         Map<String, Integer> counts = new LinkedHashMap<>();
-        fold.entries.forEach(request -> counts.merge(request.shape().type(), 1, Integer::sum));
+        fold.entries.forEach(entry -> counts.merge(switch (entry) {
+            case MessageEntry message -> message.type();
+            case Entry.Log _ -> "a log line";
+            default -> "a timer";
+        }, 1, Integer::sum));
         return Nouns.list(counts.keySet().stream().map(type -> counts.get(type) + "× " + type).toList())
                 + ", like those above";
     }
@@ -143,18 +93,33 @@ final class StepText {
         if (!(timeline.message(task.origin()).orElse(null) instanceof MessageEntry message)) {
             return task.origin() == Cause.TIMER ? "a timer" : "another handler";
         }
-        return message.isClientRequest() && clientOf(message).isPresent() ? clientOf(message).get() + "'s handler"
-                : "the handler of " + Printable.brief(message.type());
+        return message.isClientRequest() && clients.of(message).isPresent()
+                ? clients.of(message).get() + "'s handler" : "the handler of " + Printable.brief(message.type());
+    }
+
+    private static String describe(Entry.Log log) {
+        Optional<String> mistake = mistakeIn(log.event);
+        List<String> lines = mistake.isPresent() ? log.lines.subList(0, log.lines.size() - 1) : log.lines;
+        if (lines.isEmpty()) {
+            return mistake.orElseThrow();
+        }
+        int hidden = Math.max(0, lines.size() - MAX_LOG_LINES);
+        int first = Math.clamp(lines.indexOf(log.event.line()), 0, hidden);
+        return "logs: " + lines.stream().skip(first).limit(MAX_LOG_LINES).map(HelperLine::withoutCodes)
+                .map(Printable::brief).collect(Collectors.joining(" ¶ "))
+                + (hidden > 0 ? " ¶ and " + Nouns.count(hidden, "other line") : "")
+                + mistake.map("; then "::concat).orElse("");
     }
 
     /** What the helper logs of a mistake is a finding, whose sentence stands above or below the trace. */
-    private static String describe(Event.Log log) {
+    private static Optional<String> mistakeIn(Event.Log log) {
         if (LogReader.exceptionIn(log).orElse(null) instanceof Thrown it) {
-            return it.rpcError().isPresent() ? "does not catch the error of a call"
-                    : "throws " + it.type() + (it.fate() == Thrown.Fate.PERIODIC ? ", which ends a periodic task" : "");
+            String result = it.fate() == Thrown.Fate.PERIODIC ? ", which ends a periodic task" : "";
+            return Optional.of(it.rpcError().isPresent() ? "does not catch the error of a call"
+                    : "throws " + it.type() + result);
         }
-        return HelperLine.parse(log.line()).filter(line -> line.code().matches("handler|misuse")).isPresent()
-                ? "the helper logs a mistake" : "logs: " + Printable.brief(HelperLine.withoutCodes(log.line()));
+        return HelperLine.parse(log.line()).filter(line -> line.code().matches("handler|misuse"))
+                .map(_ -> "the helper logs a mistake");
     }
 
     private String describe(Turn turn) {
@@ -194,7 +159,7 @@ final class StepText {
         boolean isAnswered = timeline.originOf(entry).flatMap(Entry::reply)
                 .filter(reply -> reply.begin.position() < entry.begin.position()).isPresent();
         return entry.isOfClient() || isAnswered || entry instanceof MessageEntry it && it.hasDoubtfulOwner ? ""
-                : clientOf(entry).map(name -> name + ": ").orElse("");
+                : clients.of(entry).map(name -> name + ": ").orElse("");
     }
 
     private String commonClient(Fold fold) {
@@ -241,51 +206,5 @@ final class StepText {
 
     static String brief(JsonNode value) {
         return Printable.shortened(value.toString(), MAX_BRIEF_LENGTH);
-    }
-
-    /** @param tries how often the quiet run has sent this request; 0 if it has not repeated it */
-    String outcome(Fold fold, int tries) {
-        if (fold.form == Fold.Form.SERIES) {
-            return "until " + Times.exact(fold.entries.getLast().nanos());
-        }
-        Set<Long> counts = Set.copyOf(fold.entries.stream()
-                .collect(Collectors.groupingBy(entry -> entry.dest, Collectors.counting())).values());
-        String repetitions = counts.equals(Set.of(1L)) ? lastStart(fold)
-                : (counts.size() == 1 ? counts.iterator().next() + "×" : fold.entries.size() + " in all")
-                + " until " + Times.exact(fold.entries.getLast().nanos());
-        Stream<String> parts = fold.first() instanceof MessageEntry message
-                ? Stream.of(fate(message), message.surprise, lines.ignoredAt(fold).isPresent() ? "changes nothing" : "",
-                        tries > 0 ? "the last of " + tries + " tries" : "", repetitions)
-                : Stream.of(fold.first().kind() == Trace.Kind.DEADLOCK ? "a deadlock" : "", repetitions);
-        return Printable.text(parts.filter(part -> !part.isEmpty()).collect(Collectors.joining("; ")));
-    }
-
-    /** Empty unless the step is the init of nodes that started at different times. */
-    private static String lastStart(Fold fold) {
-        String last = Times.exact(fold.entries.getLast().nanos());
-        return fold.first().isInit() && !last.equals(Times.exact(fold.first().nanos())) ? "the last at " + last : "";
-    }
-
-    private String fate(MessageEntry message) {
-        if (message.loss().isPresent()) {
-            return switch (message.loss().get()) {
-                case CUT -> "dropped by the partition";
-                case LOSS -> "dropped";
-                case DEAD -> "lost: the receiver is down";
-            };
-        } else if (message.isCopy) {
-            return "a duplicate";
-        } else if (!message.hasArrived()) {
-            return "still under way at the end";
-        } else if (message.isDelayed()) {
-            String sent = Times.exact(message.begin.nanos());
-            return sent.equals(Times.exact(message.nanos())) ? "overtaken" : "late: sent at " + sent;
-        }
-        boolean lacksReply = message.wantsReply && message.reply.isEmpty()
-                && timeline.endNanos() - message.nanos() > REPLY_TIME_NANOS;
-        // Nodes may number messages that they confirm in another way, or not at all. The helper numbers only calls.
-        boolean expectsOne = message.isClientRequest() || timeline.answeredTypes.contains(message.type())
-                || lines.turns().senderOf(message).flatMap(Turn::fields).isPresent();
-        return lacksReply && expectsOne ? "never answered" : "";
     }
 }

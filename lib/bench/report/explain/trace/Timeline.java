@@ -21,13 +21,10 @@ final class Timeline {
     /** A scenario also fixes the time of a message that comes early. */
     private static final long MIN_DELAY_NANOS = 1_000_000;
 
-    /** Libraries log each message, which the journal has already. Indented lines are stack traces. */
-    private static final Pattern NOISE = Pattern.compile("(?i)$|\\s|\\[blocked]|\\[error-reply (?!n\\d+ 1[02]])"
-            + "|Exception in thread .*:$|[^{]*\\b(?:received|sent|sending|recv|got)\\b:? *\\{");
-
     final List<Entry> entries = new ArrayList<>();
     final StoreModel stores = new StoreModel();
     OpenCalls calls = new OpenCalls();
+    final boolean isScenario;
     long messageCount;
     /** Where the bench begins to ask for the final state, after all operations. */
     long auditPosition = Long.MAX_VALUE;
@@ -47,12 +44,14 @@ final class Timeline {
     /** The time of each event, by its position. */
     private final long[] times;
     private Entry.Moment now = new Entry.Moment(-1, 0);
+    private LogEntries logs = new LogEntries();
     private long characters;
     private boolean hasProofBegun;
 
     /** @param proof the invocations of the operations that prove a finding */
     Timeline(Run run, Set<Op> proof) {
         this.graph = run.graph;
+        this.isScenario = run.isScenario;
         this.proof = proof;
         LongStream.Builder allTimes = LongStream.builder();
         run.replay((nanos, event) -> {
@@ -63,6 +62,7 @@ final class Timeline {
         this.times = allTimes.build().toArray();
         messages.values().stream().filter(this::isLostWithoutFault)
                 .forEach(message -> message.fate = new MessageEntry.Lost(message.moment(), Optional.empty()));
+        entries.addAll(logs.entries());
         entries.sort(Comparator.comparingLong(Entry::position));
     }
 
@@ -110,6 +110,7 @@ final class Timeline {
             entries.removeIf(entry -> !entry.isFault());
             messages.clear();
             calls = new OpenCalls();
+            logs = new LogEntries();
             characters = 0;
         }
         switch (event) {
@@ -142,6 +143,7 @@ final class Timeline {
             characters += send.body().length();
             messages.put(send.id(), add(entry));
             calls.note(entry, originOf(entry));
+            logs.sent(entry);
         }
     }
 
@@ -160,6 +162,7 @@ final class Timeline {
     }
 
     private void arrive(MessageEntry message) {
+        logs.received(message);
         if (message.hasArrived()) {
             message.duplicate = Optional.of(add(new MessageEntry(message)));
         }
@@ -180,13 +183,10 @@ final class Timeline {
                 && (kill == null || kill.end.filter(end -> end.position() < message.begin.position()).isPresent());
     }
 
-    /** The lines that directly follow an error are mostly its details. */
     private void log(Event.Log log) {
-        boolean isDetail = !entries.isEmpty() && entries.getLast() instanceof Entry.Log last && last.isError()
-                && last.nanos() == now.nanos() && last.src.equals(log.node());
-        if (!isDetail && characters <= MAX_CHARACTERS && !NOISE.matcher(log.line()).lookingAt()) {
-            characters += log.line().length();
-            add(new Entry.Log(log, now, ownerOf(log.attribution().owner()), lastArrivalOf(log.attribution().cause())));
+        if (characters <= MAX_CHARACTERS && logs.add(log, () -> new Entry.Log(log, now,
+                ownerOf(log.attribution().owner()), lastArrivalOf(log.attribution().cause())))) {
+            characters += log.line().length() + ENTRY_CHARACTERS;
         }
     }
 

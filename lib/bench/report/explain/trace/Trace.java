@@ -5,7 +5,7 @@ import bench.finding.Frame;
 import bench.report.explain.SourceExcerpt;
 
 /**
- * The steps of a run up to a finding, in the order of the journal.
+ * The steps of a run up to a finding, or of a scenario that passes, in the order of the journal.
  *
  * @param messageCount how many messages the whole run has
  * @param extent       null in the traces of earlier versions, which are selections
@@ -63,7 +63,9 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
         /** An operation whose messages do not show how it ended. */
         OPERATION,
         /** Many operations in a row that take the same steps as earlier ones. Its messages are their requests. */
-        SERIES
+        SERIES,
+        /** Many messages and timers of a scenario that passes, which only repeat earlier ones. */
+        PERIODIC
     }
 
     /** How much of its run a trace has. */
@@ -102,26 +104,28 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
      * @param position  the number of the event in the journal, from 0. A timer or a stall has that of the next event
      * @param rank      steps with a higher one are left out first if there is not room for all
      * @param node      the node at which a timer or a stall happened; empty for events of the journal
-     * @param actors    such as {@code n0 → lin-kv}
+     * @param actors    the parties of its flow, such as {@code n0 → lin-kv}; empty for the nemesis
      * @param reply     empty unless it is folded into this step
-     * @param outcome   what became of it, such as {@code dropped by the partition}; may be empty
+     * @param outcome   the remarks of its flow, such as {@code dropped by the partition}; may be empty
      * @param messages  the number of its message, and that of a folded reply
      * @param source    its most telling line
      * @param changes   of the fields and files of nodes, such as {@code n1.seen: +7}
      * @param changedAt the line that made each change, as far as that was recorded
      * @param lines     all lines that it executed, as far as they were recorded
      * @param fields    by node and name, all fields of the nodes that took part, after the step
+     * @param flow      empty in the traces of releases up to 11, which have only the actors and the outcome
      */
     public record Step(long position, long nanos, Kind kind, Role role, int rank, String node, String actors,
                        String text, String reply, String outcome, List<Long> messages, Optional<SourceExcerpt> source,
                        List<String> changes, Map<String, Frame> changedAt, List<Frame> lines,
-                       Map<String, Map<String, String>> fields) {
+                       Map<String, Map<String, String>> fields, Optional<Flow> flow) {
 
         public Step {
             kind = Objects.requireNonNullElse(kind, Kind.MESSAGE);
             node = Objects.requireNonNullElse(node, "");
             changedAt = Objects.requireNonNullElse(changedAt, Map.of());
             lines = Objects.requireNonNullElse(lines, List.of());
+            flow = Objects.requireNonNullElse(flow, Optional.empty());
         }
 
         /** The lines that a table names beside it. */

@@ -14,7 +14,9 @@ public final class TraceTable {
     /** The width of a trace that is not printed on a terminal. */
     private static final int COLUMNS = 120;
     /** Of a large run, most steps are far from the failure. */
-    private static final int MAX_SELECTED_STEPS = 15;
+    private static final int MIN_SELECTED_STEPS = 15;
+    /** Beside the essential steps, there is room for a few that led to them, such as a competing write. */
+    private static final int MIN_CAUSES = 3;
     /** The way of a write to a majority and out of it again, with a change of the leader in between. */
     private static final int MIN_TRAIL_STEPS = 30;
 
@@ -52,7 +54,8 @@ public final class TraceTable {
         return table(switch (trace.extent()) {
             case WHOLE -> Tracer.MAX_WHOLE_STEPS;
             case LONG -> trace.namesStoringSteps() ? ofTrail : Tracer.MAX_WHOLE_STEPS;
-            case SELECTION -> trace.trail().isPresent() ? ofTrail : MAX_SELECTED_STEPS;
+            case SELECTION -> trace.trail().isPresent() ? ofTrail
+                    : Math.clamp(essential + MIN_CAUSES, MIN_SELECTED_STEPS, Tracer.MAX_WHOLE_STEPS);
         });
     }
 

@@ -3,6 +3,7 @@ package bench.report.explain.trace;
 import module java.base;
 import bench.base.text.Printable;
 import bench.engine.replay.Turn;
+import bench.finding.Code;
 import bench.finding.Finding;
 import bench.finding.Frame;
 import bench.history.Op;
@@ -27,12 +28,13 @@ public final class Tracer {
     /** The first step of its shape in the context ranks like a cause that has this many equals before it. */
     private static final int RANKS_PER_ROLE = 4;
     private static final int PROOF_RANK = Role.PROOF.ordinal() * RANKS_PER_ROLE;
-    /** A trace that follows a write needs its steps up to this rank, which is that of the nearest fault. */
+    /** A trace needs its steps up to this rank, which is that of the nearest fault. */
     static final int MAX_ESSENTIAL_RANK = PROOF_RANK + 1;
     /** In a whole run of this many steps, a reader finds a value without being told where it is. */
     private static final int FEW_STEPS = 15;
 
     private final Timeline timeline;
+    private final boolean passes;
     private final Slice slice;
     private final Optional<WriteRoute> route;
     private final List<Op> proof;
@@ -48,8 +50,9 @@ public final class Tracer {
                 : finding.detail(ViolationDetail.class).map(detail -> detail.violation().values()).orElse(List.of());
         this.timeline = new Timeline(run, new HashSet<>(proof));
         boolean showsAtEnd = finding.detail() instanceof ViolationDetail detail && detail.violation().showsAtEnd();
-        this.slice = new Slice(timeline, finding, proof, showsAtEnd, values);
-        this.route = showsAtEnd ? Optional.empty() : WriteRoute.of(run.history, proof, slice);
+        this.passes = finding.is(Code.SCENARIO_PASSES);
+        this.slice = passes ? new Slice(timeline) : new Slice(timeline, finding, proof, showsAtEnd, values);
+        this.route = showsAtEnd || passes ? Optional.empty() : WriteRoute.of(run.history, proof, slice);
         this.nodes = run.nodes();
         slice.roles.forEach((entry, role) -> {
             if (role.isProof()) {
@@ -86,6 +89,8 @@ public final class Tracer {
         List<Fold> folds = fold(recorded, decisive);
         rank(folds);
         route.ifPresent(it -> rankByWrite(folds, it, moves));
+        folds.stream().filter(fold -> fold.hasAny(slice.essential))
+                .forEach(fold -> fold.rank = Math.min(fold.rank, MAX_ESSENTIAL_RANK));
         if (folds.size() > MAX_WHOLE_STEPS
                 && folds.stream().filter(Tracer::isMoreThanALog).count() <= MAX_WHOLE_STEPS) {
             folds.removeIf(fold -> !isMoreThanALog(fold));
@@ -96,21 +101,23 @@ public final class Tracer {
                 .limit(MAX_STEPS + anchors.size())
                 .sorted(Comparator.comparing(Fold::first, Entry.IN_ORDER)).toList();
         StepLines lines = new StepLines(replay, recorded);
-        StepText text = new StepText(nodes,
-                route.map(it -> Collections.singletonList(it.write.access().value())).orElse(values), timeline, lines);
-        text.nameClients(proof, kept.stream().filter(fold -> fold.form != Fold.Form.SERIES).map(Fold::first).toList());
-        List<Trace.Step> steps = kept.stream().map(fold -> step(fold, text, lines, trail)).toList();
+        ClientNames clients = new ClientNames(nodes, timeline, proof,
+                kept.stream().filter(fold -> !fold.isSummary()).map(Fold::first).toList());
+        List<Object> subject = route.map(it -> Collections.singletonList(it.write.access().value())).orElse(values);
+        StepText text = new StepText(nodes, subject, timeline, clients);
+        FlowBuilder flows = new FlowBuilder(kept, nodes, timeline, clients, lines, slice.tries);
+        List<Trace.Step> steps = kept.stream().map(fold -> step(fold, flows.of(fold), text, lines, trail)).toList();
         boolean isPlain = extent == Extent.WHOLE && kept.size() <= FEW_STEPS;
         List<String> sentences = trail.isPresent() && !isPlain ? trail.get().sentences(kept) : List.of();
         return new Trace(steps, timeline.messageCount, extent, replay.code(steps.stream()
-                .flatMap(step -> Stream.concat(step.namedLines(), step.lines().stream())).toList()), text.clients(),
+                .flatMap(step -> Stream.concat(step.namedLines(), step.lines().stream())).toList()), clients.byIndex(),
                 recorded.lines.counts().isEmpty() ? Trace.Coverage.SENDS
                         : replay.hasOwnLoop() ? Trace.Coverage.WITH_READ_LOOP : Trace.Coverage.EXECUTED,
                 route.map(it -> new Trace.Trail(it.write.operation().time(), sentences)));
     }
 
     private static boolean isMoreThanALog(Fold fold) {
-        return !(fold.first() instanceof Entry.Log) || fold.first().isError() || fold.role.isProof();
+        return fold.kind() != Trace.Kind.LOG || fold.first().isError() || fold.role.isProof();
     }
 
     private List<Fold> fold(TurnEntries recorded, Set<Entry> decisive) {
@@ -128,17 +135,21 @@ public final class Tracer {
         }
         entries.removeIf(entry -> entry.position() > slice.end && roles.get(entry) == Role.CONTEXT
                 && !(entry instanceof MessageEntry message && message.isLate));
-        route.ifPresent(it ->
-                entries.removeIf(entry -> it.isIrrelevant(entry) && !roles.getOrDefault(entry, Role.CAUSE).isProof()));
+        route.ifPresent(it -> entries.removeIf(entry -> it.isIrrelevant(entry) && !slice.essential.contains(entry)
+                && !roles.getOrDefault(entry, Role.CAUSE).isProof()));
         entries.sort(Entry.IN_ORDER);
+        Optional<PeriodicEvents> periodic = passes && slice.isComplete
+                ? Optional.of(new PeriodicEvents(entries, recorded)) : Optional.empty();
+        periodic.ifPresent(events -> events.idle.forEach(roles::remove));
         List<Fold> folds = FoldBuilder.fold(entries, roles, recorded);
         if (!slice.isComplete) {
             return folds;
         }
-        folds.addAll(idleTimers(recorded, folds));
+        folds.addAll(periodic.isPresent() ? periodic.get().foldBeside(folds) : idleTimers(recorded, folds));
         Set<Op> singled = new HashSet<>(failing);
         singled.addAll(proof.size() <= MAX_SINGLED_OPERATIONS ? proof : List.of());
-        decisive.forEach(entry -> entry.owner.operation().ifPresent(singled::add));
+        Stream.concat(decisive.stream(), slice.essential.stream().filter(Entry::isInjected))
+                .forEach(entry -> entry.owner.operation().ifPresent(singled::add));
         return LikeOperations.collapse(folds, singled, recorded);
     }
 
@@ -238,15 +249,15 @@ public final class Tracer {
             return 0;
         }
         return Stream.of(anchors.floor(position), anchors.ceiling(position)).filter(Objects::nonNull)
-                .mapToLong(anchor -> Math.abs(anchor - position)).min().orElseThrow();
+                .mapToLong(anchor -> Math.abs(anchor - position)).min().orElse(0);
     }
 
-    private Trace.Step step(Fold fold, StepText text, StepLines lines, Optional<WriteTrail> trail) {
+    private Trace.Step step(Fold fold, Flow flow, StepText text, StepLines lines, Optional<WriteTrail> trail) {
         Entry first = fold.first();
-        boolean isSeries = fold.form == Fold.Form.SERIES;
-        Stream<Entry> named = isSeries ? fold.entries.stream() : Stream.concat(Stream.of(first), fold.reply().stream());
+        Stream<Entry> named = fold.form == Fold.Form.SERIES ? fold.entries.stream()
+                : Stream.concat(Stream.of(first), fold.reply().stream());
         List<Long> messages = named.filter(MessageEntry.class::isInstance).map(it -> ((MessageEntry) it).id()).toList();
-        Optional<SourceExcerpt> source = isSeries ? Optional.empty() : lines.main(fold, messages);
+        Optional<SourceExcerpt> source = fold.isSummary() ? Optional.empty() : lines.main(fold, messages);
         if (first instanceof Entry.Replayed it && it.activity instanceof Entry.Waits(WaitGraph.Chain chain)) {
             source = source.map(line -> line.withText(Printable.text(text.of(chain).ofFinding())));
         }
@@ -255,9 +266,10 @@ public final class Tracer {
         fold.effects().forEach(effect -> effect.line().ifPresent(line -> changedAt.put(textOf.apply(effect), line)));
         Map<String, Map<String, String>> fields = new TreeMap<>();
         fold.turns().forEach(turn -> turn.fields().ifPresent(after -> fields.put(turn.node(), after)));
-        return new Trace.Step(first.position(), first.nanos(), isSeries ? Trace.Kind.SERIES : first.kind(), fold.role,
-                fold.rank, first instanceof Entry.Replayed ? first.dest : "", text.actors(fold), text.what(fold),
-                text.reply(fold), text.outcome(fold, slice.tries.getOrDefault(first, 0)), messages, source,
-                fold.effects().stream().map(textOf).toList(), changedAt, lines.all(fold), fields);
+        return new Trace.Step(first.position(), first.nanos(), fold.kind(), fold.role, fold.rank,
+                first instanceof Entry.Replayed ? first.dest : "",
+                first instanceof Entry.Fault ? "" : flow.describeParties(nodes.size()), text.what(fold),
+                text.reply(fold), flow.describeOutcome(), messages, source,
+                fold.effects().stream().map(textOf).toList(), changedAt, lines.all(fold), fields, Optional.of(flow));
     }
 }

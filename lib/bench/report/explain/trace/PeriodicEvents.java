@@ -1,0 +1,101 @@
+package bench.report.explain.trace;
+
+import module java.base;
+import bench.check.Phrases;
+import bench.engine.replay.Turn;
+import bench.history.Op;
+
+/**
+ * Finds the heartbeats and the rounds of gossip that change nothing, which are most of a run that passes, and folds
+ * them into a few steps. Where fields are not recorded, a message counts as such if its receiver has had an equal one.
+ */
+final class PeriodicEvents {
+
+    /** Fewer events of one type are shown one by one, and fewer in a stretch of the run join the fold before. */
+    private static final int MIN_EVENTS = 6;
+    /** A field that changes this often, and twice more for each operation, is a deadline or counts rounds. */
+    private static final int MIN_ROUNDS = 8;
+
+    /** In the order of the run. */
+    final Set<Entry> idle;
+
+    private final TurnEntries recorded;
+    private final Set<String> changingEachRound = new HashSet<>();
+    private final Set<Object> seen = new HashSet<>();
+
+    PeriodicEvents(List<Entry> entries, TurnEntries recorded) {
+        this.recorded = recorded;
+        this.idle = new LinkedHashSet<>(entries);
+        long operations = entries.stream().filter(PeriodicEvents::beginsOperation).count();
+        Map<String, Integer> changes = new HashMap<>();
+        entries.stream().flatMap(this::changedFields)
+                .filter(field -> changes.merge(field, 1, Integer::sum) >= MIN_ROUNDS + 2 * operations)
+                .forEach(changingEachRound::add);
+        entries.stream().filter(this::matters).toList().forEach(this::keepWithCauses);
+        Map<String, Long> counts = idle.stream()
+                .collect(Collectors.groupingBy(entry -> entry.shape().type(), Collectors.counting()));
+        idle.removeIf(entry -> counts.get(entry.shape().type()) < MIN_EVENTS);
+    }
+
+    private static boolean beginsOperation(Entry entry) {
+        return entry.isClientRequest() && !entry.owner.operation().map(Op::isFinal).orElse(true);
+    }
+
+    private Stream<String> changedFields(Entry entry) {
+        return recorded.turnAt(entry).stream().flatMap(turn -> turn.effects().stream()).map(Turn.Effect::subject);
+    }
+
+    /** The first event of each shape stays, as an example of the others. */
+    private boolean matters(Entry entry) {
+        boolean isFirst = seen.add(entry.shape());
+        boolean isNew = seen.add(switch (entry) {
+            case MessageEntry message -> List.of(message.hasArrived() ? message.dest : "", message.content(),
+                    message.request.map(Entry::content).orElse(""));
+            case Entry.Log log -> Phrases.withoutValues(log.content());
+            default -> entry.content();
+        });
+        if (isFirst || entry.isOfClient() || entry.owner.operation().isPresent() || entry.isInjected()) {
+            return true;
+        }
+        return switch (recorded.turnAt(entry).map(Turn::change).orElse(Turn.Change.UNKNOWN)) {
+            case NONE -> isNew && !(entry instanceof MessageEntry);
+            case SOME -> !changingEachRound.containsAll(changedFields(entry).toList());
+            case UNKNOWN -> isNew;
+        };
+    }
+
+    private void keepWithCauses(Entry entry) {
+        for (Entry kept : Slice.causesOf(entry)) {
+            idle.remove(kept);
+            kept.reply().ifPresent(idle::remove);
+        }
+    }
+
+    /** Folds the idle events that no step counts as repetitions, between requests, faults and the last change. */
+    List<Fold> foldBeside(List<Fold> steps) {
+        NavigableSet<Long> borders = new TreeSet<>(Set.of(-1L));
+        Set<Entry> rest = new LinkedHashSet<>(idle);
+        long lastChange = -1;
+        for (Fold step : steps) {
+            for (Entry entry : step.entries) {
+                rest.remove(entry);
+                step.reply().flatMap(_ -> entry.reply()).ifPresent(rest::remove);
+            }
+            if (step.first().isFault() || beginsOperation(step.first())) {
+                borders.add(step.first().position());
+            } else if (!step.effects().isEmpty()) {
+                lastChange = Math.max(lastChange, step.first().position());
+            }
+        }
+        borders.add(lastChange);
+        List<Fold> folds = new ArrayList<>();
+        for (List<Entry> stretch : rest.stream().collect(Collectors.groupingBy(
+                entry -> borders.lower(entry.position()), TreeMap::new, Collectors.toList())).values()) {
+            if (folds.isEmpty() || stretch.size() >= MIN_EVENTS) {
+                folds.add(new Fold(Fold.Form.PERIODIC, false, recorded));
+            }
+            folds.getLast().entries.addAll(stretch);
+        }
+        return folds;
+    }
+}
