@@ -17,8 +17,10 @@ import bench.report.cost.Profile;
 import bench.report.cost.ProfileFile;
 import bench.report.cost.Sample;
 import bench.report.explain.Explanation;
+import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
+import bench.report.explain.Run;
 import bench.report.explain.RunExplainer;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.ViolationDetail;
@@ -37,9 +39,10 @@ import bench.run.storage.Store;
  * @param explainer has read the run's journal
  * @param level     that of which this is an official run
  * @param profile   is made when it is first needed
+ * @param pass      the steps of a short scenario that has passed
  */
 public record RunReport(RunResult run, RunExplainer explainer, Explanations findings, Optional<String> level,
-                        Supplier<Profile> profile) {
+                        Supplier<Profile> profile, Optional<Explanation> pass) {
 
     /** The field of {@code results.edn} that says what a valid run leaves open. */
     public static final String WARNING = "warning";
@@ -47,8 +50,8 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
     /** Explains a run of an engine. */
     public static RunReport of(RunResult run, Request request, Context context) throws IOException {
         BackgroundTask<?> advice = BackgroundTask.start(run::advice);
-        RunExplainer explainer = new RunExplainer(run.history(),
-                hasJournal(run) ? run.store().orElseThrow().recording()::replay : _ -> { });
+        RunExplainer explainer = new RunExplainer(new Run(run.history(),
+                hasJournal(run) ? run.store().orElseThrow().recording()::replay : _ -> { }, run.test().hasPlan()));
         if (run.upstream().isPresent() && run.store().isPresent()) {
             explainer.run.log.readFiles(run.store().get().folder(), run.test().settings().nodes());
         }
@@ -95,7 +98,7 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
         }
         traceFirst(rendered, explainer);
         return new RunReport(run, explainer, new Explanations(rendered), Optional.empty(),
-                new Lazy<>(() -> explainer.run.profiler().profile(Sample.NONE)));
+                new Lazy<>(() -> explainer.run.profiler().profile(Sample.NONE)), Optional.empty());
     }
 
     private static void traceFirst(List<Explanation> rendered, RunExplainer explainer) {
@@ -144,7 +147,7 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
     }
 
     public RunReport with(Explanations other) {
-        return new RunReport(run, explainer, other, level, profile);
+        return new RunReport(run, explainer, other, level, profile, pass);
     }
 
     /** Takes its findings as a replay has completed them. */
@@ -154,11 +157,25 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
     }
 
     public RunReport withProfile(Supplier<Profile> better) {
-        return new RunReport(run, explainer, findings, level, new Lazy<>(better));
+        return new RunReport(run, explainer, findings, level, new Lazy<>(better), pass);
     }
 
     public RunReport atLevel(Optional<String> name) {
-        return new RunReport(run, explainer, findings, name, profile);
+        return new RunReport(run, explainer, findings, name, profile, pass);
+    }
+
+    /**
+     * Adds the steps of a valid scenario, unless it is long, or a warning has a trace of its own.
+     *
+     * @param annotator adds lines and fields
+     */
+    public RunReport withStepsOfPass(UnaryOperator<Explanation> annotator) {
+        if (!run.test().hasPlan() || run.ending() != Status.VALID || !findings.trace().steps().isEmpty()) {
+            return this;
+        }
+        Explanation traced = explainer.trace(FindingText.of(Finding.of(Code.SCENARIO_PASSES)));
+        return traced.trace().steps().isEmpty() ? this : new RunReport(run, explainer, findings, level, profile,
+                Optional.of(annotator.apply(traced).withSource(List.of())));
     }
 
     /** Whether the nodes have failed by what they cost, and not by an answer: then the profile explains it. */
@@ -200,6 +217,9 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
         try {
             if (hasJournal(run)) {
                 ProfileFile.write(folder(), profile.get(), level);
+                if (pass.isPresent()) {
+                    ExplanationFile.writePass(folder(), pass.get());
+                }
                 new StoredRun(folder()).report(bench, results(), findings, run.store().get().recording(), explainer);
             }
             return Optional.empty();

@@ -207,7 +207,7 @@ final class TestRuns {
         listener.on(new TestEvent.Explaining(run));
         boolean getsShrunk = engine.isRepeatable() && Counterexample.getsShrunk(test.spec(), run);
         boolean getsReplay = engine.isRepeatable() && (!getsShrunk || test.request().has(RunFlag.JSON_RESULT));
-        RunReport report = (getsReplay ? explain(run) : explainWithoutReplay(run))
+        RunReport report = (getsReplay ? withStepsOfPass(explain(run)) : explainWithoutReplay(run))
                 .atLevel(test.spec().level().filter(_ -> !run.test().isQuietRun())).storeResults();
         listener.on(new TestEvent.RunEnded(engine, report, getsShrunk));
         if (getsShrunk) {
@@ -221,6 +221,16 @@ final class TestRuns {
             storePage(report); // last, so that the verdict does not wait for it
         }
         return TestResult.of(test.spec(), engine, report);
+    }
+
+    private RunReport withStepsOfPass(RunReport report) {
+        RunResult run = report.run();
+        return report.withStepsOfPass(steps -> {
+            try (var _ = context.activities().begin("replaying the run for its source lines")) {
+                return new SourceLocator(engines.sim(), test.request().withOptions(run.test()), report.explainer())
+                        .annotate(steps, run.store().orElseThrow().recording()::replay);
+            }
+        });
     }
 
     /** The outcome of a step that has made and shown the run of this result. */

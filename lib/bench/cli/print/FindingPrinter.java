@@ -57,6 +57,11 @@ public record FindingPrinter(TerminalStream out) {
         titles(problems.subList(1, problems.size())).forEach(out::println);
     }
 
+    /** Prints only the trace. */
+    void printSteps(Explanation explanation) {
+        printTrace(table(explanation).bounded());
+    }
+
     /** Prints the findings without a trace. */
     void printSentences(Explanations findings) {
         List<Explanation> problems = findings.problems();

@@ -242,6 +242,7 @@ public final class TestPrinter implements TestListener {
                     held.hold();
                 }
                 new Summary(context).print(report, began, getsShrunk);
+                report.pass().ifPresent(new FindingPrinter(out)::printSteps);
                 isVerdictPrinted = getsShrunk;
                 pending = Optional.of(report);
             }

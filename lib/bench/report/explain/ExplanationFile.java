@@ -16,6 +16,8 @@ public final class ExplanationFile {
 
     /** The file in a run's folder. It stands beside {@code results.edn}, which may be upstream Maelstrom's own. */
     public static final String NAME = "stories.edn";
+    /** The steps of a short scenario that has passed, as one explanation. They are no finding. */
+    private static final String OF_PASS = "trace.edn";
 
     /** Releases that stored no kinds gave this title to each broken run, and its reason in the next line. */
     private static final String OLD_BREAKDOWN = "The test broke";
@@ -39,6 +41,15 @@ public final class ExplanationFile {
         return Files.exists(file) ? ofMaps(Edn.read(Files.readString(file))) : Explanations.NONE;
     }
 
+    public static void writePass(Path folder, Explanation pass) throws IOException {
+        Files.writeString(folder.resolve(OF_PASS), Edn.write(toMap(pass)) + "\n");
+    }
+
+    public static Optional<Explanation> readPass(Path folder) throws IOException {
+        Path file = folder.resolve(OF_PASS);
+        return Files.exists(file) ? Optional.of(ofMap(EdnMap.of(Edn.read(Files.readString(file))))) : Optional.empty();
+    }
+
     public static List<Map<Keyword, Object>> toMaps(List<Explanation> explanations) {
         return explanations.stream().map(ExplanationFile::toMap).toList();
     }
@@ -50,7 +61,7 @@ public final class ExplanationFile {
                 : Explanations.NONE;
     }
 
-    private static Map<Keyword, Object> toMap(Explanation each) {
+    public static Map<Keyword, Object> toMap(Explanation each) {
         Finding finding = each.finding();
         Map<Keyword, Object> optional = Keyword.map("value", each.value(), "messages", finding.messages(),
                 "log", each.log(), "source", each.source().stream().map(SourceExcerpt::toMap).toList(),

@@ -162,6 +162,7 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
         return Json.write(Keyword.map("title", workload(), "ending", ending().toString(),
                 "facts", facts().stream().map(fact -> List.of(fact.name(), fact.value())).toList(),
                 "stories", ExplanationFile.toMaps(findings.problems()), "why", why(folder),
+                "pass", ExplanationFile.readPass(folder).map(ExplanationFile::toMap).orElse(null),
                 "steps", SuggestedCommands.after(folder, this),
                 "leftOut", omission.words(), "omitted", omitted, "spread", known.spread().toMap(),
                 "profile", profile, "hasRates", hasRates(), "faults", known.faults.shown(known.nodes())))
