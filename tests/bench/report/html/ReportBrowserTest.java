@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.finding.Frame;
+import bench.report.StoredRun;
 import bench.report.cost.Profile;
 import bench.report.cost.Profile.Latency;
 import bench.report.cost.Profile.Row;
@@ -211,16 +212,21 @@ class ReportBrowserTest {
     }
 
     @Test
-    void stepsOfAnyKindAreEvenlySpacedAndTheFailingOneIsOnTheFirstScreen() throws IOException {
+    void rowsGrowToFitTheirWordsAndTheFailingOneIsOnTheFirstScreen() throws IOException {
         List<Trace.Step> steps = new ArrayList<>(List.of(step(3, 100, Role.PROOF, "n0", "sets a timer")));
         for (Trace.Kind kind : Trace.Kind.values()) {
-            steps.addAll(Collections.nCopies(10, stepWithText(kind, "n1", "long ".repeat(100))));
+            steps.addAll(Collections.nCopies(10, stepWithText(kind, "T2 → n1", "long ".repeat(100))));
         }
         steps.add(step(26, 700, Role.FAILURE, "n0", "a timer fires"));
         open(new Trace(steps, 10, Extent.WHOLE, List.of(), Map.of(), Trace.Coverage.SENDS));
         assertEquals(List.of(true, "failure"), browser.executeScript("""
                 const rows = [...byId("sequence-steps").children].map(row => row.getBoundingClientRect());
-                return [d3.pairs(rows).every(([above, below]) => below.top - above.top === STEP_PIXELS),
+                const apart = (a, b) =>
+                  a.right <= b.left || b.right <= a.left || a.bottom <= b.top || b.bottom <= a.top;
+                const fits = (row, i) => [...row.querySelectorAll(".words > *, .lane-name")]
+                  .map(part => part.getBoundingClientRect()).every((box, _, all) => box.right <= rows[i].right
+                    && box.bottom <= rows[i].bottom && all.every(other => other === box || apart(box, other)));
+                return [[...byId("sequence-steps").children].every(fits),
                   document.elementFromPoint(rows.at(-1).left + 5, rows.at(-1).bottom - 5).closest("li").className];
                 """));
     }
@@ -230,7 +236,7 @@ class ReportBrowserTest {
         String markup = "\"></svg></script><img src=x onerror=document.title='taken'>";
         open(new Trace(List.of(stepWithText(Trace.Kind.MESSAGE, "n0 → <img>", markup)), 10, Extent.WHOLE, List.of(),
                 Map.of(), Trace.Coverage.SENDS));
-        assertEquals(List.of("<img>", markup, markup, "(" + markup + ")", markup),
+        assertEquals(List.of(markup, "<img>", markup, "(" + markup + ")", markup),
                 texts("#step-1 :is(.lane-name, .what, .reply, em, ins)"));
         assertEquals(List.of(markup + " = " + markup), texts("#step-fields dd"));
         assertEquals(0, browser.findElements(By.tagName("img")).size());
@@ -261,12 +267,31 @@ class ReportBrowserTest {
                 texts("#sequence em.fault"));
         assertEquals(List.of("wall 6 8", "down 9 12", "arrow late 3 5", "arrow lost 8 8", "arrow lost 11 11"),
                 browser.executeScript("""
-                        const stepAt = y => Math.ceil(y.baseVal.value / STEP_PIXELS);
+                        const stepAt = y => d3.bisectLeft(page.stepper.sequence.tops, y.baseVal.value - 0.1);
                         const red = getComputedStyle(byId("verdict-badge")).color;
                         return [...document.querySelectorAll("#sequence line")]
                           .filter(line => getComputedStyle(line).stroke === red)
                           .map(line => `${line.classList} ${stepAt(line.y1)} ${stepAt(line.y2)}`);"""), text("#trace"));
         assertFalse(element("#timeline").isDisplayed());
+        assertEquals(List.of(), logs(LogType.BROWSER));
+    }
+
+    @Test
+    void aScenarioThatPassesOpensAtItsLostMessageAlsoInAPageThatIsMadeAgain(@TempDir Path work) throws IOException {
+        Files.writeString(work.resolve("a.scenario"), """
+                test -w broadcast --nodes n0,n1 --seed 1v3
+                ----
+                2.010 s  cut n0 | n1
+                2.011 s  n1 broadcast 1
+                2.012 s  heal
+                13 s  n0 read nil :final?
+                """);
+        MaelstromCommand.run(work, "test", "--scenario", "a.scenario", "--bin",
+                Shell.home().resolve("broadcast.java").toString());
+        open(new StoredRun(work.resolve("store/latest").toRealPath()).report(Contexts.in(work).installation()));
+        assertEquals(List.of("(dropped by the partition)"), texts("#step-text em.fault"));
+        assertTrue(text("#step-source mark").contains("node.send(hub"), text("#step"));
+        assertTrue(texts("#step-fields dd").contains("values = [1]"), text("#step"));
         assertEquals(List.of(), logs(LogType.BROWSER));
     }
 

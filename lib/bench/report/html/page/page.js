@@ -13,13 +13,14 @@ class Page {
 
   constructor(head, text) {
     this.head = head;
-    const trace = head.stories[0]?.trace;
+    const traced = head.pass ?? head.stories[0];
+    const trace = traced?.trace;
     this.run = new Run(text, trace?.clients);
     this.run.faults.forEach((fault, i) => Object.assign(fault, head.faults[i]));
-    this.stepper = trace === undefined ? null : new Stepper(this.run, head.stories[0]);
+    this.stepper = trace === undefined ? null : new Stepper(this.run, traced);
     showCost(this.run, head);
     showLatencies(head);
-    const isAllInTrace = !head.hasRates && trace?.extent === "WHOLE";
+    const isAllInTrace = !head.hasRates && trace?.extent === "WHOLE" && head.pass === null;
     byId("rates").hidden = !head.hasRates;
     byId("timeline").hidden = byId("slowest").hidden = isAllInTrace;
     addEventListener("beforeprint", () => document.querySelectorAll("details").forEach(each => each.open = true));
@@ -35,7 +36,7 @@ class Page {
     this.current = -1;
     head.stories = head.stories.map(story => withClues(story, this.run, this.knowledge));
     this.stories = new Stories(this.run, head, of => this.goToMark(of));
-    this.flags = this.stepper?.flags() ?? this.stories.flags;
+    this.flags = this.stepper !== null && head.pass === null ? this.stepper.flags() : this.stories.flags;
     this.marks = [...new Set(this.flags.map(flag => flag.of))];
     this.marks.forEach(of => of.marked = true);
     Style.read();

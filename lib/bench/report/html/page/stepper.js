@@ -4,20 +4,21 @@
 
 class Stepper {
 
-  /** Opens at the failing step. */
+  /** Opens at the failing step. A scenario that passes opens at its first mishap, or else at its first request. */
   constructor(run, {trace, source = []}) {
     this.run = run;
     this.code = trace.listing;
     this.findingSource = source.filter(excerpt => excerpt.messages.length === 0);
     this.steps = readSteps(trace, run);
-    this.sequence = new Sequence(this.steps, run, index => this.choose(index));
     byId("trace").hidden = false;
     byId("trace").style.setProperty("--above", `${byId("trace").offsetTop}px`);
+    this.sequence = new Sequence(this.steps, run, index => this.choose(index));
     byId("trace-extent").textContent = describeExtent(trace);
     document.addEventListener("keydown", event => this.press(event));
     const {steps} = this;
     this.choose((steps.findLast(step => step.role === "FAILURE") ?? steps.findLast(step => step.isProof)
-        ?? steps.at(-1)).index);
+        ?? steps.find(step => step.remarks.some(remark => remark["is-fault"]))
+        ?? steps.find(step => step.role === "CAUSE") ?? steps.at(-1)).index);
     byId("sequence").focus({preventScroll: true});
   }
 
@@ -68,8 +69,8 @@ class Stepper {
   reveal({index, from, to}) {
     const box = byId("sequence");
     const names = byId("lane-names");
-    const top = index * STEP_PIXELS;
-    box.scrollTop = Math.min(top, Math.max(box.scrollTop, top + STEP_PIXELS + names.offsetHeight - box.clientHeight));
+    const {offsetTop: top, offsetHeight: height} = this.sequence.rows[index];
+    box.scrollTop = Math.min(top, Math.max(box.scrollTop, top + height + names.offsetHeight - box.clientHeight));
     const left = d3.min([...from, ...to], name => this.sequence.lanes.x(name)) ?? 0;
     box.scrollLeft = left / 100 * names.offsetWidth - box.clientWidth / 3;
   }
@@ -97,6 +98,18 @@ class Stepper {
     return messages.map(id => this.run.messagesById.get(id)).filter(message => message !== undefined)
         .flatMap(message => entry(describe(message), jsonOf(message, this.run)));
   }
+}
+
+/** Each step gets the fields of its flow. A node that only a fault has hit gets no lane. */
+function readSteps({steps}, run) {
+  const flows = steps.map(step => step.flow ?? flowOfReleased(step, steps, run));
+  const active = new Set(flows.filter((_, i) => steps[i].actors !== "").flatMap(({from, to}) => [...from, ...to]));
+  return steps.map((step, index) => ({
+    ...step, ...flows[index], index,
+    from: flows[index].from.filter(name => active.has(name)),
+    message: run.messagesById.get(step.messages[0]),
+    isProof: step.role === "PROOF" || step.role === "FAILURE",
+  }));
 }
 
 function changeWithPlace(change, places) {

@@ -31,6 +31,9 @@ class Stories {
       const evidence = lead.querySelectorAll(".log, .source");
       stories.unshift(...(evidence.length === 0 ? [] : [element("article", {class: lead.className}, ...evidence)]));
       byId("headline").replaceChildren(lead);
+    } else if (this.head.pass !== null) {
+      byId("headline").replaceChildren(element("article", {class: "story pass"},
+          element("h2", {}, this.head.pass.title)));
     }
     const [first, more] = [stories.slice(0, STORIES_SHOWN), stories.slice(STORIES_SHOWN)];
     byId("stories").replaceChildren(...first, ...(more.length === 0 ? []

@@ -1,33 +1,39 @@
 "use strict";
 
-// The steps of a stored trace, with what the journal knows of them: who took part, and what became of the message.
+// The adapter for traces that releases up to 11 have stored. Their steps have no flow, so this reads it from their
+// words, which no longer change, and from the journal.
 
-/** The parts of an outcome that name a fault, in the words of StepText. Stored traces have only these words. */
 const FAULTY_OUTCOME = /^(dropped|lost|late|overtaken|a duplicate|stale|overwrites|never answered|a deadlock)/;
 const LATE_OUTCOME = /^(late|overtaken|a duplicate)/;
 const UNCAUGHT = /^(throws|does not catch) /;
 
-/** Each step gets the names of its lanes: `from` has its sender or the nodes where it happened, `to` its receivers. */
-function readSteps(trace, run) {
-  const named = new Set(trace.steps.flatMap(step => Object.values(partiesOf(step, run)).flat()));
-  return trace.steps.map((step, index) => {
-    const message = run.messagesById.get(step.messages[0]);
-    const {actors, to} = partiesOf(step, run);
-    const from = actors.length > 0 ? actors : nodesHitBy(step, run).filter(node => named.has(node));
-    const remarks = step.outcome.split("; ").filter(text => text !== "")
-        .map(text => ({text, isFault: FAULTY_OUTCOME.test(text)}));
-    const count = countOfNodes(step.actors.split(" → ").at(-1));
-    if (count > Math.max(from.length, to.length)) {
-      remarks.push({text: `likewise for ${count - 1} more nodes`, isFault: false});
-    }
-    return {
-      ...step, index, message, from, to, remarks,
-      isProof: step.role === "PROOF" || step.role === "FAILURE",
-      isFault: step.kind === "FAULT" || step.kind === "LOG" && UNCAUGHT.test(step.text),
-      isLost: step.kind !== "SERIES" && message?.fate === LOST,
-      isLate: message !== undefined && LATE_OUTCOME.test(step.outcome),
-    };
-  });
+/** What Flow.java has. */
+function flowOfReleased(step, steps, run) {
+  const message = run.messagesById.get(step.messages[0]);
+  const {actors, to} = partiesOf(step, run);
+  const from = actors.length > 0 ? actors : nodesHitBy(step, run);
+  const remarks = step.outcome.split("; ").filter(text => text !== "")
+      .map(text => ({text, "is-fault": FAULTY_OUTCOME.test(text)}));
+  const count = countOfNodes(step.actors.split(" → ").at(-1));
+  if (count > Math.max(from.length, to.length)) {
+    remarks.push({text: `likewise for ${count - 1} more nodes`, "is-fault": false});
+  }
+  const fate = fateOfReleased(step, message);
+  const isAfterSend = ({nanos, position}) => nanos > message.sent || nanos === message.sent && position >= message.line;
+  return {
+    from, to, fate, remarks,
+    "sent-before": fate === "LATE" ? steps.findIndex(isAfterSend) + 1 : 0,
+    "is-fault": step.kind === "FAULT" || step.kind === "LOG" && UNCAUGHT.test(step.text),
+  };
+}
+
+function fateOfReleased({kind, outcome}, message) {
+  if (message === undefined || kind === "SERIES") {
+    return "DELIVERED";
+  } else if (LATE_OUTCOME.test(outcome)) {
+    return "LATE";
+  }
+  return {[LOST]: "LOST", [UNDERWAY]: "IN_FLIGHT"}[message.fate] ?? "DELIVERED";
 }
 
 /** A step of the nemesis names nobody. */
