@@ -258,6 +258,9 @@ class EngineTableTest {
     private static void assertTrace(Cell cell, String output) {
         assertShowsIf(true, "✗ +\\d+ +\\d+\\.\\d{3}  ", output);
         assertShowsIf(cell.kind != ProgramKind.SHELL, "  \\w+\\.(java|go|py):\\d+", output);
+        if (cell.kind == ProgramKind.GO && output.contains("shrunk from")) {
+            assertShowsIf(false, "other lines may have run", output);
+        }
         assertShowsIf(cell.kind.sharesJvm(), "(?i)n\\d\\.memory\\.\\w+", output);
     }
 

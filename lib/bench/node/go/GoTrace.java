@@ -43,7 +43,9 @@ final class GoTrace {
         /** All goroutines have been listed. */
         END,
         /** It has slept, or waited for a channel, from the last turn until this one. */
-        SLEEP
+        SLEEP,
+        /** Some goroutine executes the line in the key, of the file in the text. */
+        LINE
     }
 
     /** A call of {@code Lock} or {@code RLock}. It has succeeded, unless the goroutine still waits in it. */
@@ -74,6 +76,7 @@ final class GoTrace {
     private final Map<Long, Long> fillers = new HashMap<>();
     private final StallObserver stalls;
     private long attemptCount;
+    private boolean reportsLines;
 
     GoTrace(String node, StackListener listener) {
         this.listener = listener;
@@ -83,6 +86,9 @@ final class GoTrace {
     /** The following events happen at this time of the run. */
     void beginTurn(long turnNanos) {
         wokeAt.clear();
+        if (reportsLines) { // the origin of a write would look as if this turn had executed it
+            Stream.of(queued, senders, starters).forEach(Map::clear);
+        }
         stalls.beginTurn(turnNanos);
     }
 
@@ -141,6 +147,12 @@ final class GoTrace {
             case SLEEP -> {
                 wokeAt.put(goroutine, stack);
                 stalls.sleeps(goroutine, startCauses.getOrDefault(goroutine, Cause.START), stack);
+            }
+            case LINE -> {
+                reportsLines = true;
+                if (listener.cause() != Cause.UNKNOWN) { // such a turn may do the work of several steps
+                    listener.lines().executes(new Frame(new String(text, StandardCharsets.UTF_8), (int) key));
+                }
             }
             case END -> {
                 stalls.end();

@@ -63,7 +63,8 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
      */
     public Path build(Program.GoPackage source, Path node, Path... overlays) throws IOException {
         GoToolchain toolchain = GoToolchain.patched(command(source.folder()), cache);
-        BackgroundTask<GoCommand.Result> cgoPackages = BackgroundTask.start(() -> listCgoPackages(source));
+        BackgroundTask<GoCommand.Result> cgoPackages =
+                BackgroundTask.start(() -> command(source.folder()).run(listing(source, HAS_C)));
         if (!Files.exists(marker(toolchain, READY)) && !Files.exists(marker(toolchain, FAILURE))) {
             context.activities()
                     .note("maelstrom: compiling Go's own library for virtual time (once; it takes some seconds)");
@@ -84,6 +85,25 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
         }
         markReady(toolchain);
         return node;
+    }
+
+    /**
+     * Builds a program with other texts for some of its files. They are an overlay, so the source stays as it is.
+     *
+     * @param variant names the folder of this build, beside that of the ordinary one
+     */
+    Path buildRewritten(Program.GoPackage source, String variant, Map<Path, String> texts) {
+        return cache.exclusively(() -> {
+            Path patched = new GoBuild(context, cache).patchedFile(source);
+            Path work = Files.createDirectories(patched.getParent().resolveSibling(variant));
+            Map<String, String> copies = new TreeMap<>();
+            for (Map.Entry<Path, String> file : texts.entrySet()) {
+                copies.put(file.getKey().toString(),
+                        Files.writeString(work.resolve(copies.size() + ".go"), file.getValue()).toString());
+            }
+            return build(source, work.resolve(patched.getFileName()), Files.writeString(work.resolve("copies.json"),
+                    JSON.writeValueAsString(Map.of(GoToolchain.REPLACE, copies))));
+        });
     }
 
     /**
@@ -113,7 +133,7 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
         });
     }
 
-    private GoCommand command(Path folder) {
+    GoCommand command(Path folder) {
         return new GoCommand(context.in(folder), go, environment);
     }
 
@@ -142,11 +162,12 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
         return toolchain.overlay().resolveSibling(name);
     }
 
-    private GoCommand.Result listCgoPackages(Program.GoPackage source) throws IOException {
-        List<String> command = new ArrayList<>(List.of("list", WITHOUT_GIT, "-deps", "-f", HAS_C));
+    /** The arguments that print a template for each package of a program. */
+    static List<String> listing(Program.GoPackage source, String template) {
+        List<String> command = new ArrayList<>(List.of("list", WITHOUT_GIT, "-deps", "-f", template));
         command.addAll(source.flags());
         command.addAll(source.targets());
-        return command(source.folder()).run(command);
+        return command;
     }
 
     /** Throws if a package of the program has C in it. If Go cannot list the packages, the build says why. */

@@ -9,10 +9,7 @@ import module java.base;
  */
 public final class StallRewriter {
 
-    private static final String STALL = "maelstromRuntime.VirtualStallAtLine(); ";
-    private static final Pattern PACKAGE = Pattern.compile("(?s)\\A\uFEFF?(?:\\s|//[^\n]*+|/\\*.*?\\*/)*+package \\w+");
-    private static final Pattern COMMENT_OR_LITERAL = Pattern.compile(
-            "(?s)//[^\n]*|/\\*.*?\\*/|`[^`]*`|\"(?:[^\"\\\\]|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)*+'");
+    private static final String STALL = GoText.RUNTIME + ".VirtualStallAtLine(); ";
     /** A target without calls can be evaluated twice. The groups are the target, the operator and the operand. */
     private static final Pattern UPDATE = Pattern.compile(
             "\\s*(\\*?[\\w.\\[\\]]+)\\s*(?:(\\+\\+|--)|([-+*/%|&^]?)=\\s*([^;]*[\\w)\\]}]))\\s*");
@@ -28,14 +25,7 @@ public final class StallRewriter {
 
     public StallRewriter(String source) {
         lines = List.of(source.split("\n", -1));
-        code = List.of(COMMENT_OR_LITERAL.matcher(source).replaceAll(found -> mask(found.group())).split("\n", -1));
-    }
-
-    /** Keeps the length, and the line ends. A comma before those within a string shows that the code goes on. */
-    private static String mask(String text) {
-        String filler = text.startsWith("/") ? " " : "_";
-        return Stream.of(text.split("\n", -1)).map(part -> filler.repeat(part.length()))
-                .collect(Collectors.joining(filler.isBlank() ? "\n" : ",\n"));
+        code = GoText.codeLines(source);
     }
 
     /** Whether a statement begins on this line, counted from 1. */
@@ -49,13 +39,13 @@ public final class StallRewriter {
     public String withStalls(Set<Integer> numbers) {
         String source = IntStream.range(0, lines.size()).mapToObj(i -> numbers.contains(i + 1) ? stalling(i)
                 : lines.get(i)).collect(Collectors.joining("\n"));
-        return PACKAGE.matcher(source).replaceFirst("$0; import maelstromRuntime \"runtime\"");
+        return GoText.importingRuntime(source);
     }
 
     private String stalling(int index) {
         String line = lines.get(index);
         Matcher update = UPDATE.matcher(code.get(index));
-        if (!update.matches() || !isBalanced(update.group()) || line.contains("/*")) {
+        if (!update.matches() || GoText.openedBrackets(update.group()) != 0 || line.contains("/*")) {
             return STALL + line;
         }
         String target = line.substring(update.start(1), update.end(1));
@@ -67,9 +57,5 @@ public final class StallRewriter {
         }
         String value = operator.isEmpty() ? operand : "%s %s (%s)".formatted(target, operator, operand);
         return "{ maelstromValue := %s; %s%s = maelstromValue }".formatted(value, STALL, target);
-    }
-
-    private static boolean isBalanced(String statement) {
-        return statement.replaceAll("[^(\\[{]", "").length() == statement.replaceAll("[^)\\]}]", "").length();
     }
 }

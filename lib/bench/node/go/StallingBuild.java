@@ -2,12 +2,9 @@ package bench.node.go;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.io.AtomicFile;
-import bench.history.format.Json;
 import bench.program.BuildException;
 import bench.program.Cache;
 import bench.program.Program;
-import bench.program.go.GoBuild;
 
 /** Builds a Go program for {@code --stall-at}. The rewritten files are an overlay, so the source stays as it is. */
 public record StallingBuild(Context context, Cache cache, Program.GoPackage source) {
@@ -30,23 +27,13 @@ public record StallingBuild(Context context, Cache cache, Program.GoPackage sour
             }
             numbers.computeIfAbsent(file, _ -> new HashSet<>()).add(number);
         }
+        Map<Path, String> texts = new TreeMap<>();
+        numbers.forEach((file, own) -> texts.put(file, read(file).withStalls(own)));
         try {
-            return cache.exclusively(() -> build(numbers));
+            return PatchedGoBuild.onPath(context, cache).buildRewritten(source, Cache.key(List.of(numbers)), texts);
         } catch (GoPatchException e) {
             throw new BuildException("--stall-at: " + e.getMessage());
         }
-    }
-
-    private Path build(Map<Path, Set<Integer>> numbers) throws IOException {
-        Path patched = new GoBuild(context, cache).patchedFile(source);
-        Path work = Files.createDirectories(patched.getParent().resolveSibling(Cache.key(List.of(numbers))));
-        Map<String, String> copies = new TreeMap<>();
-        for (Map.Entry<Path, Set<Integer>> file : numbers.entrySet()) {
-            copies.put(file.getKey().toString(), Files.writeString(work.resolve(copies.size() + ".go"),
-                    read(file.getKey()).withStalls(file.getValue())).toString());
-        }
-        Path overlay = AtomicFile.write(work.resolve("stalls.json"), Json.write(Map.of(GoToolchain.REPLACE, copies)));
-        return PatchedGoBuild.onPath(context, cache).build(source, work.resolve(patched.getFileName()), overlay);
     }
 
     private Path folder() {

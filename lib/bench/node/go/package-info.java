@@ -1,7 +1,7 @@
 /**
  * Virtual time inside Go's runtime. {@code virtual_time.go} and {@code go_changes.txt} are the patch,
  * {@link PatchedGoBuild} applies it, and {@link GoRuntimeProcess} talks to the result. In a replay,
- * {@code virtual_trace.go} reports stacks to {@link GoTrace}.
+ * {@code virtual_trace.go} reports stacks to {@link GoTrace}, and in a {@link CoverageBuild} also its lines.
  *
  * <p>The patch is applied with {@code go build -overlay}, which also works for a toolchain that Go has downloaded for a
  * {@code go.mod}.

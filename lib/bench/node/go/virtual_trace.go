@@ -62,6 +62,7 @@ const (
 	virtualEventState
 	virtualEventEnd
 	virtualEventSleep
+	virtualEventLine
 )
 
 // An event is followed by the addresses of its stack, and by its text.
@@ -397,5 +398,26 @@ func virtualTraceOutput(p unsafe.Pointer, size int) {
 		} else if part != -4 /* EINTR */ {
 			return // the simulator has ended
 		}
+	}
+}
+
+// virtualLines has the lines that were reported since the last answer, so that a long loop stays fast.
+var virtualLines [virtualPlaces]uint64
+
+// VirtualLine is called before each statement of a CoverageBuild, and other programs do not contain it. Such a build
+// never stalls. So virtual.stalled, which each answer resets, is free to show that a new turn has begun.
+//
+//go:noinline
+//go:nosplit
+func VirtualLine(file string, line uintptr) {
+	if virtual.stalled == 0 {
+		virtual.stalled = 1
+		clear(virtualLines[:])
+	}
+	name := uint64(uintptr(unsafe.Pointer(unsafe.StringData(file))))
+	place := name<<32 | uint64(line)
+	if known := &virtualLines[(virtualMix(name)+place)%virtualPlaces]; virtualTrace.isOn && *known != place {
+		*known = place
+		virtualTraceNote(virtualEventLine, getg().m.g0, line, file) // no stack is read for g0
 	}
 }

@@ -59,9 +59,9 @@ public final class CostSampler {
         }
         ReplayPlan plan = new ReplayPlan(run::replay, examples, ReplayPlan.Scope.SAMPLE, Optional.empty(),
                 replayer.costs());
-        RecordedStacks stacks = new RecordedStacks();
+        RecordedStacks stacks;
         try {
-            replayer.play(plan, stacks, Optional.empty());
+            stacks = replayer.play(plan, Optional.empty()).stacks();
         } catch (IOException | UncheckedIOException e) {
             return Sample.NONE;
         }

@@ -154,6 +154,12 @@ public final class SourceFiles {
                 .mapToObj(number -> new Line(line.file, number));
     }
 
+    /** The lines from which a trace's listing chooses. In Go, it finds functions and constants in the whole file. */
+    Stream<Line> listable(Line line) {
+        return !line.file.toString().endsWith(".go") ? around(line)
+                : IntStream.rangeClosed(1, texts.get(line.file).size()).mapToObj(number -> new Line(line.file, number));
+    }
+
     /** The line with the name under which its file is shown. */
     Frame frame(Line line) {
         return new Frame(name(line.file), line.number);

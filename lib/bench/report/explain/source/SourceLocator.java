@@ -143,13 +143,14 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         }
         Explanation leading = stories.getFirst();
         ReplayPlan plan = plan(leading.trace(), events, broken.map(NodeFailure::node), replayer.costs());
-        RecordedStacks stacks = new RecordedStacks();
-        boolean isSame;
+        Replayer.Recording recording;
         try {
-            isSame = replayer.play(plan, stacks, broken.flatMap(NodeFailure::loopingTurn));
+            recording = replayer.record(plan, broken.flatMap(NodeFailure::loopingTurn));
         } catch (IOException | UncheckedIOException e) {
             return without(stories, "stacks could not be recorded: " + e.getMessage());
         }
+        RecordedStacks stacks = recording.stacks();
+        boolean isSame = recording.isSame();
         SourceFiles files = replayer.files();
         SourceAnnotator annotator = new SourceAnnotator(plan::events, explainer.run.graph, stacks, files,
                 replay -> explainer.trace(leading.finding(), replay));

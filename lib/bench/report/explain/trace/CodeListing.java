@@ -70,8 +70,38 @@ final class CodeListing {
     List<String> rows() {
         boolean hasOnlySends = trace.coverage() == Coverage.SENDS;
         List<Frame> lines = excerpts.around(wanted, hasOnlySends ? CodeExcerpts.LINES_AROUND_A_SEND : 1);
-        return excerpts.rows(Stream.concat(lines.stream(), decidingSetup()).toList(), 0,
+        List<Frame> setup = decidingSetup().toList();
+        return excerpts.rows(Stream.of(lines, setup, goContext(setup)).flatMap(List::stream).toList(), 0,
                 "steps on the left" + (hasOnlySends ? "; other lines may have run, too" : ""));
+    }
+
+    /**
+     * Go reports only the first line of a statement, and no constants. Its fields are unknown, so any handler of the
+     * set-up may matter. If only stacks were recorded, any line of their functions may.
+     */
+    private List<Frame> goContext(List<Frame> decidingSetup) {
+        Map<String, GoOutline> outlines = GoOutline.allIn(trace.listing());
+        List<Frame> named = shown.stream().flatMap(Step::namedLines).toList();
+        boolean hasOnlySends = trace.coverage() == Coverage.SENDS;
+        List<Frame> lines = new ArrayList<>(wanted);
+        if (!hasOnlySends) {
+            lines.addAll(decidingSetup);
+            lines.addAll(excerpts.around(setupSteps().flatMap(CodeListing::linesOf).filter(line ->
+                    outlines.get(line.file()) instanceof GoOutline go && !go.isInMain(line.line())).toList(), 1));
+        }
+        for (Frame line : List.copyOf(lines)) {
+            if (outlines.get(line.file()) instanceof GoOutline go) {
+                boolean needsFunction = hasOnlySends && (named.contains(line) || !go.isInMain(line.line()));
+                (needsFunction ? go.function(line.line()) : go.statement(line.line())).forEach(lines::add);
+            }
+        }
+        Set<String> used = namesIn(lines);
+        outlines.values().forEach(go -> go.definitions(used).forEach(lines::add));
+        return lines;
+    }
+
+    private Set<String> namesIn(List<Frame> lines) {
+        return lines.stream().filter(code::containsKey).flatMap(line -> find(NAME, line)).collect(Collectors.toSet());
     }
 
     /** The set-up decides through the variables that later steps use, or through what it lacks. */
@@ -84,8 +114,7 @@ final class CodeListing {
         } else if (mayLackHandler && marked.isEmpty() && wanted.size() <= FEW_LINES) {
             return setup;
         }
-        Set<String> used = wanted.stream().filter(code::containsKey).flatMap(line -> find(NAME, line))
-                .collect(Collectors.toSet());
+        Set<String> used = namesIn(wanted);
         return setup.filter(line -> find(ASSIGNED_NAME, line).anyMatch(used::contains));
     }
 

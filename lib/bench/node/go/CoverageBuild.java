@@ -1,0 +1,36 @@
+package bench.node.go;
+
+import module java.base;
+import bench.base.Context;
+import bench.program.Cache;
+import bench.program.Program;
+import bench.program.go.GoCommand;
+
+/**
+ * Builds a Go program that reports the lines which its own module executes. Its code has other addresses and other
+ * stack frames, so it may behave differently from the ordinary build, and must decide no verdict.
+ */
+public record CoverageBuild(Context context, Cache cache, Program.GoPackage source) {
+
+    /** Prints the files of the main package, which may have no module, and of the other packages of its module. */
+    private static final String OWN_FILES = "{{if or (not .DepOnly) (and .Module .Module.Main)}}"
+            + "{{range .GoFiles}}{{$.Dir}}/{{println .}}{{end}}{{end}}";
+
+    /** Empty if Go lacks its coverage tool, or the program does not build with the probes. */
+    public Optional<Path> build() throws IOException {
+        try {
+            PatchedGoBuild patched = PatchedGoBuild.onPath(context, cache);
+            GoCommand go = patched.command(source.folder()).with("CGO_ENABLED", "0");
+            Map<Path, String> probed = new TreeMap<>();
+            for (Path file : GoToolchain.output(go, PatchedGoBuild.listing(source, OWN_FILES)).lines()
+                    .filter(line -> !line.isBlank()).map(Path::of).toList()) {
+                String covered = GoToolchain.output(go,
+                        List.of("tool", "cover", "-mode=set", "-var=" + CoverageRewriter.COUNTERS, file.toString()));
+                CoverageRewriter.withProbes(file, covered).ifPresent(text -> probed.put(file, text));
+            }
+            return Optional.of(patched.buildRewritten(source, "clock-lines", probed));
+        } catch (GoPatchException e) {
+            return Optional.empty();
+        }
+    }
+}
