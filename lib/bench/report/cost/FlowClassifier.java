@@ -11,7 +11,7 @@ import bench.report.cost.Sent.Flow;
 import bench.report.graph.LinkedMessage;
 import bench.report.graph.MessageGraph;
 
-/** Sorts the messages of a journal into flows, and notes what became of each. */
+/** Sorts the messages of a journal into flows, and notes the fates that the graph has decided. */
 final class FlowClassifier implements Journal {
     private static final Pattern NUMBERED = Pattern.compile("[a-zA-Z]*+\\d[a-zA-Z\\d]*");
 
@@ -27,8 +27,6 @@ final class FlowClassifier implements Journal {
     private final Map<Digest, Content> contents = new HashMap<>();
     private final Map<String, String> keyForms = new HashMap<>();
     private final Set<String> busyClients = new HashSet<>();
-    /** Otherwise a receiver is dead only because the bench has ended the run. */
-    private boolean hasKills;
     private boolean isInFinalPolls;
 
     /** Two independent hashes of 32 bits stand for a body, because those of a run may not fit into memory. */
@@ -51,9 +49,7 @@ final class FlowClassifier implements Journal {
         switch (event) {
             case Event.Send send -> send(nanos, send);
             case Event.Recv recv when messages.get(recv.id()) instanceof Sent message -> arrive(message);
-            case Event.Lost(long id, _, _, Event.Loss why) when messages.get(id) instanceof Sent message ->
-                    message.isLost = !message.hasArrived && (why != Event.Loss.DEAD || hasKills);
-            case Event.Fault fault -> hasKills |= fault.fault().equals("kill");
+            case Event.Lost lost when messages.get(lost.id()) instanceof Sent message -> message.isLost = true;
             case Event.Operation(Op op, _, String client) -> {
                 operations += op.isInvoke() ? 1 : 0;
                 isInFinalPolls |= op.seeksToBeginning();
@@ -117,10 +113,8 @@ final class FlowClassifier implements Journal {
     }
 
     private static void arrive(Sent message) {
-        if (!message.hasArrived && message.request != null && message.request.content instanceof Content content) {
+        if (message.request != null && message.request.content instanceof Content content) {
             message.isAfterRetry = content.lastRetry != null && content.lastRetry.nanos > message.request.nanos;
         }
-        message.hasArrived = true;
-        message.isLost = false; // that was its duplicate
     }
 }

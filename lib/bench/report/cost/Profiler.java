@@ -31,12 +31,12 @@ public final class Profiler {
     private final Optional<Latency> pollLag;
     private final Spread spread;
 
-    /** @param events replays the part of the journal whose messages count */
+    /** @param events replays the journal from its beginning, as far as its messages count */
     public Profiler(Consumer<Journal> events, MessageGraph graph, Spread spread) {
         this.graph = graph;
         this.linked = new FlowClassifier(graph);
         this.flows = linked.flows;
-        events.accept(linked);
+        events.accept(graph.fates.filter(linked));
         this.pollLag = linked.pollLag.result();
         this.spread = spread;
     }

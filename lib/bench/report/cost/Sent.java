@@ -17,7 +17,6 @@ final class Sent {
     /** What it answers, and its first reply; null if there is none. */
     Sent request;
     Sent reply;
-    boolean hasArrived;
     boolean isLost;
     boolean isRepetition;
     boolean isAfterRetry;

@@ -84,7 +84,7 @@ public final class Spread {
         }
     }
 
-    /** @param events replays all events of a run to a journal, any number of times */
+    /** @param events replays a run any number of times, with at most one arrival or loss for each message */
     public Spread(Consumer<Journal> events) {
         ValueFollower.Field types = new ValueFollower.Field();
         ValueFollower pass;

@@ -85,7 +85,7 @@ final class ValueFollower implements Journal {
                     add(additions.remove(id), node, nanos);
             case Event.Recv(long id, _, String node) when underWay.containsKey(id) ->
                     arrive(underWay.remove(id), node, nanos);
-            case Event.Lost(long id, _, String node, _) when underWay.get(id) instanceof Transit lost ->
+            case Event.Lost(long id, _, String node, _) when underWay.remove(id) instanceof Transit lost ->
                     lost.news.forEach(news -> news.value.lose(node, lost.message));
             case Event.Operation(Op op, _, String client) when op.isInvoke() -> beginnings.put(client, nanos);
             case Event.Operation(Op op, String node, String client) when !values.isEmpty() -> {

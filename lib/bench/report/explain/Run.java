@@ -67,7 +67,7 @@ public final class Run {
         this.history = history;
         this.events = events;
         this.graph = new MessageGraph(reader -> events.accept(Journal.all(List.of(this::note, reader))));
-        this.spread = new Lazy<>(() -> new Spread(events));
+        this.spread = new Lazy<>(() -> new Spread(listener -> replay(graph.fates.filter(listener))));
         this.profiler = new Lazy<>(() -> new Profiler(this::replayCounted, graph, spread()));
         faults.close(endNanos);
     }
@@ -139,7 +139,7 @@ public final class Run {
     public Map<String, Long> reach(Op begin, long untilNanos, Set<Cause> ignored) {
         Map<String, Long> since = new HashMap<>(Collections.singletonMap(nodeOf(begin), begin.time()));
         Map<Long, Event.Send> carriers = new HashMap<>();
-        replay((nanos, event) -> {
+        replay(graph.fates.filter((nanos, event) -> {
             long id = event instanceof Event.Recv recv ? recv.id() : event instanceof Event.Lost lost ? lost.id() : -1;
             if (event instanceof Event.Send send && since.getOrDefault(send.src(), Long.MAX_VALUE) <= nanos
                     && !Message.isClient(send.dest()) && !ignored.contains(new Cause.Arrival(send.id()))) {
@@ -148,7 +148,7 @@ public final class Run {
                 since.computeIfAbsent(it.dest(), _ ->
                         Header.NAMES.containsAll(Json.tree(it.body()).propertyNames()) ? null : nanos);
             }
-        });
+        }));
         return since;
     }
 

@@ -12,6 +12,7 @@ import bench.net.Message;
 
 /** The messages of a run, linked as its journal has recorded: what caused each, what it answers, and whom it serves. */
 public final class MessageGraph {
+    public final MessageFates fates;
     private final Map<Long, LinkedMessage> messages = new HashMap<>();
     /** By request, the first reply. */
     private final Map<Long, LinkedMessage> replies = new HashMap<>();
@@ -21,7 +22,8 @@ public final class MessageGraph {
 
     /** @param events replays all events of the run to a journal; it is called once */
     public MessageGraph(Consumer<Journal> events) {
-        events.accept(new CauseInferrer(new Reader()));
+        Journal linker = new CauseInferrer(new Reader());
+        this.fates = new MessageFates(reader -> events.accept(Journal.all(List.of(linker, reader))));
     }
 
     public LinkedMessage get(long id) {

@@ -18,9 +18,6 @@ final class Timeline {
     private static final long MAX_CHARACTERS = 100_000_000;
     private static final int ENTRY_CHARACTERS = 400;
 
-    /** A scenario also fixes the time of a message that comes early. */
-    private static final long MIN_DELAY_NANOS = 1_000_000;
-
     final List<Entry> entries = new ArrayList<>();
     final StoreModel stores = new StoreModel();
     OpenCalls calls = new OpenCalls();
@@ -38,9 +35,7 @@ final class Timeline {
     private final Map<String, Op> open = new HashMap<>();
     /** By node, its last start. */
     private final Map<String, Entry.NodeChange> starts = new HashMap<>();
-    private final Map<List<String>, Long> newestArrivals = new HashMap<>();
     private final Map<String, Entry.Fault> activeFaults = new HashMap<>();
-    private final Map<String, Entry.Fault> lastKills = new HashMap<>();
     /** The time of each event, by its position. */
     private final long[] times;
     private Entry.Moment now = new Entry.Moment(-1, 0);
@@ -60,8 +55,6 @@ final class Timeline {
             read(event);
         });
         this.times = allTimes.build().toArray();
-        messages.values().stream().filter(this::isLostWithoutFault)
-                .forEach(message -> message.fate = new MessageEntry.Lost(message.moment(), Optional.empty()));
         entries.addAll(logs.entries());
         entries.sort(Comparator.comparingLong(Entry::position));
     }
@@ -118,7 +111,7 @@ final class Timeline {
             case Event.Recv recv -> message(recv.id()).ifPresent(this::arrive);
             case Event.Lost lost -> message(lost.id()).ifPresent(message -> lose(message, lost.why()));
             case Event.Late late -> message(late.id())
-                    .ifPresent(message -> message.isLate = late.untilNanos() - now.nanos() >= MIN_DELAY_NANOS);
+                    .ifPresent(message -> message.isLate = graph.fates.isDelay(now.position()));
             case Event.Log log -> log(log);
             case Event.Operation operation -> operate(operation);
             case Event.Fault fault -> fault(fault);
@@ -163,24 +156,17 @@ final class Timeline {
 
     private void arrive(MessageEntry message) {
         logs.received(message);
-        if (message.hasArrived()) {
+        if (graph.fates.isOfCopy(now.position())) {
             message.duplicate = Optional.of(add(new MessageEntry(message)));
         }
-        long newest = newestArrivals.merge(List.of(message.src, message.dest), message.id(), Math::max);
-        message.duplicate.orElse(message).fate = new MessageEntry.Arrived(now, newest > message.id());
+        message.duplicate.orElse(message).fate = new MessageEntry.Arrived(now, graph.fates.isDelay(now.position()));
     }
 
     private void lose(MessageEntry message, Event.Loss why) {
-        if (!message.hasArrived()) { // otherwise this is its duplicate
-            message.fate = new MessageEntry.Lost(now, Optional.of(why));
+        if (!graph.fates.isOfCopy(now.position())) {
+            message.fate = new MessageEntry.Lost(now,
+                    graph.fates.isFaultless(now.position()) ? Optional.empty() : Optional.of(why));
         }
-    }
-
-    /** A kill is recorded after the messages that it drops, so only the whole journal can tell. */
-    private boolean isLostWithoutFault(MessageEntry message) {
-        Entry.Fault kill = lastKills.get(message.dest);
-        return message.loss().equals(Optional.of(Event.Loss.DEAD))
-                && (kill == null || kill.end.filter(end -> end.position() < message.begin.position()).isPresent());
     }
 
     private void log(Event.Log log) {
@@ -208,9 +194,6 @@ final class Timeline {
         if (fault.begins() && !(fault.target() instanceof Partition partition && partition.isEmpty())) {
             Entry.Fault entry = add(new Entry.Fault(fault, now));
             activeFaults.put(isOutage ? fault.fault() + fault.target().nodes() : fault.fault(), entry);
-            if (fault.fault().equals("kill")) {
-                fault.target().nodes().forEach(node -> lastKills.put(node, entry));
-            }
         }
     }
 
