@@ -95,10 +95,11 @@ public final class CounterexamplePrinter {
                         Figures.digits(limit), number.doubleValue() >= limit ? ", exceeded" : ""));
     }
 
+    /** Gives no advice about locks: stalls also reorder messages, so they are no evidence of a race. */
     public void race(Race race) {
         out.println("""
-                A race?     This run fails when %s stall, as they may on a real machine, and passes when none
-                            does. Look for data without a lock, or data that is read under one lock and used later."""
+                Timing      This run fails when %s stall, as they may on a real machine, and passes when none
+                            does. The bug may be a race between them, or any mistake that needs this order of events."""
                 .formatted(race.tasks()));
         if (!race.lines().isEmpty()) {
             out.println("            Stalls at " + Printable.text(Nouns.list(race.lines())) + " are enough.");

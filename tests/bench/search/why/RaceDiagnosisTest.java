@@ -23,7 +23,7 @@ class RaceDiagnosisTest {
             "--time-limit", "1", "--rate", "400", "--key-count", "1");
     private static final List<String> BROADCAST = List.of("-w", "broadcast", "--node-count", "3", "--time-limit", "2",
             "--rate", "50", "--nemesis", "partition", "--nemesis-interval", "1");
-    private static final String RACE = "A race?";
+    private static final String TIMING = "Timing  ";
 
     @BeforeAll
     static void needsGo() {
@@ -39,13 +39,15 @@ class RaceDiagnosisTest {
     }
 
     @Test
-    void aRaceShowsOnlyUnderStressAndIsNamed() {
+    void aFailureThatNeedsStallsSaysSoWithoutAdviceAboutLocks() {
         Shell.Result calm = test(RACY, KAFKA);
         assertEquals(0, calm.status(), calm::out);
         Shell.Result stressed = test(RACY, KAFKA, "--stress", "--shrink");
         assertEquals(1, stressed.status(), stressed::out);
-        assertTrue(stressed.out().lines().anyMatch(line -> line.startsWith(RACE) && line.contains("goroutines")),
+        assertTrue(stressed.out().lines().anyMatch(line -> line.startsWith(TIMING) && line.contains("goroutines")),
                 stressed::out);
+        String note = stressed.out().substring(stressed.out().indexOf(TIMING), stressed.out().indexOf("Replay  "));
+        assertFalse(note.contains(" lock") || note.contains(" mutex"), note);
         assertTrue(stressed.out().matches("(?s).*operations \\d+ to \\d\\d?, .*"), stressed::out);
     }
 
@@ -68,7 +70,7 @@ class RaceDiagnosisTest {
     void anotherMistakeIsNotCalledARace() {
         Shell.Result result = test("tests/programs/gossip.go", BROADCAST, "--stress", "--shrink", "--", "once");
         assertEquals(1, result.status(), result::out);
-        assertFalse(result.out().contains(RACE), result::out);
+        assertFalse(result.out().contains(TIMING), result::out);
     }
 
     @Test
