@@ -50,7 +50,7 @@ public final class FailingRun {
             printer.notRepeated(Status.INVALID, cause);
             return;
         }
-        RunReport report = investigation.explain(smallest(run));
+        RunReport report = investigation.explain(smallest(run, false));
         Scenario scenario = showScenario(report, cause);
         investigation.race(report).ifPresent(printer::race);
         keep(scenario, folder.resolve(SHRUNK));
@@ -83,7 +83,7 @@ public final class FailingRun {
             new FindingPrinter(context.out()).printAllSteps(investigation.explain(spec.options()).findings());
         } else if (!cause.isValid()) {
             boolean isScenario = spec.options().hasPlan();
-            TestOptions small = isScenario ? run.scenario() : smallest(run);
+            TestOptions small = isScenario ? run.scenario() : smallest(run, true);
             RunReport report = investigation.replay(small);
             Scenario scenario = isScenario ? new Scenario("", small, spec.args(), "") : showScenario(report, cause);
             Investigation.DecisiveStep step = investigation.findDecisiveStep(small, run.result());
@@ -96,8 +96,8 @@ public final class FailingRun {
         return investigation.result(cause.ending(), shown);
     }
 
-    private TestOptions smallest(RecordedRun run) {
-        ShrinkResult shrunk = progress.follow(run.result(), () -> investigation.shrink(run));
+    private TestOptions smallest(RecordedRun run, boolean isStored) {
+        ShrinkResult shrunk = progress.follow(run.result(), () -> investigation.shrink(run, isStored));
         printer.shrunk(shrunk);
         return shrunk.after();
     }

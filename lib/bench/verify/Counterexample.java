@@ -17,10 +17,13 @@ public record Counterexample(RunResult original, Optional<ShrinkResult> shrunk, 
     /** A counterexample with more operations is worth more time with {@code --shrink}. */
     private static final int FEW_OPERATIONS = 5;
 
-    static Counterexample of(RunResult run, CounterexampleSearch search) {
+    static Counterexample of(TestSpec spec, RunResult run, CounterexampleSearch search) {
         Optional<ShrinkResult> shrunk = search.shrink();
-        return new Counterexample(run, shrunk,
-                search.isOver() && shrunk.stream().allMatch(result -> result.operationsAfter() > FEW_OPERATIONS));
+        boolean mayBeSmaller = search.isOver()
+                && shrunk.stream().allMatch(result -> result.operationsAfter() > FEW_OPERATIONS);
+        // A seed gives the same stored runs in every release, and the shrunk run is one of them.
+        boolean keepsNumbers = spec.policy() == Policy.SEEDED;
+        return new Counterexample(run, keepsNumbers ? shrunk : shrunk.map(search::withSmallNumbers), mayBeSmaller);
     }
 
     /** Whether a test shrinks this run of the simulator by itself. This is the only place that decides it. */

@@ -39,7 +39,7 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
             return new Counterexample(run.result(), Optional.empty(), false);
         }
         runs.listener.on(new TestEvent.ShrinkingBegan(run.result()));
-        Counterexample small = Counterexample.of(run.result(), CounterexampleSearch.withWork(run,
+        Counterexample small = Counterexample.of(runs.test.spec(), run.result(), CounterexampleSearch.withWork(run,
                 runs.player(run.test()), runs.shrinkListener(),
                 CostModel.of(runs.engines.sim(), runs.test.request().withOptions(run.test()))));
         runs.listener.on(new TestEvent.Idle());

@@ -44,10 +44,15 @@ public final class Investigation {
         return RecordedRun.of(runs.test.request().options(), player());
     }
 
-    /** The smallest scenario that fails as this run does, and that can be found in the test's time for shrinking. */
-    public ShrinkResult shrink(RecordedRun large) {
-        Optional<ShrinkResult> result = CounterexampleSearch.until(large, player(), runs.shrinkListener(),
-                Deadline.in(runs.test.spec().shrinkTime().orElse(DEFAULT_SHRINK_TIME))).shrink();
+    /**
+     * The smallest scenario that fails as this run does, and that can be found in the test's time for shrinking.
+     *
+     * @param isStored whether its run will be stored. A seed promises that history, so its keys and values stay
+     */
+    public ShrinkResult shrink(RecordedRun large, boolean isStored) {
+        CounterexampleSearch search = CounterexampleSearch.until(large, player(), runs.shrinkListener(),
+                Deadline.in(runs.test.spec().shrinkTime().orElse(DEFAULT_SHRINK_TIME)));
+        Optional<ShrinkResult> result = isStored ? search.shrink() : search.shrink().map(search::withSmallNumbers);
         runs.listener.on(new TestEvent.Idle());
         return result.orElseGet(() -> new ShrinkResult(large.scenario(), large.scenario(), 0, 0));
     }

@@ -11,6 +11,10 @@ public record Invocation(String f, Object value, List<String> flags) {
         this(f, value, List.of());
     }
 
+    Invocation withValue(Object other) {
+        return new Invocation(f, other, flags);
+    }
+
     /** The same operation in the final phase. */
     public Invocation asFinal() {
         return new Invocation(f, value, FINAL_READ.flags);

@@ -131,6 +131,15 @@ public final class Kafka implements Workload {
     }
 
     @Override
+    public Invocation renamed(Invocation operation, LongUnaryOperator keys, LongUnaryOperator values) {
+        return switch (operation.f()) {
+            case "send" -> operation.withValue(Renaming.ofSteps(operation.value(), keys, values));
+            case "assign" -> operation.withValue(Renaming.apply(keys, operation.value()));
+            default -> operation;
+        };
+    }
+
+    @Override
     public Model model() {
         boolean isBounded = settings.rules().contains(Rule.CHECK_HIGHEST_OFFSET);
         return new LogModel(isBounded ? KafkaChecker.HIGHEST_OFFSET : Long.MAX_VALUE);

@@ -158,6 +158,12 @@ public record LinKv(Settings settings) implements Workload {
     }
 
     @Override
+    public Invocation renamed(Invocation operation, LongUnaryOperator keys, LongUnaryOperator values) {
+        List<?> pair = (List<?>) operation.value();
+        return operation.withValue(pair(Renaming.apply(keys, pair.getFirst()), Renaming.apply(values, pair.getLast())));
+    }
+
+    @Override
     public Model model() {
         return new RegisterModel();
     }

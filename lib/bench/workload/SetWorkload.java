@@ -78,6 +78,11 @@ public abstract sealed class SetWorkload implements Workload permits Broadcast, 
     }
 
     @Override
+    public Invocation renamed(Invocation operation, LongUnaryOperator keys, LongUnaryOperator values) {
+        return operation.withValue(Renaming.apply(values, operation.value()));
+    }
+
+    @Override
     public Model model() {
         return new SetModel(add, elementField, readField);
     }

@@ -123,6 +123,11 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
     }
 
     @Override
+    public Invocation renamed(Invocation operation, LongUnaryOperator keys, LongUnaryOperator values) {
+        return operation.withValue(Renaming.ofSteps(operation.value(), keys, values));
+    }
+
+    @Override
     public Model model() {
         return new TxnModel(ofLists, !settings.consistencyModels().contains("strict-serializable"));
     }

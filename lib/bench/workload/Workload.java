@@ -45,6 +45,11 @@ public interface Workload {
     default void renew(ObjectNode request, LongSupplier unusedValues) {
     }
 
+    /** An operation with other keys and values, where those are only names. A counter's deltas, for one, are not. */
+    default Invocation renamed(Invocation operation, LongUnaryOperator keys, LongUnaryOperator values) {
+        return operation;
+    }
+
     /** Generates what they do after faults are healed and nodes had time to recover; null if there is no such phase. */
     default Generator finalGenerator() {
         return null;

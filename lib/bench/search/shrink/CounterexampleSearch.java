@@ -121,6 +121,17 @@ public final class CounterexampleSearch {
         return smallestSoFar.reversed().stream().distinct().map(this::confirmed).flatMap(Optional::stream).findFirst();
     }
 
+    /** Gives the result of {@link #shrink} small keys and values if it then still fails, whatever budget is left. */
+    public ShrinkResult withSmallNumbers(ShrinkResult shrunk) {
+        for (TestOptions renamed : SmallNumbers.candidates(shrunk.after())) {
+            Optional<Failure> failure = run(renamed);
+            if (failure.isPresent()) {
+                return result(renamed, failure.get());
+            }
+        }
+        return shrunk;
+    }
+
     /**
      * Keeps the run up to its violation, unless a symptom comes only later. Its mishaps keep their numbers, which
      * repeat a run exactly, whereas their causes do so only roughly.

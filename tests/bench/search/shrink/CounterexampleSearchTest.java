@@ -165,7 +165,8 @@ class CounterexampleSearchTest {
 
     /** The scenario as a search would store it. */
     private static Optional<String> shrink(RecordedRun large, Player player) {
-        return CounterexampleSearch.withWork(large, player, (_, _) -> { }, CostModel.IN_JVM).shrink()
+        CounterexampleSearch search = CounterexampleSearch.withWork(large, player, (_, _) -> { }, CostModel.IN_JVM);
+        return search.shrink().map(search::withSmallNumbers)
                 .map(result -> new Scenario("", result.after(), List.of(), "").write());
     }
 }
