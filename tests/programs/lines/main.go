@@ -24,6 +24,8 @@ func answer(replies chan func(wire.Body)) {
 		id := fmt.Sprint(ids.Next()) // far from the send
 		if len(os.Args) > 1 {
 			id += os.Args[0]
+		} else {
+			id += "." // otherwise
 		}
 		body := wire.Body{}
 		body["id"] = id

@@ -15,9 +15,12 @@ final class CoverageRewriter {
     static final String COUNTERS = "maelstromCoverage";
 
     private static final String COUNTER = COUNTERS + "\\.Count\\[\\d+] = 1;";
-    private static final Pattern COUNTER_OR_BRACKET = Pattern.compile(COUNTER + "|[(\\[{}\\])]");
+    /** The tool puts the counter of an else block before its brace, inside a further pair of braces. */
+    private static final String BLOCK_BEGINS = COUNTER + "\\{?";
+    private static final Pattern COUNTER_OR_BRACKET = Pattern.compile(BLOCK_BEGINS + "|[(\\[{}\\])]");
     /** A line after which Go inserts a semicolon, or a block begins. */
-    private static final Pattern BEFORE_STATEMENT = Pattern.compile(".*(?:[\\pL\\w)\\]}]|\\+\\+|--|" + COUNTER + ")");
+    private static final Pattern BEFORE_STATEMENT =
+            Pattern.compile(".*(?:[\\pL\\w)\\]}]|\\+\\+|--|" + BLOCK_BEGINS + ")");
     private static final Pattern NO_STATEMENT = Pattern.compile("(?:}|case\\b|default\\b).*");
     /** Such a line may have run long before the block, as when it registers a callback. */
     private static final Pattern OPENS_BLOCK = Pattern.compile("(?!}).*\\{" + COUNTER);
@@ -59,6 +62,9 @@ final class CoverageRewriter {
                 default -> {
                     isInBlock.pop();
                     isInBlock.push(true);
+                    if (token.group().endsWith("{")) {
+                        isInBlock.push(true);
+                    }
                 }
             }
         }

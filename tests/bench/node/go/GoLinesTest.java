@@ -1,3 +1,4 @@
+import static java.util.Map.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -15,9 +16,10 @@ class GoLinesTest {
     private static final Path MODULE = Shell.home().resolve("tests/programs/lines");
     private static final Pattern ROW = Pattern.compile("(?m)^ +([\\d,]*) +\\d+ \\| .* // (.*)$");
     /** Step 1 is init, and steps 2 and 3 are the requests. */
-    private static final Map<String, String> EXECUTED = Map.of("start", "1", "before the wait", "2,3", "wait", "2,3",
-            "after the wait", "", "far from the send", "2,3", "send", "2,3", "constant", "", "element", "",
-            "skipped", "", "bug", "2,3");
+    private static final Map<String, String> EXECUTED = Map.ofEntries(entry("start", "1"),
+            entry("before the wait", "2,3"), entry("wait", "2,3"), entry("after the wait", ""),
+            entry("far from the send", "2,3"), entry("otherwise", "2,3"), entry("send", "2,3"), entry("constant", ""),
+            entry("element", ""), entry("skipped", ""), entry("bug", "2,3"));
 
     @RegisterExtension
     static final Workplace WORKPLACE = new Workplace();
