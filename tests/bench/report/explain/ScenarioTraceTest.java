@@ -71,6 +71,27 @@ class ScenarioTraceTest {
         assertTrue(printed.matches("(?s).*dropped by the partition.*Everything looks good.*"), printed);
     }
 
+    /** The stream makes the node's state opaque, as that of a process is. */
+    @Test
+    void withoutFieldsAMessageIsFoldedOnlyIfItRepeatsTheLastOne() throws IOException {
+        String node = echoScript("""
+                record State(long phase) {}
+                var opaque = new ByteArrayOutputStream();
+                node.hear(State.class, (_, _) -> opaque.write(1));
+                long[] echoes = {0};
+                if (node.id().equals("n0")) node.every(100, () -> node.send("n1", new State(echoes[0] % 2)));
+                """, "echoes[0]++;");
+        Trace trace = trace(0, node, "-w echo --nodes n0,n1", """
+                3.05 s  n0 echo "a"
+                5.05 s  n0 echo "b"
+                7.01 s  kill n1
+                7.02 s  restart
+                8.05 s  n0 echo "c"
+                """);
+        assertEquals(List.of("state phase=0", "state phase=1", "state phase=0", "state phase=0"),
+                steps(trace, "phase").stream().limit(4).map(Step::text).toList(), printed);
+    }
+
     @Test
     void aLongPassHasNoSteps() throws IOException {
         assertEquals(Trace.NONE, trace(0, FLOODING, "-w broadcast --nodes n0", IntStream.range(2, 30)

@@ -53,6 +53,20 @@ final class LikeOperations {
         return new ArrayList<>(like.result);
     }
 
+    /** The operations that get another reply than the same request has got from their node before. */
+    static List<Op> withNewAnswers(List<Entry> entries) {
+        Map<List<String>, String> answers = new HashMap<>();
+        List<Op> found = new ArrayList<>();
+        for (Entry request : entries.stream().filter(Entry::isClientRequest).toList()) {
+            String answer = request.reply().map(Entry::content).orElse("");
+            if (answers.put(List.of(request.dest, request.content()), answer) instanceof String earlier
+                    && !earlier.equals(answer)) {
+                request.owner.operation().ifPresent(found::add);
+            }
+        }
+        return found;
+    }
+
     private Manner mannerOf(Op operation) {
         Manner manner = new Manner(new HashSet<>(), new HashSet<>(), new HashSet<>());
         for (Fold fold : byOperation.get(operation)) {

@@ -1,13 +1,12 @@
 package bench.report.explain.trace;
 
 import module java.base;
-import bench.check.Phrases;
 import bench.engine.replay.Turn;
 import bench.history.Op;
 
 /**
  * Finds the heartbeats and the rounds of gossip that change nothing, which are most of a run that passes, and folds
- * them into a few steps. Where fields are not recorded, a message counts as such if its receiver has had an equal one.
+ * them into a few steps. Where fields are not recorded, a message counts as such if it repeats the last of its kind.
  */
 final class PeriodicEvents {
 
@@ -21,7 +20,11 @@ final class PeriodicEvents {
 
     private final TurnEntries recorded;
     private final Set<String> changingEachRound = new HashSet<>();
-    private final Set<Object> seen = new HashSet<>();
+    private final Set<Shape> shapes = new HashSet<>();
+    /** The content of the last message of each shape between two servers. */
+    private final Map<Shape.Link, String> latest = new HashMap<>();
+    /** All other events since the last request or fault, without their numbers. */
+    private final Set<String> seen = new HashSet<>();
 
     PeriodicEvents(List<Entry> entries, TurnEntries recorded) {
         this.recorded = recorded;
@@ -47,13 +50,12 @@ final class PeriodicEvents {
 
     /** The first event of each shape stays, as an example of the others. */
     private boolean matters(Entry entry) {
-        boolean isFirst = seen.add(entry.shape());
-        boolean isNew = seen.add(switch (entry) {
-            case MessageEntry message -> List.of(message.hasArrived() ? message.dest : "", message.content(),
-                    message.request.map(Entry::content).orElse(""));
-            case Entry.Log log -> Phrases.withoutValues(log.content());
-            default -> entry.content();
-        });
+        boolean isFirst = shapes.add(entry.shape());
+        if (entry.isFault() || beginsOperation(entry)) { // an equal message may now have another effect
+            latest.keySet().removeIf(link -> link.dest().equals(entry.dest));
+            seen.clear();
+        }
+        boolean isNew = isNew(entry);
         if (isFirst || entry.isOfClient() || entry.owner.operation().isPresent() || entry.isInjected()) {
             return true;
         }
@@ -62,6 +64,14 @@ final class PeriodicEvents {
             case SOME -> !changingEachRound.containsAll(changedFields(entry).toList());
             case UNKNOWN -> isNew;
         };
+    }
+
+    private boolean isNew(Entry entry) {
+        if (entry instanceof MessageEntry message && message.hasArrived()) {
+            String content = message.content() + message.request.map(Entry::content).orElse("");
+            return !content.equals(latest.put(message.link(), content));
+        }
+        return seen.add(entry.src + entry.content().replaceAll("\\d+", ""));
     }
 
     private void keepWithCauses(Entry entry) {

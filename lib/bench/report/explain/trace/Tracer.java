@@ -146,7 +146,7 @@ public final class Tracer {
             return folds;
         }
         folds.addAll(periodic.isPresent() ? periodic.get().foldBeside(folds) : idleTimers(recorded, folds));
-        Set<Op> singled = new HashSet<>(failing);
+        Set<Op> singled = new HashSet<>(passes ? LikeOperations.withNewAnswers(entries) : failing);
         singled.addAll(proof.size() <= MAX_SINGLED_OPERATIONS ? proof : List.of());
         Stream.concat(decisive.stream(), slice.essential.stream().filter(Entry::isInjected))
                 .forEach(entry -> entry.owner.operation().ifPresent(singled::add));
