@@ -279,7 +279,7 @@ final class TraceOracle {
                         !value.equals(journal.storeReply(at).orElseThrow().path("value"))).isPresent();
             } else if (label.startsWith("overwrites ")) {
                 return message.type().equals("write") && newest(label, message, at).isPresent();
-            } else if (label.startsWith("sent before step ")) { // of repetitions, only the first was
+            } else if (label.contains("sent before step ")) { // of repetitions, only the first was
                 int other = Integer.parseInt(label.replaceAll("\\D", "")) - 1;
                 return at != position || other < index && message.position < trace.steps().get(other).position();
             } else if (label.startsWith("the last of ")) {

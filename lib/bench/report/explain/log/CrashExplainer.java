@@ -12,6 +12,7 @@ import bench.history.Journal;
 import bench.history.Thrown;
 import bench.net.Exit;
 import bench.net.Header;
+import bench.net.Message;
 import bench.node.NodeFailure;
 import bench.report.explain.Explanation;
 import bench.report.explain.Run;
@@ -150,8 +151,9 @@ public final class CrashExplainer implements Journal {
         }
         if (last != null) {
             lines.add("%s came from %s at %s: %s".formatted(
-                    hasCrashed ? "The last message before the crash" : "The last message that it received", last.src(),
-                    Times.seconds(lastNanos), Phrases.plain(last.body())));
+                    hasCrashed ? "The last message before the crash" : "The last message that it received",
+                    Message.isClient(last.src()) ? "a client" : last.src(), Times.seconds(lastNanos),
+                    Phrases.plain(last.body())));
         }
         if (hasCrashed && !others.isEmpty()) {
             lines.add("%s crashed, too.".formatted(Nouns.list(others, 2)));

@@ -54,10 +54,11 @@ record FlowBuilder(List<Fold> steps, List<String> nodes, Timeline timeline, Clie
                 .map(above -> steps.indexOf(above) + 1).orElse(0);
         boolean isSlow = fate == Fate.LATE || fate == Fate.DUPLICATED;
         boolean namesTime = fate == Fate.LATE && tookVisibleTime(message);
+        String sentBefore = (fold.reply().isPresent() ? "the request was " : "") + "sent before step " + crossed;
         return new Flow(List.of(names.party(message.src, message)), receivers, fate,
                 isSlow ? steps.indexOf(fold) + 1 - inFlight.size() : crossed, false, remarks(
                 fault(message.isLate && !message.hasArrived() ? "held back" : ""), describe(fate, message),
-                plain(crossed > 0 && !namesTime ? "sent before step " + crossed : ""), fault(message.surprise),
+                plain(crossed > 0 && !namesTime ? sentBefore : ""), fault(message.surprise),
                 plain(lines.ignoredAt(fold).isPresent() ? "changes nothing" : ""),
                 plain(tries.containsKey(message) ? "the last of " + tries.get(message) + " tries" : ""),
                 repetitions(fold)));

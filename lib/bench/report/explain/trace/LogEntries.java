@@ -8,9 +8,10 @@ import bench.run.log.LogReader;
 /** Makes one entry of what a node logs in one step, without the parts that only repeat its messages. */
 final class LogEntries {
 
-    /** Maelstrom's libraries log each message, which the journal has already. Indented lines are stack traces. */
+    /** Maelstrom's libraries log init and each message, which the journal has. Indented lines are stack traces. */
     private static final Pattern NOISE = Pattern.compile("(?i)$|\\s|\\[blocked]|\\[error-reply (?!n\\d+ 1[02]])"
-            + "|Exception in thread .*:$|[^{]*\\b(?:received|sent|sending|recv|got)\\b:? *\\{");
+            + "|Exception in thread .*:$|[\\d/:. ]*Node \\S+ initialized$"
+            + "|[^{]*\\b(?:received|sent|sending|recv|got)\\b:? *\\{(?:$|.*(?:type|body|\\b[cn]\\d))");
     private static final Pattern OPENS_OBJECT = Pattern.compile("(?s).*[{\\[(,]");
     private static final Pattern CONTINUES_OBJECT = Pattern.compile("[\\s}\\])]");
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\d]+");
