@@ -12,7 +12,10 @@ public final class LeftoverFiles {
 
     /** Comes before the change. A folder or a device that is there already is not the program's own. */
     public void add(File file) {
-        if (written.size() < MAX_FILES && !NodeDisks.contains(file) && (file.isFile() || !file.exists())) {
+        if (written.contains(file) || written.size() >= MAX_FILES || NodeDisks.contains(file)) {
+            return;
+        }
+        if (file.isFile() || !file.exists()) {
             written.add(file);
         }
     }

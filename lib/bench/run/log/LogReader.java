@@ -67,8 +67,9 @@ public final class LogReader {
      */
     public Optional<Thrown> readJava(long nanos, Event.Log log) {
         Optional<Thrown> traced = read(nanos, log, _ -> { }).map(Supplier::get);
-        if (exceptionIn(log).isPresent() || HelperLine.parse(log.line()).isPresent()) {
-            return exceptionIn(log);
+        Optional<Thrown> logged = exceptionIn(log);
+        if (logged.isPresent() || HelperLine.parse(log.line()).isPresent()) {
+            return logged;
         }
         String text = traced.isPresent() && log.thrown().isEmpty() ? traced.get().text() : log.line();
         Matcher named = JAVA_CLASS.matcher(text);

@@ -31,10 +31,16 @@ final class PeriodicEvents {
         this.idle = new LinkedHashSet<>(entries);
         long operations = entries.stream().filter(PeriodicEvents::beginsOperation).count();
         Map<String, Integer> changes = new HashMap<>();
-        entries.stream().flatMap(this::changedFields)
-                .filter(field -> changes.merge(field, 1, Integer::sum) >= MIN_ROUNDS + 2 * operations)
-                .forEach(changingEachRound::add);
-        entries.stream().filter(this::matters).toList().forEach(this::keepWithCauses);
+        for (String field : entries.stream().flatMap(this::changedFields).toList()) {
+            if (changes.merge(field, 1, Integer::sum) >= MIN_ROUNDS + 2 * operations) {
+                changingEachRound.add(field);
+            }
+        }
+        for (Entry entry : entries) { // in order, because each is compared with those before it
+            if (matters(entry)) {
+                keepWithCauses(entry);
+            }
+        }
         Map<String, Long> counts = idle.stream()
                 .collect(Collectors.groupingBy(entry -> entry.shape().type(), Collectors.counting()));
         idle.removeIf(entry -> counts.get(entry.shape().type()) < MIN_EVENTS);
