@@ -1,7 +1,7 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
 //DEPS org.junit.jupiter:junit-jupiter:6.1.3
-//DEPS org.seleniumhq.selenium:selenium-chrome-driver:4.38.0
+//DEPS org.seleniumhq.selenium:selenium-chrome-driver:4.55.0
 //SOURCES ../support/Chromium.java
 //SOURCES ../support/MissingTool.java
 

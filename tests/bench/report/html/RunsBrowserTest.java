@@ -1,4 +1,4 @@
-//DEPS org.seleniumhq.selenium:selenium-chrome-driver:4.38.0
+//DEPS org.seleniumhq.selenium:selenium-chrome-driver:4.55.0
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
