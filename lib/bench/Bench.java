@@ -4,10 +4,10 @@
 //DEPS info.picocli:picocli:4.7.7
 //DEPS org.junit.jupiter:junit-jupiter:6.1.3
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
-//DEPS org.fressian:fressian:0.6.6
+//DEPS org.fressian:fressian:0.6.8
 //DEPS io.github.java-diff-utils:java-diff-utils:4.18
 //DEPS org.jline:jline-terminal-ffm:4.6.0
-//DEPS org.webjars:d3js:6.6.0
+//DEPS org.webjars.npm:d3:7.9.0@fatjar
 //DEPS org.webjars.npm:uplot:1.6.30
 //COMPILE_OPTIONS -J-XX:TieredStopAtLevel=1
 //SOURCES ../Maelstrom.java

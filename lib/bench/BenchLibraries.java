@@ -15,7 +15,12 @@ record BenchLibraries(Path lib, Path repository) {
             return group + ":" + artifact.getFileName() + ":" + version.getFileName();
         }
 
-        String asDependency() {
+        /** JBang leaves out the dependencies of a "fatjar". Those that the bench needs are pinned themselves. */
+        String asJBangDependency() {
+            return coordinates() + "@fatjar";
+        }
+
+        String asMavenDependency() {
             return """
                     <dependency>
                       <groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>
@@ -54,7 +59,7 @@ record BenchLibraries(Path lib, Path repository) {
     /** As lib/bin/jbang downloads JBang, which would then start a further JVM for the libraries. */
     private void downloadWithMaven(List<Library> libraries, Path work) throws IOException, InterruptedException {
         System.err.println("maelstrom: downloading the bench's libraries with Maven");
-        String dependencies = libraries.stream().map(Library::asDependency).collect(Collectors.joining());
+        String dependencies = libraries.stream().map(Library::asMavenDependency).collect(Collectors.joining());
         Path pom = Files.writeString(Files.createDirectories(work).resolve("pom.xml"), Files.readString(
                 lib.resolve("bin/jbang-pom.xml")).replaceFirst("(?s)<dependency>.*</dependency>", dependencies));
         ProcessBuilder builder = new ProcessBuilder("mvn", "--batch-mode", "--quiet", "--update-snapshots", "--file",
@@ -77,7 +82,7 @@ record BenchLibraries(Path lib, Path repository) {
                     + "take the zip of a release");
         }
         System.err.println("maelstrom: downloading the bench's libraries with JBang");
-        String coordinates = libraries.stream().map(Library::coordinates).collect(Collectors.joining(","));
+        String coordinates = libraries.stream().map(Library::asJBangDependency).collect(Collectors.joining(","));
         List<String> command = new ArrayList<>(IS_WINDOWS ? List.of("cmd", "/c", "jbang")
                 : List.of("sh", lib + "/bin/jbang"));
         command.addAll(List.of("--quiet", "--fresh", "info", "classpath", "--deps-only", "--deps", coordinates,

@@ -82,7 +82,8 @@ class DownloadTest {
         List<Path> pinned = Files.readAllLines(Shell.home().resolve("lib/bench/libraries.sha256")).stream()
                 .map(line -> Path.of(line.split(" +")[1])).toList();
         assertEquals(artifacts(Stream.of(resolved.out().strip().split(":")).map(Path::of)), artifacts(pinned.stream()));
-        Pattern.compile("//DEPS .+:(.+):(.+)").matcher(Files.readString(Shell.home().resolve("lib/bench/Bench.java")))
+        Pattern.compile("//DEPS .+:(.+):([^@\\s]+)")
+                .matcher(Files.readString(Shell.home().resolve("lib/bench/Bench.java")))
                 .results().map(library -> library.group(1) + "-" + library.group(2) + ".jar")
                 .forEach(jar -> assertTrue(pinned.stream().anyMatch(pin -> pin.endsWith(jar)), jar + " is not pinned"));
     }
