@@ -11,8 +11,9 @@ import tools.jackson.databind.node.ObjectNode;
  * gives the same tree as Jackson in a third of the time, and can check the body of a message without building its
  * tree. Any other line, valid or not, is left to Jackson.
  *
- * <p>It pays for large messages. On two cores, {@code maelstrom challenge 3e tests/benchmarks/nodes/traffic.java --once
- * --time-limit 6 -- correct} takes 7.3 s of CPU time, and 9.4 s with Jackson alone.
+ * <p>It pays for nodes that are processes. With Jackson alone, {@code maelstrom challenge 3d
+ * tests/benchmarks/nodes/all_levels.go --search-seed 1} takes 6 % more CPU time, and level 5c 10 % more. Scripts gain
+ * little, because most of their messages are {@linkplain PlainTrees never parsed}.
  */
 public final class PlainJsonReader {
 
